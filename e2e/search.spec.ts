@@ -3,7 +3,7 @@ import { take } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 import { admin } from "./support/snapkeep.ts";
 
-test("Ctrl K finds a theme, a user, an action and the manual's headings", async ({ page }) => {
+test("Ctrl K finds a theme, a user, an action and the manual's text", async ({ page }) => {
   async function search(words: string): Promise<void> {
     await page.keyboard.press("Control+k");
     await page.getByRole("combobox", { name: "Search" }).fill(words);
@@ -23,14 +23,36 @@ test("Ctrl K finds a theme, a user, an action and the manual's headings", async 
   await expect(page.getByRole("heading", { name: "Pin or delete a snapshot" })).toBeInViewport();
 });
 
-test("the manual searches its headings", async ({ page }) => {
+test("Ctrl K shows the matching line of the manual, and signs out", async ({ browser, world }) => {
+  const context = await browser.newContext({ baseURL: world.snapkeep.baseUrl });
+  const page = await context.newPage();
+  // A session of its own, because the other tests share theirs.
+  await page.request.post("/api/v1/sign-in", { data: admin, headers: { Origin: world.snapkeep.baseUrl } });
+  await Promise.all([page.goto("/restores"), page.waitForResponse("**/stream/changes?*")]);
+  await page.keyboard.press("Control+k");
+  await page.getByRole("combobox", { name: "Search" }).fill("peers.json");
+  const results = page.getByRole("listbox", { name: "Search results" }).getByRole("option");
+  await expect(results.first()).toContainText(/docs.*peers\.json/);
+  await expect(results.filter({ hasText: "History of" })).toHaveCount(1);
+  await expect(results.last()).toContainText("History of");
+  await expectGoodLooks(page, "the results of Ctrl K");
+  await page.getByRole("combobox", { name: "Search" }).fill("sign out");
+  await page.keyboard.press("Enter");
+  await expect(page).toHaveURL(/\/sign-in/);
+  expect((await page.request.get("/api/v1/session")).status()).toBe(401);
+  await context.close();
+});
+
+test("the manual searches its headings and its text", async ({ page }) => {
   await page.goto("/manual/alerts");
-  await page.getByRole("searchbox", { name: "Search headings" }).fill("Time  ZONES snapshots");
+  await page.getByRole("searchbox", { name: "Search the docs" }).fill("Time  ZONES snapshots");
   await page.keyboard.press("Enter");
   await expect(page.getByRole("link", { name: "Time zones · Snapshots" })).toHaveAttribute(
     "href",
     "/manual/snapshots#time-zones",
   );
+  await page.goto("/manual?q=peers.json");
+  await expect(page.getByRole("listitem").first().locator("mark").first()).toHaveText("peers.json");
   await expectGoodLooks(page, "the manual's search");
 });
 

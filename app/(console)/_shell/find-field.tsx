@@ -1,5 +1,4 @@
 "use client";
-import { useMantineColorScheme } from "@mantine/core";
 import { IconSearch } from "@tabler/icons-react";
 import { useRouter } from "next/navigation";
 import {
@@ -13,7 +12,6 @@ import {
   useRef,
   useState,
 } from "react";
-import { openTake } from "#app/(console)/snapshots/index.ts";
 import type { Find } from "./find.ts";
 import css from "./shell.module.css";
 
@@ -47,7 +45,6 @@ export function useFind(): FindControl {
 /** Searches while the user types. Enter opens the selected result, or the first one. */
 export function FindField({ find }: { find: FindControl }) {
   const router = useRouter();
-  const { setColorScheme } = useMantineColorScheme();
   const list = useId();
   const [typed, setTyped] = useState("");
   const [{ finds, isSettled }, setFound] = useState<SearchResults>({ finds: [], isSettled: false });
@@ -64,12 +61,11 @@ export function FindField({ find }: { find: FindControl }) {
     setAt(-1);
     setAwaited(false);
   }
-  function choose({ href, scheme, take }: Pick<Find, "href" | "scheme" | "take">) {
+  function choose({ href, act }: Pick<Find, "href" | "act">) {
     if (href !== undefined) router.push(href);
     type("");
     find.input.current?.blur();
-    if (scheme !== undefined) setColorScheme(scheme);
-    if (take !== undefined) openTake(take);
+    act?.();
   }
   function onKey(event: KeyboardEvent<HTMLInputElement>) {
     const step = event.key === "ArrowDown" ? 1 : event.key === "ArrowUp" ? -1 : 0;

@@ -1,18 +1,23 @@
 "use client";
 
+import { useMantineColorScheme } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
-import { useQuery } from "@tanstack/react-query";
-import { useLayoutEffect, useMemo } from "react";
+import { keepPreviousData, useQuery } from "@tanstack/react-query";
+import { useLayoutEffect, useMemo, useState } from "react";
 import { getJson } from "#app/_client/api.ts";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { snapshotListQuery } from "#app/_client/snapshot-queries.ts";
 import { useMay } from "#app/_client/viewer.tsx";
+import { withQuery } from "#app/_client/with-query.ts";
 import popup from "#app/_ui/popups/popup.module.css";
-import type { ManualSection } from "#app/_ui/text/manual-sections.ts";
+import { type ManualSection, searchCharsMax } from "#app/_ui/text/manual-sections.ts";
+import { Marked } from "#app/_ui/text/marked.tsx";
 import { exactName } from "#app/_ui/text/snapshot-name.ts";
 import { noteText } from "#app/_ui/text/snapshot-note.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { usersQuery } from "#app/(console)/access/index.ts";
+import { openTake } from "#app/(console)/snapshots/index.ts";
+import { leave } from "#app/sign-in/index.ts";
 import { everywhere } from "#core/kernel/permission.ts";
 import css from "./find.module.css";
 import type { Find } from "./find.ts";
@@ -32,11 +37,14 @@ type Props = {
 const typingPauseMs = 150;
 const snapshotsMax = 5;
 
-const sectionsQuery = {
-  queryKey: ["manual"],
-  queryFn: () => getJson<ManualSection[]>("/manual/sections.json", { signedOutIsFine: true }),
+const sectionsQuery = (q: string) => ({
+  queryKey: ["manual", q],
+  queryFn: () =>
+    getJson<ManualSection[]>(withQuery("/manual/sections.json", { q }), { signedOutIsFine: true }),
+  enabled: q !== "",
+  placeholderData: keepPreviousData,
   staleTime: Number.POSITIVE_INFINITY,
-};
+});
 
 export const optionId = (list: string, at: number): string => `${list}-${at}`;
 
@@ -52,7 +60,10 @@ export function FindList({ id, typed, at, onFinds, onChoose }: Props) {
   const keys = useFoundKeys(asked, data?.datacenters ?? []);
   const may = useMay();
   const users = useQuery({ ...usersQuery, enabled: may("access.manage", everywhere) });
-  const sections = useQuery(sectionsQuery);
+  const sections = useQuery(sectionsQuery(asked.slice(0, searchCharsMax)));
+  const { setColorScheme } = useMantineColorScheme();
+  // Mantine's function is new in each render, but each of them does the same.
+  const [actions] = useState({ setScheme: setColorScheme, take: openTake, signOut: leave });
   const times = useTimes();
   const finds = useMemo(() => {
     const taken = (snapshots.data?.rows ?? []).map((row) => ({
@@ -62,12 +73,12 @@ export function FindList({ id, typed, at, onFinds, onChoose }: Props) {
       href: `/snapshots/${row.id}`,
     }));
     const usernames = users.data?.people.map(({ name }) => name);
-    const sources = { may, keys: keys.rows, snapshots: taken, usernames, sections: sections.data };
+    const sources = { may, actions, keys: keys.rows, snapshots: taken, usernames, sections: sections.data };
     return findsOf(typed, data?.datacenters ?? [], sources, times);
-  }, [typed, data, snapshots.data, keys.rows, may, users.data, sections.data, times]);
+  }, [typed, data, snapshots.data, keys.rows, may, actions, users.data, sections.data, times]);
   // Enter doesn't wait for the last datacenter if something has been found.
   const hasAnswer = !keys.isSearching || (keys.hasBegun && finds[0]?.isFallback !== true);
-  const isLoading = snapshots.isFetching || users.isLoading || sections.isLoading;
+  const isLoading = snapshots.isFetching || users.isLoading || sections.isFetching;
   const isSettled = asked === typed.trim() && !isLoading && hasAnswer;
   // Before the list is painted, so that an arrow key works immediately.
   useLayoutEffect(() => onFinds(finds, isSettled), [finds, isSettled, onFinds]);
@@ -90,6 +101,11 @@ export function FindList({ id, typed, at, onFinds, onChoose }: Props) {
           >
             <span>{find.label}</span>
             <span className={popup.hint}>{find.hint}</span>
+            {find.line !== undefined && (
+              <span className={css.line}>
+                <Marked text={find.line} />
+              </span>
+            )}
           </div>
         ))}
       </div>

@@ -1,5 +1,6 @@
 import type { MantineColorScheme } from "@mantine/core";
-import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
+import type { MarkedText } from "#app/_ui/text/manual-sections.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
 
 /** A search result: a page to open, or an action to start. */
 export type Find = {
@@ -7,11 +8,18 @@ export type Find = {
   label: string;
   /** A grey description of the result. */
   hint: string;
+  /** The line of the manual that matches. */
+  line?: MarkedText;
   href?: string;
-  /** The theme to switch to. */
-  scheme?: MantineColorScheme;
-  /** The datacenter of the snapshot to take. */
-  take?: Pick<DatacenterHealth, "clusterId" | "datacenter">;
+  /** Runs after the page is opened. */
+  act?: () => void;
   /** Enter only opens it once all keys have been searched. */
   isFallback?: true;
+};
+
+/** What a result can do besides opening a page. */
+export type FindActions = {
+  setScheme: (scheme: MantineColorScheme) => void;
+  take: (datacenter: Datacenter) => void;
+  signOut: () => void;
 };

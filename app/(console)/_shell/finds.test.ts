@@ -1,12 +1,13 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { createTimes, type Times } from "#app/_ui/text/times.ts";
 import type { FoundKey } from "#core/inspect/changes/contract.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { findsOf as findsFor } from "./finds.ts";
 
 type Sources = Partial<Parameters<typeof findsFor>[2]>;
+const actions = { setScheme: vi.fn(), take: vi.fn(), signOut: vi.fn() };
 const findsOf = (typed: string, datacenters: DatacenterHealth[], sources: Sources = {}, times?: Times) =>
-  findsFor(typed, datacenters, { may: () => true, ...sources }, times);
+  findsFor(typed, datacenters, { may: () => true, actions, ...sources }, times);
 
 const dc = (datacenter: string) =>
   ({ clusterId: "c-1", clusterName: "prod", datacenter }) as DatacenterHealth;
@@ -36,7 +37,8 @@ describe("search results", () => {
     expect(found("eu-west\u00a0payments/")[0]).toBe("History of payments/ in eu-west");
   });
   it("starts with the history of a key if the text looks like one", () => {
-    expect(found("payments/")[0]).toBe("History of payments/ in dc1");
+    const sections = [{ href: "/manual/api#keys", heading: "Keys", page: "The JSON API" }];
+    expect(findsOf("payments/", [dc("dc1")], { sections })[0]?.label).toBe("History of payments/ in dc1");
     expect(findsOf("a b/", [dc("dc1")])[0]?.href).toBe("/datacenters/c-1/dc1?key=a+b%2F");
   });
   it("starts with a key, including removed ones", () => {
@@ -73,12 +75,12 @@ describe("search results", () => {
     expect(hrefs("Site-34  a b/")[0]).toBe("/datacenters/c-1/site-34?key=a+b%2F");
   });
   it("includes pages, datacenters and their snapshots by name", () => {
-    expect(found("eu")).toEqual([
-      "eu-west",
-      "Take snapshot of eu-west…",
-      "History of eu in dc1",
-      "History of eu in eu-west",
-      "Snapshots matching eu",
+    expect(found("eu")).toEqual(["eu-west", "Take snapshot of eu-west…", "History of eu in…"]);
+    const snapshots = [{ id: "s-1", label: "dc1, 18:55 · before CHG-1", hint: "snapshot" }];
+    expect(findsOf("chg-1", [dc("dc1")], { snapshots }).map(({ label }) => label)).toEqual([
+      "dc1, 18:55 · before CHG-1",
+      "All snapshots matching chg-1",
+      "History of chg-1 in dc1",
     ]);
     expect(found("audit")[0]).toBe("Audit log");
     expect(found("take")).toContain("Take snapshot of dc1…");
@@ -107,8 +109,20 @@ describe("what people type", () => {
     ["dark mode", "Dark theme"],
     ["jose", "José"],
     ["password", "Your account"],
+    ["sign in", "Sign-in policy"],
+    ["sign", "Sign-in policy"],
+    ["Sign out", "Sign out"],
+    ["logout", "Sign out"],
     ["lock object", "Object Lock · Destinations"],
   ])("%s finds %s first", (typed, label) => expect(labels(typed)[0]).toBe(label));
+
+  it("settings finds the pages that have them", () => {
+    expect(labels("settings").slice(0, 4)).toEqual(["Destinations", "Clusters", "Access", "Your account"]);
+  });
+
+  it.each(["out", "log", "s", "action"])("%s doesn't sign out", (typed) => {
+    expect(labels(typed)).not.toContain("Sign out");
+  });
 
   it("a key comes before a part of a theme's name", () => {
     expect(labels("dar", { keys: [folder] }).slice(0, 2)).toEqual(["payments/gateway/ in dc1", "Dark theme"]);

@@ -4,7 +4,7 @@ import type { Permission } from "#app/_client/use-viewer.ts";
 import { withQuery } from "#app/_client/with-query.ts";
 import { plainText } from "#app/_ui/table/arrange.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { findSections, type ManualSection } from "#app/_ui/text/manual-sections.ts";
+import type { ManualSection } from "#app/_ui/text/manual-sections.ts";
 import type { Times } from "#app/_ui/text/times.ts";
 import { createTimes } from "#app/_ui/text/times.ts";
 import { keyWords } from "#app/_ui/values/key-name.tsx";
@@ -13,7 +13,7 @@ import { keyOf } from "#core/kernel/permission.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
-import type { Find } from "./find.ts";
+import type { Find, FindActions } from "./find.ts";
 import { type May, namedFinds } from "./named-finds.ts";
 
 const perKind = 4;
@@ -36,19 +36,20 @@ const byId: readonly (readonly [RegExp, string, (id: string) => string, Permissi
 
 type Sources = {
   may: May;
+  actions: FindActions;
   /** The server's results for the text. */
   keys?: readonly FoundKey[];
   snapshots?: readonly Find[];
+  sections?: readonly ManualSection[] | undefined;
   /** All that the viewer can see. */
   usernames?: readonly string[] | undefined;
-  sections?: readonly ManualSection[] | undefined;
 };
 
 /** The most likely result comes first, because Enter opens it. */
 export function findsOf(
   typed: string,
   datacenters: readonly DatacenterHealth[],
-  { may, keys = [], snapshots = [], usernames = [], sections = [] }: Sources,
+  { may, actions, keys = [], snapshots = [], usernames = [], sections = [] }: Sources,
   times = createTimes("UTC", 0),
 ): Find[] {
   const words = typed.trim();
@@ -62,14 +63,18 @@ export function findsOf(
   if (ids.length > 0) return ids;
   const subject = lower.replace(leadingVerb, "");
   const near = nearOf(subject, datacenters);
-  const { likely, others } = namedFinds(subject, may, usernames);
+  const { likely, others } = namedFinds(subject, may, usernames, actions);
   const takeTarget =
     "take snapshot".startsWith(lower) || "snapshot".startsWith(lower) ? "" : lower.replace(takeCommand, "");
   const takes = nearOf(takeTarget, datacenters)
     .filter((dc) => may("snapshot.take", dc))
     .slice(0, perKind)
-    .map(takeFind);
-  const held = [...keys.map((key) => keyFind(key, times)), ...snapshots];
+    .map((dc) => takeFind(dc, actions));
+  const held = [
+    ...keys.map((key) => keyFind(key, times)),
+    ...snapshots,
+    ...(snapshots.length > 0 ? [allSnapshots(words)] : []),
+  ];
   const named = [
     ...likely.slice(0, perKind),
     ...near.slice(0, perKind).map((one) => ({
@@ -80,36 +85,36 @@ export function findsOf(
     })),
     ...(near.length > perKind ? [allNear(subject === lower ? words : subject, near.length)] : []),
   ];
-  const guesses = [
-    ...others.slice(0, perKind),
-    ...findSections(sections, lower).slice(0, perKind).map(sectionFind),
-  ];
+  // The manual's examples have folders, too.
+  const docs = /\/$|\*/.test(words) ? [] : sections.slice(0, perKind).map(sectionFind);
+  const guesses = [...others.slice(0, perKind), ...docs, historyFind(keySearchOf(words, datacenters))];
   return [
     ...(/[/*]/.test(words) ? [...held, ...named] : [...named, ...held]),
     ...takes,
     ...guesses.map((find): Find => ({ ...find, isFallback: true })),
-    ...historyFinds(keySearchOf(words, datacenters)),
-    {
-      id: "history",
-      label: `Snapshots matching ${words}`,
-      hint: "note, index or user",
-      href: `/snapshots?${new URLSearchParams({ q: words })}`,
-    },
   ];
 }
 
-const takeFind = (dc: DatacenterHealth): Find => ({
+const allSnapshots = (words: string): Find => ({
+  id: "snapshots",
+  label: `All snapshots matching ${words}`,
+  hint: "note, index or user",
+  href: withQuery("/snapshots", { q: words }),
+});
+
+const takeFind = (dc: DatacenterHealth, { take }: FindActions): Find => ({
   id: `take ${keyOf(dc)}`,
   label: `Take snapshot of ${datacenterLabel(dc)}…`,
   hint: "action",
   href: "/snapshots",
-  take: { clusterId: dc.clusterId, datacenter: dc.datacenter },
+  act: () => take({ clusterId: dc.clusterId, datacenter: dc.datacenter }),
 });
 
-const sectionFind = ({ href, heading, page }: ManualSection): Find => ({
+const sectionFind = ({ href, heading, page, line }: ManualSection): Find => ({
   id: href,
   label: heading === page ? page : `${heading} · ${page}`,
   hint: "docs",
+  ...(line !== undefined && { line }),
   href,
 });
 
@@ -153,24 +158,21 @@ export function keySearchOf(words: string, datacenters: readonly DatacenterHealt
   return { q: words.slice(name.length).trim(), among, isNarrowed: true };
 }
 
-function historyFinds({ q, among }: KeySearch): Find[] {
-  if (among.length > perKind)
-    return [
-      {
-        id: "key",
-        label: `History of ${q} in…`,
-        hint: "choose a datacenter",
-        isFallback: true,
-        href: withQuery("/", { key: q }),
-      },
-    ];
-  return among.map((one) => ({
-    id: `key ${keyOf(one)}`,
-    label: `History of ${q} in ${datacenterLabel(one)}`,
+/** With several datacenters, the overview asks which one is meant. */
+function historyFind({ q, among: [only, second] }: KeySearch): Find {
+  if (only === undefined || second !== undefined)
+    return {
+      id: "key",
+      label: `History of ${q} in…`,
+      hint: "choose a datacenter",
+      href: withQuery("/", { key: q }),
+    };
+  return {
+    id: "key",
+    label: `History of ${q} in ${datacenterLabel(only)}`,
     hint: "key, in all snapshots",
-    isFallback: true,
-    href: timelineHref(one, { key: q }),
-  }));
+    href: timelineHref(only, { key: q }),
+  };
 }
 
 /** A result wraps, because the typed word can be anywhere in its name. */

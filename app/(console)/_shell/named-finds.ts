@@ -3,7 +3,7 @@ import { withQuery } from "#app/_client/with-query.ts";
 import { plainText } from "#app/_ui/table/arrange.ts";
 import { everywhere, type Scope } from "#core/kernel/permission.ts";
 import { areas, settings } from "./areas.ts";
-import type { Find } from "./find.ts";
+import type { Find, FindActions } from "./find.ts";
 import { schemes } from "./schemes.ts";
 
 /** Whether the viewer has a permission in a scope, or without one, anywhere. */
@@ -20,10 +20,12 @@ const pages: readonly Page[] = [
   { name: "Run history", href: "/schedules/runs" },
   { name: "Copies", href: "/destinations/copies" },
   { name: "Notification channels", href: "/alerts" },
+  { name: "Alert history", href: "/alerts/history" },
   { name: "Trends", href: "/snapshots?chart=size" },
   { name: "Users", href: "/access?tab=people", permission: "access.manage", scope: everywhere },
   { name: "API tokens", href: "/access?tab=tokens" },
   { name: "Roles", href: "/access?tab=roles" },
+  { name: "Sign-in policy", href: "/access?tab=sign-in" },
   { name: "Your account", href: "/account" },
   { name: "API reference", href: "/api-reference" },
   { name: "Docs", href: "/manual" },
@@ -32,21 +34,28 @@ const pages: readonly Page[] = [
 /** What else people call a page, or look for on it. */
 const keywords: Record<string, string> = {
   Snapshots: "backups history upload import download",
-  Destinations: "s3 azure bucket",
+  Destinations: "settings s3 azure bucket",
+  Clusters: "settings",
+  Access: "settings",
   "Notification channels": "notifications slack webhook heartbeat",
   Trends: "chart size duration staleness",
-  "Your account": "password passkeys two-factor 2fa sessions",
+  "Sign-in policy": "sign in login sso oidc identity provider",
+  "Your account": "settings password passkeys two-factor 2fa sessions",
   Docs: "manual help documentation",
 };
 
+/** Enter must not end the session of someone who looks for `out/` or the audit log. */
+const signOutCommands = ["signout", "logout", "logoff"];
+
 /**
- * The pages, themes and users that match. `likely` ones come before keys: a part of a page's name, or whole words.
- * Otherwise, "da" and Enter would change the theme instead of finding `data/`.
+ * The pages, themes and users that match, and signing out. `likely` ones come before keys: a part of a page's name, or
+ * whole words. Otherwise, "da" and Enter would change the theme instead of finding `data/`.
  */
 export function namedFinds(
   lower: string,
   may: May,
   usernames: readonly string[],
+  { setScheme, signOut }: FindActions,
 ): { likely: Find[]; others: Find[] } {
   const finds: Find[] = [
     ...pages
@@ -56,7 +65,7 @@ export function namedFinds(
       id: `theme ${value}`,
       label: `${label} theme`,
       hint: "color mode",
-      scheme: value,
+      act: () => setScheme(value),
     })),
     ...usernames.map((name) => ({
       id: `user ${name}`,
@@ -72,5 +81,12 @@ export function namedFinds(
     (find.hint === "page" && plainText(find.label).includes(lower)) ||
     typedWords.every((word) => textOf(find).split(" ").includes(word));
   const matches = finds.filter((find) => typedWords.every((word) => textOf(find).includes(word)));
-  return { likely: matches.filter(isLikely), others: matches.filter((find) => !isLikely(find)) };
+  const likely = matches.filter(isLikely);
+  const others = matches.filter((find) => !isLikely(find));
+  const command = lower.replace(/[ -]/g, "");
+  const leave: Find = { id: "sign out", label: "Sign out", hint: "action", act: signOut };
+  if (signOutCommands.includes(command)) likely.push(leave);
+  else if (command.length >= 4 && signOutCommands.some((whole) => whole.startsWith(command)))
+    others.push(leave);
+  return { likely, others };
 }

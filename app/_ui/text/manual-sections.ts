@@ -1,11 +1,8 @@
-import { filterRows } from "../table/arrange.ts";
+/** A text in parts. Every second part matches a word of the search. */
+export type MarkedText = readonly string[];
 
-/** A heading of the manual, with the title of its page. */
-export type ManualSection = { href: string; heading: string; page: string };
+/** A heading of the manual, with the title of its page. A search adds the line that matches best. */
+export type ManualSection = { href: string; heading: string; page: string; line?: MarkedText };
 
-/** The sections whose heading has all words, and then those that also need the title of their page. */
-export function findSections(sections: readonly ManualSection[], words: string): ManualSection[] {
-  const byHeading = filterRows(sections, words, ({ heading }) => heading);
-  const withPage = filterRows(sections, words, ({ heading, page }) => `${heading} ${page}`);
-  return [...new Set([...byHeading.toSorted((a, b) => a.heading.length - b.heading.length), ...withPage])];
-}
+/** The search ignores the rest of a longer text. */
+export const searchCharsMax = 200;

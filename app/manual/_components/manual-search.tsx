@@ -1,7 +1,9 @@
 import { IconSearch } from "@tabler/icons-react";
 import bar from "#app/_ui/controls/filter-bar.module.css";
-import type { ManualSection } from "#app/_ui/text/manual-sections.ts";
+import { type ManualSection, searchCharsMax } from "#app/_ui/text/manual-sections.ts";
+import { Marked } from "#app/_ui/text/marked.tsx";
 import { countOf } from "#core/kernel/words.ts";
+import { resultsMax } from "../_lib/search.ts";
 import css from "./manual.module.css";
 
 export type ManualSearch = { words: string; sections: readonly ManualSection[] };
@@ -15,9 +17,10 @@ export function SearchForm({ words }: { words: string }) {
         <input
           type="search"
           name="q"
+          maxLength={searchCharsMax}
           defaultValue={words}
-          aria-label="Search headings"
-          placeholder="Search headings"
+          aria-label="Search the docs"
+          placeholder="Search the docs"
         />
       </form>
     </search>
@@ -31,17 +34,22 @@ export function SearchResults({ words, sections }: ManualSearch) {
         <h1>Search</h1>
         <p>
           {sections.length === 0
-            ? `No heading matches “${words}”. Try fewer or other words.`
-            : `Found ${countOf(sections.length, "heading")} for “${words}”.`}
+            ? `No section matches “${words}”. Try fewer or other words.`
+            : `${sections.length < resultsMax ? "Found" : "Showing the best"} ${countOf(sections.length, "section")} for “${words}”.`}
         </p>
       </header>
       <section>
-        <ul>
-          {sections.map(({ href, heading, page }) => (
+        <ul className={css.results}>
+          {sections.map(({ href, heading, page, line }) => (
             <li key={href}>
               <a href={href}>
                 {heading} {page !== heading && <span className="t3">· {page}</span>}
               </a>
+              {line !== undefined && (
+                <p>
+                  <Marked text={line} />
+                </p>
+              )}
             </li>
           ))}
         </ul>

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
-import type { ManualSection } from "#app/_ui/text/manual-sections.ts";
 import manualFiles from "./files.json" with { type: "json" };
 import { hrefOf, type Rendered, render } from "./render.ts";
+import { type Section, sectionsOf } from "./sections.ts";
 
 export type PageName = { href: string; title: string };
 export type Chapter = { title: string; pages: PageName[] };
@@ -43,16 +43,6 @@ const reference = {
 
 const titleOf = (markdown: string): string => /^# (.+)$/m.exec(markdown)?.[1]?.replaceAll("`", "") ?? "";
 
-/** Renders only the headings, which is much faster than the whole page. */
-function sectionsOf(file: string, markdown: string): ManualSection[] {
-  const lines = markdown.replaceAll(/^```[\s\S]*?^```/gm, "").match(/^#+ .+/gm) ?? [];
-  return render(file, lines.join("\n")).headings.map(({ id, text, depth }) => ({
-    href: depth === 1 ? hrefOf(file) : `${hrefOf(file)}#${id}`,
-    heading: text,
-    page: titleOf(markdown),
-  }));
-}
-
 /** Reads the manual on each request, so that it takes no memory. @param root has the files as the checkout does */
 export function openManual(root: string) {
   const fullPath = (file: string) => path.join(/* turbopackIgnore: true */ root, file);
@@ -86,8 +76,8 @@ export function openManual(root: string) {
       return { ...render(file, markdown), title: titleOf(markdown) };
     },
 
-    /** The headings of the pages in the table of contents. */
-    sections: (): ManualSection[] =>
+    /** The sections of the pages in the table of contents. */
+    sections: (): Section[] =>
       files.filter((file) => /^docs\/[^/]+\.md$/.test(file)).flatMap((file) => sectionsOf(file, read(file))),
 
     /** The guides come first. Pages that no chapter names are in the last one. */
