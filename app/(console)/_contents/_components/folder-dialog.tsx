@@ -36,7 +36,7 @@ export function FolderDialog({ id, path, opened, onClose }: Props) {
       </p>
       <Note tone="warn" title="The import has no undo.">
         <code className="mono nowrap">consul kv import</code> overwrites existing keys without asking. To
-        review the changes first, use <i>Restore…</i> instead.
+        review the changes first, use a partial restore instead.
       </Note>
       <Note title="If this is Vault's storage, seal or stop Vault before the import.">
         Tokens and leases that were revoked since the snapshot can come back.
