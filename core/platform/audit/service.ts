@@ -131,6 +131,7 @@ export function createAuditService(deps: AuditDeps) {
     mentions: (entries: readonly AuditEntry[]) => readMentions(store, entries),
     setWriterLookup: filing.setWriterLookup,
     correlated: reads.correlated,
+    deletionOf: reads.deletionOf,
     beginsAt: reads.beginsAt,
     anchors,
     feeds,

@@ -9,6 +9,7 @@ import { endsWithin } from "#core/kernel/ends-within.ts";
 import { type AppError, fullText, toAppError } from "#core/kernel/errors.ts";
 import { createOneJobPerKey } from "#core/kernel/one-job-per-key.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
+import type { AuditService } from "#core/platform/audit/index.ts";
 import type { Drivers } from "../drivers.ts";
 import { createCopyRetention } from "../expiry/copy-retention.ts";
 import { createLocks } from "../expiry/locks.ts";
@@ -34,6 +35,7 @@ export type CopierDeps = ListingDeps &
     drivers: Pick<Drivers, "isEncrypted" | "locksByRules" | "open">;
     ownership: Ownership;
     deletion: Deletion;
+    audit: Pick<AuditService, "deletionOf">;
     snapshots: SnapshotService;
     contents: Pick<ContentsService, "openWhole">;
     retention: Pick<RetentionService, "judge" | "rulesAt">;

@@ -22,6 +22,10 @@ export function createExpiryStore({ prisma, dialect }: Pick<Database, "prisma" |
   }
 
   return {
+    /** Forgets a copy, unless its snapshot is in the history. @returns whether it did. */
+    removeIfLeft: async ({ id }: { id: string }): Promise<boolean> =>
+      (await prisma.$executeRaw`DELETE FROM "Copy" WHERE "id" = ${id}
+        AND NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = "Copy"."snapshotId")`) > 0,
     heldIn,
     /** The same for all datacenters. Each has its own history, so one is read at a time. */
     async *held(destinationId: string, clock: SeenClock) {

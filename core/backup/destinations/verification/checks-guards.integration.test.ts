@@ -1,8 +1,12 @@
 import { rmSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import { newSnapshotId } from "#core/kernel/ids.ts";
+import type { Caller } from "#core/kernel/operation.ts";
+import { systemSubject } from "#core/platform/audit/index.ts";
 import { ago, daysAgo, inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
+import { administrator } from "#testing/runtime.ts";
 import { createChecks } from "./checks.ts";
 
 type Fixture = Awaited<ReturnType<typeof openFixture>>;
@@ -105,3 +109,39 @@ it.each([
     expect(await fixture.copy("s@a")).toMatchObject({ state });
   },
 );
+
+describe("after a check, the copy of a deleted snapshot", () => {
+  const retention: Caller = { kind: "system", name: "retention" };
+  const token: Caller = { ...administrator, kind: "token", tokenId: "t", makerId: null };
+  const idOf = async (r: Fixture) => (await r.copy("s@a")).snapshotId;
+  const deletedBy =
+    (caller: Caller, outcome: "ok" | "failed" = "ok"): Step<Fixture> =>
+    async (r) => {
+      const target = { id: await idOf(r), label: "s" };
+      await r.audit.write(
+        { ...systemSubject({ action: "snapshot.delete", by: "", target }), caller },
+        outcome,
+      );
+    };
+  const byUser = deletedBy(administrator);
+  const bringBack: Step<Fixture> = async (r) => r.addSnapshots({ [await idOf(r)]: {} });
+
+  it.each<[string, string, Step<Fixture>[]]>([
+    ["forgotten", "a user has deleted both", [byUser, removeFile]],
+    ["forgotten", "the user had an API token", [deletedBy(token), removeFile]],
+    ["good", "it still exists", [byUser]],
+    ["damaged", "it was changed", [byUser, (r) => r.damage(r.copyFile("s@a"))]],
+    ["gone", "the snapshot is back in the history", [byUser, bringBack, removeFile]],
+    ["gone", "retention has deleted the snapshot", [deletedBy(retention), removeFile]],
+    ["gone", "retention has deleted it again", [byUser, deletedBy(retention), removeFile]],
+    ["gone", "the user's deletion has failed", [deletedBy(administrator, "failed"), removeFile]],
+    ["gone", "the audit log doesn't say who deleted it", [removeFile]],
+  ])("is %s if %s", async (state, _, steps) => {
+    const fixture = await openFixture();
+    // The audit log keeps the entries of earlier rows.
+    await fixture.setCopy("s@a", { snapshotId: newSnapshotId(), leftAt: ago(0) });
+    await inTurn(...steps)(fixture);
+    await fixture.check();
+    expect((await fixture.copies.find("s@a"))?.state ?? "forgotten").toBe(state);
+  });
+});

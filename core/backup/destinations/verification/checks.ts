@@ -5,6 +5,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { type AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import type { AuditService } from "#core/platform/audit/index.ts";
 import type { Locks } from "../expiry/locks.ts";
 import { readStart } from "../listing/read-start.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
@@ -26,14 +27,15 @@ export type Checks = ReturnType<typeof createChecks>;
  * Downloads and other destinations check copies, too, so a result is dropped if the copy was deleted meanwhile.
  */
 export function createChecks(deps: {
-  store: Pick<CopyStore, "of" | "updateIf">;
+  store: Pick<CopyStore, "of" | "removeIfLeft" | "updateIf">;
+  audit: Pick<AuditService, "deletionOf">;
   deletion: Pick<Deletion, "isFresh" | "readCopy">;
   snapshots: Pick<SnapshotService, "markUnavailable">;
   locks: Pick<Locks, "read">;
   clock: Clock;
   log: Logger;
 }) {
-  const { store, deletion, snapshots, locks, clock, log } = deps;
+  const { store, audit, deletion, snapshots, locks, clock, log } = deps;
   const after = (ms: number): Date => new Date(clock.nowMs() + ms);
 
   /** Whether another copy is good or was not tried yet. */
@@ -43,8 +45,20 @@ export function createChecks(deps: {
     return (await store.of(snapshotId)).some((other) => other.id !== id && isOpen(other));
   }
 
+  /**
+   * To erase a secret, a user deletes a snapshot and then its copies. Retention has no such intention: a destination can
+   * keep copies longer on purpose. @returns whether the missing copy is forgotten.
+   */
+  async function forgetIfErased(copy: CopyRecord): Promise<boolean> {
+    const actorKind = (await audit.deletionOf(copy.snapshotId))?.actorKind;
+    if ((actorKind !== "person" && actorKind !== "token") || !(await store.removeIfLeft(copy))) return false;
+    log.info({ copy: copy.id }, "copy of a deleted snapshot no longer exists");
+    return true;
+  }
+
   /** Marks a copy as unusable. If it was the only one, the history marks the snapshot as lost. */
   async function noteBad(copy: CopyRecord, found: keyof typeof findings | AppError): Promise<void> {
+    if (found === "gone" && (await forgetIfErased(copy))) return;
     const { state, text, noCopy } =
       typeof found === "string"
         ? findings[found]
