@@ -3,6 +3,7 @@ import type { Tx } from "#core/engine/db/index.ts";
 import { operation } from "#core/engine/db/index.ts";
 import { labelsAmong } from "#core/kernel/datacenter-label.ts";
 import { editsOf } from "#core/kernel/edits.ts";
+import { isAppError } from "#core/kernel/errors.ts";
 import { type OperationTarget, ticketOwnerId } from "#core/kernel/operation.ts";
 import { everywhere } from "#core/kernel/permission.ts";
 import { actionFiltersOf } from "./action-filters.ts";
@@ -142,14 +143,14 @@ function readingOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
       run: async () => ({ segments: await audit.segments() }),
     }),
     "audit.custody": operation({
-      api: ["GET /snapshots/{id}/custody", "List the activity of a snapshot"],
+      api: ["GET /snapshots/{id}/custody", "List the activity of a snapshot, also after its deletion"],
       input: activityInput,
       output: activity,
       permission: "snapshot.read",
       audit: "none",
       auditAction: "audit.custody",
       seenWith: "snapshot.read",
-      target: (_, input) => scopeOf(input.id),
+      target: (_, { id }) => scopeOf(id).catch((error: unknown) => deletedTarget(audit, id, error)),
       run: async ({ reach }, { id }) => {
         const found = await activityOf(audit, rollbacks, id);
         return reach === null
@@ -158,6 +159,14 @@ function readingOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
       },
     }),
   };
+}
+
+/** A deleted snapshot has no row, so the entry of its deletion says who may see it. @throws `error` for other IDs. */
+async function deletedTarget(audit: AuditService, id: string, error: unknown): Promise<OperationTarget> {
+  const deletion = isAppError(error) && error.code === "not_found" ? await audit.deletionOf(id) : null;
+  if (deletion === null) throw error;
+  const { target: label, clusterId, datacenter } = deletion;
+  return { kind: "snapshot", id, label, scopes: [{ clusterId, datacenter }] };
 }
 
 function keepingOperations({ audit, issueTicket }: AuditOperationDeps) {

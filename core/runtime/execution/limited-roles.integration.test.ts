@@ -15,6 +15,7 @@ import {
   type TestRuntime,
   userWith,
 } from "#testing/runtime.ts";
+import { askRecords } from "#testing/test-records.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 // What the database's queries leave out for a role in one cluster. matrix.integration.test.ts has the permissions.
@@ -106,4 +107,20 @@ it("no response to a role in one cluster names anything of another one", async (
   expect(responses.get("copies.coverage as viewer")).toContain("nas of own");
   const foreign = new RegExp(`foreign|${world.foreign.clusterId}|${world.foreign.snapshotId}`);
   expect([...responses].filter(([, text]) => foreign.test(text))).toEqual([]);
+});
+
+it("only a role in its cluster sees who has deleted a snapshot", async () => {
+  const user = { ...userWith("viewer"), grants: [inOwn("viewer")] };
+  const activityOf = (id: string) => snapkeep.execute("audit.custody", { id }, user);
+  // A loss keeps its snapshots.
+  await askRecords(snapkeep.dataFolder, 'DELETE FROM "Loss"');
+  for (const { snapshotId: id } of [world.own, world.foreign])
+    await snapkeep.execute("snapshots.delete", { id });
+  const { events } = await activityOf(world.own.snapshotId);
+  expect(events[0]).toMatchObject({ action: "snapshot.delete", outcome: "ok", actorName: "ada" });
+  for (const id of [world.foreign.snapshotId, "s-000000000000"])
+    await expect(activityOf(id)).rejects.toMatchObject({
+      code: "not_found",
+      userMessage: "This snapshot doesn't exist.",
+    });
 });

@@ -43,6 +43,7 @@ const RareNotes = lazy(() => import("./rare-notes.tsx").then((module) => ({ defa
 const TechnicalDetails = lazy(() =>
   import("./technical-details.tsx").then((module) => ({ default: module.TechnicalDetails })),
 );
+const Deleted = lazy(() => import("./deleted.tsx").then((module) => ({ default: module.Deleted })));
 const DeleteDialog = lazy(() =>
   import("../delete-dialog.tsx").then((module) => ({ default: module.DeleteDialog })),
 );
@@ -164,21 +165,24 @@ function Body({ row }: { row: SnapshotDetail }) {
 }
 
 function Unreadable({ id, error, onRetry }: { id: string; error: Error; onRetry: () => void }) {
-  const gone = isGone(error);
+  if (isGone(error))
+    return (
+      <LazyContent fallback={<DetailWaiting />}>
+        <Deleted id={id} error={error} />
+      </LazyContent>
+    );
   return (
     <ErrorPanel
-      title={gone ? `Snapshot ${id} not found` : "Could not load the snapshot"}
+      title="Could not load the snapshot"
       error={error}
-      {...(gone ? {} : { onRetry })}
+      onRetry={onRetry}
       actions={
         <Button size="xs" component={Link} href="/snapshots">
           All snapshots
         </Button>
       }
     >
-      {gone
-        ? "It may have been deleted. The audit log shows who deleted it and when."
-        : "The archive is not affected."}
+      The archive is not affected.
     </ErrorPanel>
   );
 }
