@@ -17,6 +17,9 @@ import { createTrendStore } from "./queries/trend-store.ts";
 
 export type SnapshotRecord = Snapshot;
 export type SnapshotStore = ReturnType<typeof createSnapshotStore>;
+export type Assignment = { clusterId: string; clusterName: string; datacenter: string | null } & Partial<
+  Pick<Snapshot, "tokenAccessorId" | "requestLine">
+>;
 
 const inProgress = { state: { in: ["taking", "uploading"] } } as const;
 
@@ -82,8 +85,13 @@ export function createSnapshotStore(db: Database) {
     ownBySha256: (archiveSha256: string) =>
       prisma.snapshot.findFirst({
         where: { archiveSha256, foundIn: null, state: { in: ["verified", "stale"] } },
-        select: { id: true, awayAt: true },
       }),
+    /** Gives a snapshot its cluster. Its copies get it, too, because it decides who sees them and how long they stay. */
+    async assign(id: string, data: Assignment, tx: Tx): Promise<void> {
+      const { clusterId, clusterName, datacenter } = data;
+      await tx.snapshot.update({ where: { id }, data });
+      await tx.copy.updateMany({ where: { snapshotId: id }, data: { clusterId, clusterName, datacenter } });
+    },
 
     setting: (key: string) => readSetting(prisma, key),
     putSetting: (key: string, value: string) => writeSetting(prisma, key, value),

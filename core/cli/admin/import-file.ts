@@ -15,7 +15,7 @@ import { isUnrelatedZip } from "./unrelated-zip.ts";
 /** The result for one file, as printed by `--format json`. */
 export type FileImport = { readonly file: string } & (
   | { readonly outcome: "imported"; readonly id: string; readonly how: string }
-  | { readonly outcome: "known"; readonly id: string }
+  | { readonly outcome: "known"; readonly id: string; readonly assignedTo?: string }
   | { readonly outcome: "bad"; readonly codes: readonly string[]; readonly text: string }
   /** It may be or contain an archive. */
   | { readonly outcome: "unreadable"; readonly text: string }
@@ -81,8 +81,10 @@ function resultOf(file: string, stored: Imported): FileImport {
   switch (stored.kind) {
     case "imported":
       return { file, outcome: "imported", id: stored.id, how: stored.how };
-    case "known":
-      return { file, outcome: "known", id: stored.id };
+    case "known": {
+      const { id, assignedTo } = stored;
+      return { file, outcome: "known", id, ...(assignedTo !== undefined && { assignedTo }) };
+    }
     case "bad": {
       const codes = stored.findings.map(({ code }) => code);
       return { file, outcome: "bad", codes, text: stored.findings[0]?.text ?? "The archive is invalid." };

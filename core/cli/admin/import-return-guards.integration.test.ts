@@ -10,7 +10,13 @@ import { createLogger } from "#core/kernel/logger.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 import { runInProcess } from "#testing/command-in-process.ts";
 import { writeArchive } from "#testing/data/archive-writer.ts";
-import { dc1, prepareDeletionFixtures, type SnapshotChange } from "#testing/fixtures/deletion-fixture.ts";
+import {
+  type DeletionFixture,
+  dc1,
+  prepareDeletionFixtures,
+  type SnapshotChange,
+} from "#testing/fixtures/deletion-fixture.ts";
+import { withRetention } from "#testing/fixtures/retention-fixture.ts";
 import { databaseUrlOf, isOnPostgresql } from "#testing/test-records.ts";
 
 const newFixture = prepareDeletionFixtures();
@@ -36,8 +42,8 @@ async function importNewer({ older, other, from = "archives", flags = [] }: Stor
   const file = path.join(folder, from, `${id}.snap`);
   writeFileSync(file, writeArchive({ meta: metaOf({ ...server, ID: "server-2" }, server) }));
   const dataFolder = path.dirname(folder);
-  const runImport = () =>
-    runInProcess(dataFolder, ["import", file, ...flags], {
+  const runImport = (ownFlags = flags) =>
+    runInProcess(dataFolder, ["import", file, ...ownFlags], {
       SNAPKEEP_SECRET: "a key for tests, and for nothing else",
       SNAPKEEP_ARCHIVES: path.join(folder, "archives"),
       ...(isOnPostgresql && { SNAPKEEP_DATABASE_URL: databaseUrlOf(dataFolder) }),
@@ -63,6 +69,61 @@ it.each<[string, Story, string | null, boolean]>([
   const { row, store } = await importNewer(story);
   const suggested = (await store.lastSuggested([dc1], new Date())).get(keyOf(dc1));
   expect([row.clusterId, isFoundCopy(row), suggested?.id === id]).toEqual([clusterId, isOffered, isOffered]);
+});
+
+const isHeld = async ({ db }: DeletionFixture) => (await createRetentionStore(db).oldDatabase()) !== null;
+const named = ["--cluster", "prod"];
+
+it.each<[boolean, string, Story]>([
+  [true, "returns to its datacenter", {}],
+  [true, "gets the named cluster", { flags: named }],
+  [false, "gets no cluster", { older: takenWith({ ID: "server-9" }) }],
+  [false, "gets only a name", { flags: ["--cluster", "unknown"] }],
+  [false, "comes from another folder", { from: "copies", flags: named }],
+])("earlier snapshots are held (%s) if a new archive %s", async (expected, _, story) => {
+  expect(await isHeld(await importNewer(story))).toBe(expected);
+});
+
+type SecondImport = { isTaken?: boolean; from?: string; flags?: string[]; change?: SnapshotChange };
+
+it.each<[string, SecondImport, string | null, boolean]>([
+  ["its servers are known by now", { isTaken: true }, dc1.clusterId, true],
+  [
+    "they are, and another cluster is named",
+    { isTaken: true, flags: ["--cluster", "b"] },
+    dc1.clusterId,
+    true,
+  ],
+  ["only its cluster is named", { flags: named }, dc1.clusterId, false],
+  [
+    "it is in another folder, and its cluster is named",
+    { from: "copies", flags: named },
+    dc1.clusterId,
+    false,
+  ],
+  ["it is in another folder", { isTaken: true, from: "copies" }, null, false],
+  ["nothing more is known", {}, null, false],
+  ["the named cluster doesn't exist", { flags: ["--cluster", "unknown"] }, null, false],
+  ["it has a cluster", { isTaken: true, flags: named, change: { clusterId: "b" } }, "b", false],
+])("a second import labels an archive and its copy if %s", async (_, story, clusterId, isOffered) => {
+  const { isTaken = false, from = "archives", flags = [], change = {} } = story;
+  const fixture = await importNewer({ older: takenWith({ ID: "server-9" }), from });
+  await withRetention(fixture).addCluster("b");
+  await fixture.addDestinations({ a: {} });
+  await fixture.addCopies({ [`${id}@a`]: { clusterId: change.clusterId ?? null } });
+  await fixture.setSnapshot(id, change);
+  if (isTaken) await fixture.setSnapshot("older", takenWith());
+  const { code, out } = await fixture.runImport(flags);
+  const row = (await fixture.store.find(id)) ?? expect.unreachable();
+  const copy = await fixture.copy(`${id}@a`);
+  expect([code, row.clusterId, copy.clusterId, isFoundCopy(row)]).toEqual([
+    0,
+    clusterId,
+    clusterId,
+    isOffered,
+  ]);
+  const isAssigned = clusterId === dc1.clusterId;
+  expect([await isHeld(fixture), out.includes("now assigned to prod/dc1")]).toEqual([isAssigned, isAssigned]);
 });
 
 it("a returned archive displaces nothing, and is held until it is released", async () => {

@@ -383,13 +383,17 @@ describe("killed in the middle", () => {
   });
 });
 
-it("works beside a server that runs, which shows the rows at once", async () => {
+it("works beside a server that runs, which shows the rows at once and then compares them", async () => {
   const snapkeep = await startSnapkeep();
   const folder = newFolder();
   copyTo(folder, "a.snap", 0, 0o600);
-  const { code } = await importFolder(snapkeep.dataFolder, [folder]);
+  copyTo(folder, "b.snap", 1, 0o600);
+  const { code } = await importFolder(snapkeep.dataFolder, [folder, "--cluster", "c-environment"]);
   expect(code).toBe(0);
-  expect(await snapkeep.listRows()).toMatchObject([{ state: "verified", datacenter: "dc1" }]);
+  const row = { state: "verified", datacenter: "dc1" };
+  expect(await snapkeep.listRows()).toMatchObject([row, row]);
+  const compared = { recordChanges: { removed: expect.any(Number) } };
+  await expect.poll(() => snapkeep.listRows()).toMatchObject([compared, row]);
   expect((await snapkeep.execute("audit.verify", {})).state).toBe("intact");
   await snapkeep.stop();
 });

@@ -54,7 +54,7 @@ async function importArchives(local: LocalRuntime, options: ImportOptions, io: C
       const onBytes = (bytes: number) => io.progress.add(folderFile.name, bytes, folderFile.bytes);
       const results = importFile(folderFile, async (name, content) => {
         const stored = await store({ file, name, isInStore, cluster, onBytes }, content);
-        if (isInStore && stored.kind === "imported" && !stored.hasCluster) unassignedCount += 1;
+        if (isInStore && stored.kind !== "bad" && !stored.hasCluster) unassignedCount += 1;
         return stored;
       });
       for await (const result of results) {
@@ -69,15 +69,15 @@ async function importArchives(local: LocalRuntime, options: ImportOptions, io: C
     }
   });
   if (options.format === "text") await io.out.write(`${summaryText(counts)}\n`);
-  if (counts.imported > 0 && cluster?.clusterId === null)
+  if (counts.imported + unassignedCount > 0 && cluster?.clusterId === null)
     await complain(
       io,
-      `No cluster named ${visible(cluster.clusterName)}. The snapshots get this name, but no cluster's retention or destinations apply to them.`,
+      `No cluster named ${visible(cluster.clusterName)}. ${counts.imported > 0 ? "The snapshots get this name, but no cluster's retention or destinations apply to them." : "Connect it, and import again."}`,
     );
   if (unassignedCount > 0 && cluster === null)
     await complain(
       io,
-      `The datacenter of ${countOf(unassignedCount, "archive")} is unknown, so no datacenter offers ${unassignedCount === 1 ? "it" : "them"} for a restore. Look for "imported" in the history.`,
+      `The datacenter of ${countOf(unassignedCount, "archive")} is unknown, so no datacenter offers ${unassignedCount === 1 ? "it" : "them"} for a restore. Connect each cluster, take a snapshot, and import again. If a cluster has new servers, import its files with --cluster.`,
     );
   if (counts.bad + counts.unreadable > 0) return exitCodes.found;
   if (counts.imported + counts.known > 0) return exitCodes.fine;
@@ -106,7 +106,11 @@ async function writeFileResult({ out }: CommandIo, result: FileImport): Promise<
       await out.write(`${name}: imported as ${result.id}, ${result.how}\n`);
       return;
     case "known":
-      await out.write(`${name}: skipped, already in the history as ${result.id}\n`);
+      await out.write(
+        result.assignedTo === undefined
+          ? `${name}: skipped, already in the history as ${result.id}\n`
+          : `${name}: already in the history as ${result.id}, now assigned to ${visible(result.assignedTo)}\n`,
+      );
       return;
     case "bad":
       await out.write(

@@ -167,7 +167,8 @@ export const importCommand = {
   usage: ["FOLDER|FILE", "agent.json"],
   about: `Rebuilds the snapshot history from archives. Every valid archive in FOLDER and its subfolders is imported, whatever its
 name, also from inside of gzip and tar files; all other files are reported. FOLDER can be the archive folder itself: its
-archives keep their location and ID. Archives that are already in the history are skipped, so you can run it again.
+archives keep their location and ID. You can run it again: archives that are already in the history are skipped, or get
+a cluster if they have none.
 
 From a Consul Enterprise snapshot agent configuration, creates a cluster, a schedule and retention rules, and reports
 what was done with each setting.`,

@@ -197,7 +197,8 @@ export function createSummaries(deps: SummariesDeps) {
     for (const { dc, againAtMs } of unsearched.values())
       if (againAtMs <= clock.monotonicMs()) await search(dc);
     if (unsearched.size > 0) noteFailure();
-    if (!isNews && unreadable.size === 0) return;
+    // `snapkeep import` writes from another process, so only the database shows its snapshots.
+    if (!isNews && unreadable.size === 0 && (await store.due(1)).length === 0) return;
     if (await isAllRestoring()) return;
     isNews = false;
     await work().catch((error: unknown) => {

@@ -118,7 +118,7 @@ export function toSnapshotDetail(
   });
 }
 
-function toMeta(json: string): SnapshotDetail["meta"] {
+export function toMeta(json: string): SnapshotDetail["meta"] {
   // The text comes from the archive, so another shape is no fault of the database.
   const parsed = metaSchema.safeParse(parseIfJson(json));
   if (!parsed.success) return null;

@@ -2,40 +2,32 @@ import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import path from "node:path";
 import type { Deletion } from "#core/backup/deletion/index.ts";
-import type { ArchiveFinding, VerifyReport } from "#core/engine/archive/index.ts";
+import type { ArchiveFinding } from "#core/engine/archive/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
-import { serversIn } from "#core/kernel/consul-servers.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { newSnapshotId, snapshotIdOf } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import { createSaveEnd } from "#core/platform/jobs/index.ts";
 import { createMountCheck } from "../checking/mount-check.ts";
-import { returnedRequestLine } from "../found-copy.ts";
-import { createdAtOf } from "../history/rows.ts";
 import { isRemoteOnly } from "../names.ts";
-import { createSnapshotStore } from "../store.ts";
+import { createSnapshotStore, type SnapshotRecord } from "../store.ts";
 import { loadProblemColumn } from "../storing/load-problem.ts";
 import { createOutcomes } from "../storing/outcomes.ts";
 import { storeArchive } from "../storing/store-archive.ts";
-import { accessorBefore } from "./accessor-before.ts";
-import { type ClusterList, createDatacenterFinder } from "./own-datacenter.ts";
+import { type AssignDeps, type AssignOptions, createAssigner } from "./assign.ts";
 import { onlyDatacenter } from "./upload.ts";
 import { noArchive, withArchiveWriter } from "./without-archive.ts";
 
-export type ImportOptions = {
+export type ImportOptions = AssignOptions & {
   /** An absolute path. */
   readonly file: string;
   /** How the history names it. */
   readonly name: string;
   /** Whether nothing else writes to the file, so that it can be linked instead of copied. */
   readonly isScratch: boolean;
-  /** Whether the file is already in the archive folder and can stay there. */
-  readonly isInStore: boolean;
-  /** The cluster that the user has named, if any. */
-  readonly cluster: { clusterId: string | null; clusterName: string } | null;
   readonly byName: string;
   readonly requestId: string;
   readonly correlationId: string;
@@ -49,17 +41,20 @@ export type Imported =
       readonly how: "left" | "linked" | "copied";
       readonly hasCluster: boolean;
     }
-  | { readonly kind: "known"; readonly id: string }
+  | {
+      readonly kind: "known";
+      readonly id: string;
+      readonly hasCluster: boolean;
+      /** The cluster and datacenter that this import has given it. */
+      readonly assignedTo?: string;
+    }
   | { readonly kind: "bad"; readonly findings: readonly ArchiveFinding[] };
 
-type Deps = {
+type Deps = AssignDeps & {
   db: Database;
   archives: ArchiveStore;
   deletion: Pick<Deletion, "removeStray">;
   audit: AuditService;
-  clusters: ClusterList;
-  /** Keeps the snapshots up to now until an administrator releases them. */
-  holdEarlier: () => Promise<void>;
   clock: SeenClock;
   fingerprintKey: string;
   log: Logger;
@@ -85,7 +80,7 @@ export function createImporter(deps: Deps) {
   const outcomes = createOutcomes({ store, clock });
   const mountCheck = createMountCheck({ ...deps, store, mayBeNew: false });
   const saveEnd = createSaveEnd({ db, audit });
-  const findDatacenter = createDatacenterFinder(store, deps.clusters);
+  const assigner = createAssigner(store, deps);
 
   /** A found copy only counts if this very file is its local archive, because another program may delete the copy. */
   async function findDuplicate({ name, isInStore }: ImportOptions, sha256: string) {
@@ -120,14 +115,24 @@ export function createImporter(deps: Deps) {
     return { how: "copied" as const, writer: await archives.create(id) };
   }
 
-  /** Gives a file from the archive folder its datacenter again, if that is certain. */
-  async function returnToDatacenter(row: ReturnType<typeof rowOf>, { meta }: VerifyReport) {
-    const dc = await findDatacenter(serversIn(meta), row.datacenter);
-    if (dc === null) return row;
-    // Retention applies as soon as the row exists, and a pin may have been lost with the previous row.
-    await deps.holdEarlier();
-    const tokenAccessorId = await accessorBefore(store, dc, createdAtOf(meta?.id ?? "") ?? row.takenAt);
-    return { ...row, ...dc, tokenAccessorId, requestLine: returnedRequestLine(row.id) };
+  /** A snapshot has no cluster if it was imported before its cluster was connected. */
+  async function importKnown(
+    row: SnapshotRecord,
+    options: ImportOptions,
+    subject: Omit<AuditSubject, "target">,
+  ): Promise<Imported> {
+    const { id } = row;
+    const assignment = await assigner.forKnown(row, options);
+    if (assignment === null) return { kind: "known", id, hasCluster: row.clusterId !== null };
+    const { clusterId, clusterName, datacenter } = assignment;
+    const assignedTo = datacenter === null ? clusterName : `${clusterName}/${datacenter}`;
+    await saveEnd({
+      subject: { ...subject, target: { id, label: options.name, scopes: [{ clusterId, datacenter }] } },
+      outcome: "ok",
+      text: `assigned to ${assignedTo}`,
+      row: (tx) => store.assign(id, assignment, tx),
+    });
+    return { kind: "known", id, hasCluster: true, assignedTo };
   }
 
   return {
@@ -146,7 +151,7 @@ export function createImporter(deps: Deps) {
           code: "conflict",
           userMessage: `It is in the history as ${duplicate.id}, but the archive folder doesn't have it. Set SNAPKEEP_ARCHIVES as for the server, or copy the file there as ${duplicate.id}.snap.`,
         });
-      if (duplicate !== null) return { kind: "known", id: duplicate.id };
+      if (duplicate !== null) return importKnown(duplicate, options, subject);
       // A server that uses another folder would never find the archive.
       if (!options.isInStore && !deps.mayBeNew) await mountCheck.assertThere();
       const { id, isThere } = await chooseId(options, sha256);
@@ -173,8 +178,8 @@ export function createImporter(deps: Deps) {
       }
       await writer.commit();
       const plainRow = rowOf(options, id, clock, onlyDatacenter(inspection?.datacenters));
-      const row =
-        options.isInStore && options.cluster === null ? await returnToDatacenter(plainRow, report) : plainRow;
+      const assignment = await assigner.forNew({ ...plainRow, metaJson: report.metaJson }, options);
+      const row = { ...plainRow, ...assignment };
       const consulVersion = inspection?.serverVersions.names[0] ?? null;
       const facts = {
         leader: null,

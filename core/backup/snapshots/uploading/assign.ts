@@ -1,0 +1,65 @@
+import { serversIn } from "#core/kernel/consul-servers.ts";
+import { isFoundCopy, returnedRequestLine } from "../found-copy.ts";
+import { createdAtOf, toMeta } from "../history/rows.ts";
+import type { Assignment, SnapshotRecord, SnapshotStore } from "../store.ts";
+import { accessorBefore } from "./accessor-before.ts";
+import { type ClusterList, createDatacenterFinder } from "./own-datacenter.ts";
+
+export type AssignOptions = {
+  /** Whether the file is already in the archive folder and can stay there. */
+  readonly isInStore: boolean;
+  /** The cluster that the user has named, if any. */
+  readonly cluster: { clusterId: string | null; clusterName: string } | null;
+};
+
+export type AssignDeps = {
+  clusters: ClusterList;
+  /** Keeps the snapshots up to now until an administrator releases them. */
+  holdEarlier: () => Promise<void>;
+};
+
+type Archive = Pick<SnapshotRecord, "id" | "datacenter" | "takenAt" | "metaJson" | "requestLine">;
+
+/**
+ * Decides which cluster an imported archive belongs to. Retention applies as soon as it has one, and the pin of a file
+ * in the archive folder may have been lost with its previous row. So the hold always comes first.
+ */
+export function createAssigner(store: SnapshotStore, { clusters, holdEarlier }: AssignDeps) {
+  const findDatacenter = createDatacenterFinder(store, clusters);
+
+  /** Finds the datacenter of a file from the archive folder, if that is certain. */
+  async function returnToDatacenter(archive: Archive): Promise<Assignment | null> {
+    const meta = toMeta(archive.metaJson ?? "");
+    const dc = await findDatacenter(serversIn(meta), archive.datacenter);
+    if (dc === null) return null;
+    const tokenAccessorId = await accessorBefore(store, dc, createdAtOf(meta?.id ?? "") ?? archive.takenAt);
+    const requestLine = isFoundCopy(archive) ? archive.requestLine : returnedRequestLine(archive.id);
+    return { ...dc, tokenAccessorId, requestLine };
+  }
+
+  function inNamedCluster({ datacenter }: Archive, { cluster }: AssignOptions): Assignment | null {
+    if (cluster === null || cluster.clusterId === null) return null;
+    return { clusterId: cluster.clusterId, clusterName: cluster.clusterName, datacenter };
+  }
+
+  async function afterHold(assignment: Assignment | null): Promise<Assignment | null> {
+    if (assignment !== null) await holdEarlier();
+    return assignment;
+  }
+
+  return {
+    /** The changes to the row of an archive that is new to the history. */
+    async forNew(archive: Archive, options: AssignOptions): Promise<Assignment | null> {
+      if (!options.isInStore) return null;
+      return afterHold(
+        options.cluster === null ? await returnToDatacenter(archive) : inNamedCluster(archive, options),
+      );
+    },
+    /** The same for a snapshot in the history. Its archive is in the archive folder, wherever the imported file is. */
+    async forKnown(row: SnapshotRecord, options: AssignOptions): Promise<Assignment | null> {
+      if (row.clusterId !== null) return null;
+      const returned = options.isInStore ? await returnToDatacenter(row) : null;
+      return afterHold(returned ?? inNamedCluster(row, options));
+    },
+  };
+}
