@@ -24,6 +24,7 @@ export function createAzureDriver(
   if ("problem" in access) throw new AppError({ code: "invalid_input", userMessage: `${access.problem}.` });
   const { container, sas } = access;
   const { prefix, caFile } = config;
+  const listedPrefix = asListed(prefix);
   const explain = (error: unknown, verb: string) => explained(error, verb, access, targets.proxies);
   const { client, close } = connect(access, {
     targets,
@@ -69,9 +70,14 @@ export function createAzureDriver(
     },
     async *list(start = "") {
       try {
-        for await (const { name, properties } of blobsUnder(client, `${prefix}${start}`)) {
+        for await (const { name, properties } of blobsUnder(client, `${listedPrefix}${start}`)) {
           const { contentLength: bytes = 0, lastModified: changedAt, accessTier } = properties;
-          yield { name: name.slice(prefix.length), bytes, changedAt, isArchived: accessTier === "Archive" };
+          yield {
+            name: name.slice(listedPrefix.length),
+            bytes,
+            changedAt,
+            isArchived: accessTier === "Archive",
+          };
         }
       } catch (error) {
         throw explain(error, `list ${container}`);
@@ -80,7 +86,7 @@ export function createAzureDriver(
     async tidyUp({ trialPrefix, before }) {
       try {
         // Blobs that the container still locks stay.
-        for await (const { name, properties } of blobsUnder(client, `${prefix}${trialPrefix}`))
+        for await (const { name, properties } of blobsUnder(client, `${listedPrefix}${trialPrefix}`))
           if (properties.lastModified < before)
             await client.deleteBlob(name, { deleteSnapshots: "include" }).catch(() => undefined);
       } catch (error) {
@@ -102,6 +108,17 @@ export function createAzureDriver(
     },
     close,
   };
+}
+
+/**
+ * How the names of the blobs really start. A name travels in the path of a URL, which resolves `./` and `../`, and the
+ * service stores a backslash as a slash. The prefix of a listing is compared as it is.
+ */
+function asListed(prefix: string): string {
+  const escaped = prefix.split("/").map(encodeURIComponent).join("/");
+  // The last letter stands for the rest of a name.
+  const { pathname } = new URL(`https://account/${escaped}x`);
+  return decodeURIComponent(pathname.slice(1, -1)).replaceAll("\\", "/");
 }
 
 async function* blobsUnder(client: ContainerClient, prefix: string) {

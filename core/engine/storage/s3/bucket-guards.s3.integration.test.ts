@@ -136,6 +136,17 @@ it("a listing has only the names that begin as requested", async () => {
   expect(await Readable.from(driver.list("on")).toArray()).toMatchObject([{ name: "one" }]);
 });
 
+it.each([
+  [[{ name: "one" }], "the service drops the slash from names", noFault],
+  [[], "that object belongs to the prefix without the slash", () => respond({ method: "HEAD" }, 404)],
+  [[], "the name with the slash is another object", () => respond({ method: "HEAD" }, 200)],
+])("a prefix with a leading slash lists %j if %s", async (listed, _, fault) => {
+  const { bucket, driver } = await openBucket({ prefix: "/consul/" });
+  await s3.put(bucket, "consul/one", Buffer.from("x"));
+  await fault();
+  expect(await Readable.from(driver.list()).toArray()).toMatchObject(listed);
+});
+
 const hiddenIn = (driver: Awaited<ReturnType<typeof openDriver>>, start: string) =>
   Readable.from(driver.versions?.listHidden(start) ?? []).toArray();
 

@@ -7,7 +7,6 @@ import {
   HeadBucketCommand,
   HeadObjectCommand,
   PutObjectRetentionCommand,
-  paginateListObjectsV2,
 } from "@aws-sdk/client-s3";
 import { dayMs } from "#core/kernel/durations.ts";
 import { AppError } from "#core/kernel/errors.ts";
@@ -18,6 +17,8 @@ import { hasMd5 } from "./content-md5.ts";
 import { explained } from "./explained.ts";
 import { abortOldUploads, removeOldTrials } from "./leftovers.ts";
 import { listHidden } from "./list-hidden.ts";
+import { listObjects } from "./list-objects.ts";
+import { findListedPrefix } from "./listed-prefix.ts";
 import { putInParts } from "./put-in-parts.ts";
 
 type Config = Extract<DriverConfig, { kind: "s3" }>;
@@ -40,6 +41,11 @@ export function createS3Driver(
     Bucket,
     Key: keyOf(name),
     ...(version === null ? {} : { VersionId: version }),
+  });
+  const whereListed = async () => ({
+    Bucket,
+    signal,
+    prefix: await findListedPrefix(client, { Bucket, prefix, signal }),
   });
   const encrypted =
     kmsKeyId === "" ? {} : { ServerSideEncryption: "aws:kms" as const, SSEKMSKeyId: kmsKeyId };
@@ -165,8 +171,8 @@ export function createS3Driver(
       }
     },
     async tidyUp(leftovers) {
-      const where = { Bucket, prefix, signal };
       try {
+        const where = await whereListed();
         const count = await abortOldUploads(client, where, leftovers);
         await removeOldTrials(client, where, leftovers);
         return count;
@@ -176,17 +182,7 @@ export function createS3Driver(
     },
     async *list(start = "") {
       try {
-        const pages = paginateListObjectsV2({ client }, { Bucket, Prefix: keyOf(start) }, untilStopped);
-        for await (const { Contents = [] } of pages)
-          for (const {
-            Key = "",
-            Size: bytes = 0,
-            LastModified: changedAt = new Date(0),
-            StorageClass,
-          } of Contents) {
-            const isArchived = StorageClass === "GLACIER" || StorageClass === "DEEP_ARCHIVE";
-            yield { name: Key.slice(prefix.length), bytes, changedAt, isArchived };
-          }
+        yield* listObjects(client, await whereListed(), start);
       } catch (error) {
         throw explain(error, `list ${Bucket}`);
       }
@@ -203,7 +199,7 @@ export function createS3Driver(
       },
       async *listHidden(start) {
         try {
-          yield* listHidden(client, { Bucket, prefix, signal }, start);
+          yield* listHidden(client, await whereListed(), start);
         } catch (error) {
           throw explain(error, `list the versions in ${Bucket}`);
         }

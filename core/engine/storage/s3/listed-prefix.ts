@@ -1,0 +1,28 @@
+import { HeadObjectCommand, ListObjectsV2Command, type S3Client } from "@aws-sdk/client-s3";
+
+type Where = { Bucket: string; prefix: string; signal: AbortSignal };
+
+/**
+ * How the names of a destination start in a listing. AWS keeps a leading slash. MinIO drops it from the name of an
+ * object, but not from the prefix of a listing, which then finds nothing. On AWS, the prefix without the slash can belong
+ * to another destination, so it only counts if one of its objects can also be read with the slash.
+ */
+export async function findListedPrefix(client: S3Client, { Bucket, prefix, signal }: Where): Promise<string> {
+  const bare = prefix.replace(/^\/+/, "");
+  if (bare === prefix) return prefix;
+  const untilStopped = { abortSignal: signal };
+  const firstIn = async (Prefix: string) =>
+    (await client.send(new ListObjectsV2Command({ Bucket, Prefix, MaxKeys: 1 }), untilStopped)).Contents?.[0];
+  if ((await firstIn(prefix))?.Key?.startsWith(prefix)) return prefix;
+  try {
+    const listed = await firstIn(bare);
+    if (listed?.Key === undefined) return prefix;
+    const Key = `${prefix}${listed.Key.slice(bare.length)}`;
+    const { ETag } = await client.send(new HeadObjectCommand({ Bucket, Key }), untilStopped);
+    return ETag === listed.ETag ? bare : prefix;
+  } catch (error) {
+    // A key can be limited to its own prefix.
+    if (error instanceof Error && ["NotFound", "AccessDenied"].includes(error.name)) return prefix;
+    throw error;
+  }
+}
