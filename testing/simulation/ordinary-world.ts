@@ -167,7 +167,7 @@ export async function startOrdinaryWorld(consul: SingleServer) {
       rmSync(dataFolder, { recursive: true });
       await restoreFromDestination({
         env: readEnv({ ...env, SNAPKEEP_DATA: dataFolder }),
-        config: { kind: "folder", path: from.place },
+        configs: [{ kind: "folder", path: from.place }],
         identities: from.isSealed ? printed : [],
         onBytes: () => undefined,
       });

@@ -66,7 +66,14 @@ export const destination = z.object({
   kind: z.enum(destinationKinds),
   /** The location without secrets. */
   place: z.string(),
-  /** The same as separate fields, as entered. */
+  /**
+   * For `snapkeep backup --restore`: the address, the service's host if the address doesn't tell it, and the whole command
+   * without credentials. null: the settings can't be read.
+   */
+  location: z
+    .object({ address: z.string(), service: z.string().nullable(), restoreCommand: z.string() })
+    .nullable(),
+  /** The location as separate fields, as entered. */
   placeFields: z.record(z.string(), z.string()),
   clusterId: z.string().nullable(),
   datacenter: z.string().nullable(),

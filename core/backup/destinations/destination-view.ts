@@ -1,4 +1,5 @@
 import { locationWords, shownConfig } from "#core/engine/storage/contract.ts";
+import { restoreLocationOf } from "#core/engine/storage/index.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
 import type { Destination, HeldReason } from "./contract.ts";
 import type { Drivers } from "./drivers.ts";
@@ -50,6 +51,7 @@ export function createDestinationView(deps: {
     return {
       ...rest,
       place: config === null ? "unknown" : locationWords(config),
+      location: config && restoreLocationOf(config),
       placeFields: config === null ? {} : shownConfig(config),
       fixed: managed.why(record.id),
       isSealed: drivers.isEncrypted(record),

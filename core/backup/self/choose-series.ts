@@ -33,7 +33,7 @@ export type ChosenBackup = {
 const refusal = (userMessage: string): AppError => new AppError({ code: "invalid_input", userMessage });
 
 /**
- * Finds the backups in a destination. `restore` writes the latest whole one that matches the choice.
+ * Chooses among the backups in a destination. `restore` writes the latest whole one that matches the choice.
  * @throws AppError with an explanation if none can be used.
  */
 export async function chooseSeries(
@@ -41,12 +41,6 @@ export async function chooseSeries(
   { env, identities, installation, until, onBytes }: SeriesChoice,
 ) {
   const all = seriesIn(listed);
-  if (all.length === 0)
-    throw new AppError({
-      code: "not_found",
-      userMessage:
-        `${where} has no backup of Snapkeep's database. Check the folder or prefix: it must be the same as the destination's. ${hiddenFault ?? ""}`.trim(),
-    });
   const marker = await readMarker(opened);
   const secret = env.SNAPKEEP_KEY_LOST === true ? undefined : env.SNAPKEEP_SECRET;
   const key = secret === undefined ? null : createSecretBox(secret);

@@ -1,17 +1,17 @@
 import { parseCopyName } from "#core/backup/destinations/index.ts";
 import { noteInCopy } from "#core/engine/db/index.ts";
-import { type DriverConfig, locationWords } from "#core/engine/storage/contract.ts";
-import { type Listed, openDriver, withOwnRegion } from "#core/engine/storage/index.ts";
+import type { DriverConfig } from "#core/engine/storage/contract.ts";
+import type { Listed } from "#core/engine/storage/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { otherProxies } from "#core/kernel/proxies.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { type ChosenBackup, chooseSeries, type SeriesChoice } from "./choose-series.ts";
 import { createDataFolder } from "./create-data-folder.ts";
+import { findBackups } from "./find-backups.ts";
 import { databaseName, keyName } from "./held.ts";
 import type { ReplacedFiles } from "./move-aside.ts";
 import { restoredKey, restoredNote } from "./restored.ts";
-import { listWithHidden } from "./with-hidden.ts";
 
 export type DestinationRestore = ChosenBackup & {
   dataFolder: string;
@@ -21,22 +21,24 @@ export type DestinationRestore = ChosenBackup & {
   laterCopies: number;
 };
 
-type Options = SeriesChoice & { env: Env; config: DriverConfig };
+type Options = SeriesChoice & {
+  env: Env;
+  /** What the user's address can mean, in the order in which it is tried. */
+  configs: readonly DriverConfig[];
+};
 
 /**
  * Creates a data folder from a backup in a destination. Archives stay there and are downloaded when needed.
  * @throws AppError with an explanation
  */
 export async function restoreFromDestination(options: Options): Promise<DestinationRestore> {
-  const { env, config } = options;
-  const where = locationWords(config);
-  const targets = createTargetPolicy(env.SNAPKEEP_PRIVATE_TARGETS, otherProxies(env));
-  const opened = await openDriver(await withOwnRegion(config, targets), {
-    targets,
-    signal: new AbortController().signal,
-  });
-  const contents = await listWithHidden(opened);
-  const chosen = await chooseSeries({ ...contents, where }, options);
+  const { env, configs } = options;
+  const contents = await findBackups(
+    configs,
+    createTargetPolicy(env.SNAPKEEP_PRIVATE_TARGETS, otherProxies(env)),
+  );
+  const { where } = contents;
+  const chosen = await chooseSeries(contents, options);
   const { dataFolder, names, backup, replaced } = await createDataFolder(
     { env, withArchives: false },
     async (newFiles) => {
@@ -49,7 +51,11 @@ export async function restoreFromDestination(options: Options): Promise<Destinat
   const hiddenCopies = laterCopies([...contents.hidden.values()], new Date(backup.at));
   return {
     ...backup,
-    lines: hiddenCopies === 0 ? backup.lines : [...backup.lines, hiddenCopiesText(hiddenCopies)],
+    lines: [
+      ...contents.lines,
+      ...backup.lines,
+      ...(hiddenCopies === 0 ? [] : [hiddenCopiesText(hiddenCopies)]),
+    ],
     dataFolder,
     replaced,
     hasKey: names.includes(keyName),

@@ -69,7 +69,7 @@ function openFixture() {
     /** @returns the name of the destination in the restored database, and what the user is told. */
     async restore(choice: Partial<SeriesChoice> = {}, env: Record<string, string> = secret) {
       const folder = path.join(fixture, `restored-${++restores}`);
-      const options = { config, identities: [], onBytes: () => undefined, ...choice };
+      const options = { configs: [config], identities: [], onBytes: () => undefined, ...choice };
       try {
         const { lines } = await restoreFromDestination({
           ...options,

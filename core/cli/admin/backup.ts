@@ -2,8 +2,8 @@ import { existsSync } from "node:fs";
 import { stat } from "node:fs/promises";
 import path from "node:path";
 import { keyFileOf } from "#core/engine/db/index.ts";
-import type { DriverConfig } from "#core/engine/storage/contract.ts";
-import { configOfAddress } from "#core/engine/storage/index.ts";
+import { addressingStyles, type DriverConfig } from "#core/engine/storage/contract.ts";
+import { type AddressOptions, configsOfAddress } from "#core/engine/storage/index.ts";
 import { archivesFolderOf, readCommandEnv, withNotedArchives } from "#core/kernel/archives-folder.ts";
 import { type Env, readEnv } from "#core/kernel/env.ts";
 import { fullText, isAppError } from "#core/kernel/errors.ts";
@@ -18,7 +18,7 @@ import {
   writeBackup,
 } from "#core/runtime/index.ts";
 import { readEnvOf } from "../archive-file.ts";
-import { formatOf, names, parseArguments } from "../arguments.ts";
+import { formatOf, names, oneOf, parseArguments } from "../arguments.ts";
 import { backup } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, writeResult } from "../io.ts";
@@ -50,14 +50,19 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   try {
     const identities = readRecoveryKeys(values["recovery-key"]);
     const choice = parseChoice(values);
-    const config = values.restore === true ? await destinationNamed(file) : null;
-    if (config === null && (choice.installation ?? choice.until) !== undefined)
+    const style = values["addressing-style"];
+    const addressingStyle =
+      style === undefined ? undefined : oneOf("addressing-style", style, addressingStyles, "auto");
+    const addressOptions = { prefix: values.prefix, addressingStyle };
+    const configs = values.restore === true ? await destinationsNamed(file, addressOptions) : [];
+    assertFit(addressOptions, configs[0]?.kind);
+    if (configs.length === 0 && (choice.installation ?? choice.until) !== undefined)
       throw new UsageError("--installation and --at only work with --restore and a destination.");
     if (values.restore !== true) return await backUp(options, format, io);
     const restored =
-      config === null
+      configs.length === 0
         ? await restoreBackup(options)
-        : await restoreFromDestination({ env, config, identities, onBytes, ...choice });
+        : await restoreFromDestination({ env, configs, identities, onBytes, ...choice });
     const lines = "laterCopies" in restored ? destinationLines(restored) : restoredLines(restored, options);
     for (const { folder, names: movedNames } of restored.replaced)
       lines.push(
@@ -89,11 +94,21 @@ async function unlistedArchiveLines(env: Env): Promise<string[]> {
   ];
 }
 
-/** The destination that a URL or the path of a folder names. Returns null for a backup file. */
-async function destinationNamed(name: string): Promise<DriverConfig | null> {
-  const config = configOfAddress(name, process.env);
-  if (config !== null || !(await stat(name).catch(nullIfMissing))?.isDirectory()) return config;
-  return { kind: "folder", path: path.resolve(name) };
+/** The destinations that a URL or the path of a folder can mean. Empty for a backup file. */
+async function destinationsNamed(name: string, options: AddressOptions): Promise<DriverConfig[]> {
+  const configs = configsOfAddress(name, process.env, options);
+  if (configs.length > 0 || !(await stat(name).catch(nullIfMissing))?.isDirectory()) return configs;
+  return [{ kind: "folder", path: path.resolve(name) }];
+}
+
+function assertFit(
+  { prefix, addressingStyle }: AddressOptions,
+  kind: DriverConfig["kind"] | undefined,
+): void {
+  if (prefix !== undefined && kind !== "s3" && kind !== "azure")
+    throw new UsageError("--prefix only works with --restore and a bucket or container.");
+  if (addressingStyle !== undefined && kind !== "s3")
+    throw new UsageError("--addressing-style only works with --restore and a bucket.");
 }
 
 function destinationLines(restored: DestinationRestore): string[] {

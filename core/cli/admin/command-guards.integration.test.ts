@@ -138,6 +138,8 @@ it.each([
   ["backup DATA/a.tar DATA/b.tar", "Too many arguments"],
   ["backup DATA/a.tar --rehearsal", "only works with --restore"],
   ["backup DATA --at 2026-01-01", "only work with --restore and a destination"],
+  ["backup --restore DATA --prefix consul", "--prefix only works with --restore and a bucket or container"],
+  ["backup --restore DATA --addressing-style path", "only works with --restore and a bucket"],
   ["backup --restore DATA/a.tar --at 2026-01-01", "only work with --restore and a destination"],
   ["backup --restore DATA/a.tar --installation 1f2e3d4c", "only work with --restore and a destination"],
 ])("%s is a usage error, and writes nothing", async (line, words) => {

@@ -1,4 +1,5 @@
-import { type Command, exitCodesText, textOrJson, toggle, valued } from "./definition.ts";
+import { addressingStyles } from "#core/engine/storage/names.ts";
+import { type Command, choice, exitCodesText, textOrJson, toggle, valued } from "./definition.ts";
 
 // The commands that run and maintain an installation.
 
@@ -73,7 +74,8 @@ runs. An existing FILE is replaced only after the new one is complete.
 
 DESTINATION is a destination of Snapkeep: a folder, s3://bucket/prefix/ or azure://account/container/prefix/. Its latest
 complete backup is restored. Archives are downloaded when they are needed. Credentials, region and endpoint come from AWS_*
-and AZURE_STORAGE_* variables.`,
+and AZURE_STORAGE_* variables. The prefix is read as a folder, or as snapkeep/ if it is empty. If that has no backup, the
+prefix is used as typed.`,
   flags: {
     restore: toggle("restore into SNAPKEEP_DATA, which must have no snapkeep.db"),
     rehearsal: toggle(
@@ -81,6 +83,8 @@ and AZURE_STORAGE_* variables.`,
     ),
     "without-archives": toggle("skip the archives, which make up most of the size"),
     "recovery-key": valued("FILE", "the recovery kit's key file, if the destination is encrypted"),
+    prefix: valued("TEXT", "the destination's exact prefix, instead of the one in DESTINATION; can be empty"),
+    "addressing-style": choice(addressingStyles, "the bucket's addressing style (default auto)"),
     installation: valued(
       "NAME",
       "the installation to restore, as listed by this command (default: the last to use the destination)",

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { type ConfigFields, changedConfig, hasSecret, shownConfig } from "./config-changes.ts";
-import { configOfAddress } from "./driver-address.ts";
+import { configsOfAddress } from "./driver-address.ts";
 import { driverConfig } from "./driver-config.ts";
 
 const accountKey = `${"a".repeat(86)}==`;
@@ -127,13 +127,13 @@ it("a mistake names the field and its limit", () => {
   expect(() => changedConfig(bucket, { lockDays: "9999" })).toThrow(/^"lockDays" must be at most 3650\.$/);
   expect(() => changedConfig(bucket, { region: long })).toThrow("A region can have at most 500 characters.");
   expect(() => changedConfig(bucket, { bucket: " " })).toThrow("A bucket is required.");
-  expect(() => configOfAddress(`s3://acme/${long}`, {})).toThrow(
+  expect(() => configsOfAddress(`s3://acme/${long}`, {})).toThrow(
     ': "prefix" must have at most 500 characters.',
   );
 });
 
 it("AWS_CA_BUNDLE can be a relative path, as for the programs of AWS", () => {
-  expect(configOfAddress("s3://acme/", { AWS_CA_BUNDLE: "ca.pem" })).toMatchObject({
+  expect(configsOfAddress("s3://acme/", { AWS_CA_BUNDLE: "ca.pem" })[0]).toMatchObject({
     caFile: `${process.cwd()}/ca.pem`,
   });
 });

@@ -2,55 +2,79 @@ import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
 import { faultText, readInput } from "#core/kernel/input-words.ts";
 import { sentence } from "#core/kernel/sentence.ts";
+import { accountInAddress, readAccess } from "./azure/access.ts";
 import { type DriverConfig, driverConfig } from "./driver-config.ts";
+import { defaultPrefix } from "./names.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
+/** Settings that an address can't express, or not exactly. */
+export type AddressOptions = { prefix?: string | undefined; addressingStyle?: string | undefined };
 
-/**
- * Parses `s3://bucket/prefix/` or `azure://account/container/prefix/`, and returns null for anything else. Keys, region
- * and endpoint come from the variables of the clouds' own programs.
- * @throws AppError with what is missing.
- */
-export function configOfAddress(address: string, variables: Environment): DriverConfig | null {
-  // Templates of Helm and Nomad leave empty variables.
-  const environment = Object.fromEntries(Object.entries(variables).filter(([, value]) => value?.trim()));
-  const [, scheme, rest = ""] = /^(s3|azure):\/\/(.*)$/i.exec(address.trim()) ?? [];
-  if (scheme === undefined) return null;
-  const parts = rest.split("/").filter((part) => part !== "");
-  const prefixOf = (names: readonly string[]) =>
-    names.length === 0 ? {} : { prefix: `${names.join("/")}/` };
-  if (scheme.toLowerCase() === "s3") {
-    const [bucket, ...names] = parts;
-    return checked(address, {
-      kind: "s3",
-      bucket: bucket ?? "",
-      region: environment.AWS_REGION ?? environment.AWS_DEFAULT_REGION,
-      endpoint: environment.AWS_ENDPOINT_URL_S3 ?? environment.AWS_ENDPOINT_URL,
-      caFile: environment.AWS_CA_BUNDLE && path.resolve(environment.AWS_CA_BUNDLE.trim()),
-      ...prefixOf(names),
-    });
-  }
-  const [account, container, ...names] = parts;
-  const key =
-    environment.AZURE_STORAGE_CONNECTION_STRING ??
-    environment.AZURE_STORAGE_KEY ??
-    environment.AZURE_STORAGE_SAS_TOKEN;
-  const usesIdentity =
-    key === undefined && environment.AZURE_STORAGE_AUTH_MODE?.trim().toLowerCase() === "login";
-  return checked(address, {
-    kind: "azure",
-    account,
-    container,
-    ...(usesIdentity ? { signIn: "identity" } : { key }),
-    ...prefixOf(names),
-  });
+/** The usual reading of the path in an address: a folder, or the default prefix if there is none. */
+export function folderPrefixOf(typed: string): string {
+  const names = typed.split("/").filter((name) => name !== "");
+  return names.length === 0 ? defaultPrefix : `${names.join("/")}/`;
 }
 
-function checked(address: string, typed: unknown): DriverConfig {
-  const read = readInput(driverConfig, typed);
-  if (read.fault === null) return read.data;
-  throw new AppError({
-    code: "invalid_input",
-    userMessage: `${address}: ${sentence(faultText(read.fault))}`,
-  });
+/**
+ * Parses `s3://bucket/prefix` or `azure://account/container/prefix`. Keys, region and endpoint come from the variables
+ * of the clouds' own programs.
+ * @returns what the address can mean: its path as a folder, then as typed. Empty if it isn't such an address.
+ * @throws AppError with what is missing.
+ */
+export function configsOfAddress(
+  address: string,
+  variables: Environment,
+  { prefix, addressingStyle }: AddressOptions = {},
+): DriverConfig[] {
+  // Templates of Helm and Nomad leave empty variables.
+  const environment = Object.fromEntries(Object.entries(variables).filter(([, value]) => value?.trim()));
+  const [, scheme, rest = ""] = /^(s3|azure):\/\/(.*)$/is.exec(address.trim()) ?? [];
+  if (scheme === undefined) return [];
+  const [first, afterFirst] = splitName(rest);
+  const [container, afterContainer] = splitName(afterFirst);
+  const [settings, typed] =
+    scheme.toLowerCase() === "s3"
+      ? [{ ...bucketSettings(first, environment), addressingStyle }, afterFirst]
+      : [{ ...accountSettings(first, environment), container }, afterContainer];
+  const prefixes = new Set(prefix === undefined ? [folderPrefixOf(typed), typed] : [prefix]);
+  const readings = [...prefixes].map((one) => readInput(driverConfig, { ...settings, prefix: one }));
+  const configs = readings.flatMap((read) => (read.fault === null ? [read.data] : []));
+  const fault = readings[0]?.fault;
+  if (configs.length > 0 || !fault) return configs;
+  throw new AppError({ code: "invalid_input", userMessage: `${address}: ${sentence(faultText(fault))}` });
+}
+
+/** The first name of a path, and everything after its slash. */
+function splitName(text: string): [name: string, rest: string] {
+  const [, name = "", rest = ""] = /^\/*([^/]*)\/?(.*)$/s.exec(text) ?? [];
+  return [name, rest];
+}
+
+const bucketSettings = (bucket: string, environment: Environment) => ({
+  kind: "s3",
+  bucket,
+  region: environment.AWS_REGION ?? environment.AWS_DEFAULT_REGION,
+  endpoint: environment.AWS_ENDPOINT_URL_S3 ?? environment.AWS_ENDPOINT_URL,
+  caFile: environment.AWS_CA_BUNDLE && path.resolve(environment.AWS_CA_BUNDLE.trim()),
+});
+
+function accountSettings(name: string, environment: Environment) {
+  const { AZURE_STORAGE_CONNECTION_STRING: connection, AZURE_STORAGE_SERVICE_ENDPOINT: endpoint } =
+    environment;
+  const key = connection ?? environment.AZURE_STORAGE_KEY ?? environment.AZURE_STORAGE_SAS_TOKEN;
+  const usesIdentity =
+    key === undefined && environment.AZURE_STORAGE_AUTH_MODE?.trim().toLowerCase() === "login";
+  // The host can have that variable for another account, and a connection string has its own endpoint.
+  const isAtEndpoint = connection === undefined && endpoint !== undefined && isEndpointOf(name, endpoint);
+  return {
+    kind: "azure",
+    account: isAtEndpoint ? endpoint : name,
+    ...(usesIdentity ? { signIn: "identity" } : { key }),
+  };
+}
+
+function isEndpointOf(name: string, endpoint: string): boolean {
+  const access = readAccess({ account: endpoint, container: "any", key: "sig=any" });
+  return !("problem" in access) && accountInAddress(access) === name;
 }

@@ -3,7 +3,8 @@ import { z } from "zod";
 import { caFileSetting } from "#core/kernel/ca-file.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import { readAccess } from "./azure/access.ts";
-import { addressingStyles, addressOf, styleBefore } from "./s3/address.ts";
+import { addressingStyles, defaultPrefix } from "./names.ts";
+import { serviceOf, styleBefore } from "./s3/address.ts";
 
 const text = (name: string) =>
   z
@@ -14,6 +15,12 @@ const text = (name: string) =>
 /** Accepts `s3.example.com:9000` as an address. Removes a user name and password, which would be ignored. */
 const toAddress = (text: string): string =>
   text === "" ? "" : text.replace(/^(?!https?:\/\/)/i, "https://").replace(/\/\/[^/@]*@/, "//");
+
+/**
+ * Anything that can be one part of an address. The services have their own rules: Google allows underscores, and
+ * Backblaze capitals. The SDK would send the requests for an ARN to another host.
+ */
+const bucketName = /^(?!arn:|\.\.?$)[^\s\p{C}/\\?#%]+$/u;
 
 /** A destination of copies, with the settings of its kind. */
 export const driverConfig = z.discriminatedUnion("kind", [
@@ -27,10 +34,7 @@ export const driverConfig = z.discriminatedUnion("kind", [
   }),
   z.object({
     kind: z.literal("s3"),
-    bucket: text("A bucket").regex(
-      /^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/,
-      "Enter only the bucket name, e.g. acme-consul",
-    ),
+    bucket: text("A bucket").regex(bucketName, "Enter only the bucket name, e.g. acme-consul"),
     region: text("A region").default("us-east-1"),
     /** If empty, AWS. */
     endpoint: z
@@ -43,7 +47,7 @@ export const driverConfig = z.discriminatedUnion("kind", [
         "Enter a URL, e.g. https://s3.example.com",
       )
       .default(""),
-    prefix: z.string().trim().max(500).default("snapkeep/"),
+    prefix: z.string().trim().max(500).default(defaultPrefix),
     /** If empty, the credentials come from the environment: variables, files, or the host's role. */
     accessKeyId: z.string().trim().max(500).default(""),
     secretAccessKey: z.string().trim().max(500).default(""),
@@ -71,7 +75,7 @@ export const driverConfig = z.discriminatedUnion("kind", [
       /** The name of a storage account, or its address. */
       account: z.string().trim().max(2_000).default(""),
       container: z.string().trim().max(2_000).default(""),
-      prefix: z.string().trim().max(500).default("snapkeep/"),
+      prefix: z.string().trim().max(500).default(defaultPrefix),
       /** `identity`: the Entra identity of the Snapkeep host instead of a key. A missing key never implies it. */
       signIn: z.enum(["key", "identity"]).optional(),
       /** An account key, a SAS or a connection string. */
@@ -109,11 +113,8 @@ export function locationWords(config: DriverConfig): string {
   switch (config.kind) {
     case "folder":
       return config.path;
-    case "s3": {
-      const { endpoint } = addressOf(config);
-      const host = endpoint === "" ? "AWS" : new URL(endpoint).host;
-      return `s3://${config.bucket}/${config.prefix} at ${host}`;
-    }
+    case "s3":
+      return `s3://${config.bucket}/${config.prefix} at ${serviceOf(config)}`;
     case "azure": {
       const access = readAccess(config);
       return "problem" in access ? access.problem : `${access.endpoint}/${access.container}/${config.prefix}`;

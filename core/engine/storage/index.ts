@@ -12,8 +12,9 @@ export type {
   RemovableStore,
   Stored,
 } from "./contract.ts";
-export { configOfAddress } from "./driver-address.ts";
+export { type AddressOptions, configsOfAddress } from "./driver-address.ts";
 export { createEncryptingDriver, type DriverKeys, encryptedSuffix } from "./encrypting-driver.ts";
 export { isAnyFolderBlocked, isNoResponse, noResponseText, realFolder } from "./folder-calls.ts";
 export { openDriver, withOwnRegion } from "./open-driver.ts";
 export { createReadOnlyDriver } from "./read-only-driver.ts";
+export { restoreLocationOf } from "./restore-location.ts";

@@ -41,6 +41,12 @@ export function readAccess(
   return complete(merged, typed.signIn === "identity");
 }
 
+/** How `azure://` addresses name an account: by its host, unless it is in the public cloud or in the endpoint's path. */
+export function accountInAddress({ account, endpoint }: AzureAccess): string {
+  const { host, pathname } = new URL(endpoint);
+  return pathname !== "/" || host === `${account}.blob.core.windows.net` ? account : host;
+}
+
 const merge = (first: AzureAccess, second: AzureAccess): AzureAccess => ({
   endpoint: first.endpoint || second.endpoint,
   account: first.account || second.account,

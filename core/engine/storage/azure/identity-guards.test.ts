@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { changedConfig } from "../config-changes.ts";
-import { configOfAddress } from "../driver-address.ts";
+import { configsOfAddress } from "../driver-address.ts";
 import { driverConfig } from "../driver-config.ts";
 import { canReceiveToken } from "./identity.ts";
 
@@ -36,8 +36,8 @@ it("a container that changes to the identity keeps no key", () => {
 
 it("a command only uses the identity if its environment asks for that", () => {
   const address = "azure://acme/consul";
-  expect(() => configOfAddress(address, {})).toThrow("Enter an account key");
-  expect(configOfAddress(address, { AZURE_STORAGE_AUTH_MODE: "login" })).toMatchObject({
+  expect(() => configsOfAddress(address, {})).toThrow("Enter an account key");
+  expect(configsOfAddress(address, { AZURE_STORAGE_AUTH_MODE: "login" })[0]).toMatchObject({
     signIn: "identity",
   });
 });

@@ -25,6 +25,33 @@ describe("the address of a bucket", () => {
     expect(of(typed)).toEqual({ isVirtual, endpoint });
   });
 
+  it("is found in a host name, which has no capitals", () => {
+    expect(of("https://Acme.s3.us-west-004.backblazeb2.com", "Acme").endpoint).toBe(
+      "https://s3.us-west-004.backblazeb2.com",
+    );
+  });
+
+  it.each([
+    [true, ["acme_consul", "Acme-Consul", "tenant:acme", "a"]],
+    [
+      false,
+      [
+        "s3://acme",
+        "acme/consul",
+        "acme consul",
+        "acme?x",
+        "acme#",
+        "a%2F",
+        "a\\b",
+        "..",
+        "arn:aws:s3:::acme",
+      ],
+    ],
+  ])("only needs a name that fits into it (%s): %j", (fits, names) => {
+    for (const bucket of names)
+      expect(driverConfig.safeParse({ kind: "s3", bucket }).success, bucket).toBe(fits);
+  });
+
   it("uses the selected style", () => {
     expect(of("https://s3.example.com", "acme", "virtual").isVirtual).toBe(true);
     expect(of("https://acme.s3.example.com", "acme", "path")).toEqual({

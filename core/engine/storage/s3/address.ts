@@ -1,5 +1,5 @@
-/** The names of the AWS command line. */
-export const addressingStyles = ["auto", "virtual", "path"] as const;
+import type { addressingStyles } from "../names.ts";
+
 type AddressingStyle = (typeof addressingStyles)[number];
 type Named = { bucket: string; endpoint: string; addressingStyle: AddressingStyle };
 
@@ -22,7 +22,8 @@ export function addressOf({ bucket, endpoint, addressingStyle }: Named): {
 } {
   if (endpoint === "" || addressingStyle === "path") return { endpoint, isVirtual: endpoint === "" };
   const url = new URL(endpoint);
-  const rest = url.hostname.startsWith(`${bucket}.`) ? url.hostname.slice(bucket.length + 1) : null;
+  const inHost = `${bucket.toLowerCase()}.`;
+  const rest = url.hostname.startsWith(inHost) ? url.hostname.slice(inHost.length) : null;
   const isVirtual =
     addressingStyle === "virtual" ||
     virtualOnly.test(url.hostname) ||
@@ -30,6 +31,12 @@ export function addressOf({ bucket, endpoint, addressingStyle }: Named): {
   if (isVirtual && rest !== null) url.hostname = rest;
   if (url.pathname.replace(/\/$/, "") === `/${bucket}`) url.pathname = "/";
   return { endpoint: url.href.replace(/\/$/, ""), isVirtual };
+}
+
+/** The host of a bucket's service, for users. */
+export function serviceOf(bucket: Named): string {
+  const { endpoint } = addressOf(bucket);
+  return endpoint === "" ? "AWS" : new URL(endpoint).host;
 }
 
 /** Before there were styles, the bucket was always in the path. Existing copies stay there. */

@@ -1,0 +1,39 @@
+import { type DriverConfig, locationWords } from "#core/engine/storage/contract.ts";
+import { openDriver, withOwnRegion } from "#core/engine/storage/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import { seriesIn } from "./series.ts";
+import { listWithHidden } from "./with-hidden.ts";
+
+/**
+ * Opens the first of these locations that has a backup, even an unusable one: the next location can belong to another
+ * destination. For the same reason, a location that can't be listed ends the search.
+ * @returns `lines`: what the user should know about the choice.
+ * @throws AppError if there is no backup.
+ */
+export async function findBackups(configs: readonly DriverConfig[], targets: TargetPolicy) {
+  const empty: string[] = [];
+  let hiddenFault: string | null = null;
+  for (const config of configs) {
+    const where = locationWords(config);
+    const { signal } = new AbortController();
+    const contents = await listWithHidden(
+      await openDriver(await withOwnRegion(config, targets), { targets, signal }),
+    );
+    if (seriesIn(contents.listed).length > 0) {
+      const lines = empty.map((other) => `Found no backup in ${other}, so Snapkeep used ${where}.`);
+      return { ...contents, where, lines };
+    }
+    contents.opened.close();
+    empty.push(where);
+    hiddenFault ??= contents.hiddenFault;
+  }
+  const [first, ...others] = empty;
+  const sentences = [
+    `${first} has no backup of Snapkeep's database.`,
+    ...others.map((other) => `Neither has ${other}.`),
+    "Check the folder or prefix: it must be the same as the destination's.",
+    ...(hiddenFault === null ? [] : [hiddenFault]),
+  ];
+  throw new AppError({ code: "not_found", userMessage: sentences.join(" ") });
+}

@@ -1,0 +1,76 @@
+import { shellQuote } from "#core/kernel/words.ts";
+import { accountInAddress, readAccess } from "./azure/access.ts";
+import { folderPrefixOf } from "./driver-address.ts";
+import type { DriverConfig } from "./driver-config.ts";
+import { addressOf, serviceOf } from "./s3/address.ts";
+
+export type RestoreLocation = {
+  /** As `snapkeep backup --restore` accepts it. */
+  address: string;
+  /** The host, if the address doesn't tell it. */
+  service: string | null;
+  /** For a shell, without credentials. Unlike the address, it can't also mean another prefix. */
+  restoreCommand: string;
+};
+
+type Parts = { root: string; prefix: string; variables: Record<string, string>; flags: string[] };
+
+/** How to restore Snapkeep from a destination. `configsOfAddress` reads the result. */
+export function restoreLocationOf(config: DriverConfig): RestoreLocation | null {
+  switch (config.kind) {
+    case "folder":
+      return { address: config.path, service: null, restoreCommand: commandFor(config.path) };
+    case "s3":
+      return toLocation(bucketParts(config), serviceOf(config));
+    case "azure":
+      return containerLocation(config);
+    default:
+      return config satisfies never;
+  }
+}
+
+const commandFor = (address: string): string => `snapkeep backup --restore ${shellQuote(address)}`;
+
+function toLocation({ root, prefix, variables, flags }: Parts, service: string | null): RestoreLocation {
+  const address = `${root}${prefix}`;
+  const words = [
+    ...Object.entries(variables).map(([name, value]) => `${name}=${shellQuote(value)}`),
+    // With "=", a prefix can start with a dash.
+    folderPrefixOf(prefix) === prefix
+      ? commandFor(address)
+      : `${commandFor(root)} --prefix=${shellQuote(prefix)}`,
+    ...flags,
+  ];
+  return { address, service, restoreCommand: words.join(" ") };
+}
+
+function bucketParts(config: DriverConfig & { kind: "s3" }): Parts {
+  const { bucket, prefix, endpoint, region, addressingStyle } = config;
+  const [own, automatic] = [addressOf(config), addressOf({ ...config, addressingStyle: "auto" })];
+  const isAutomatic =
+    own.isVirtual === automatic.isVirtual && own.endpoint.replace(/\/$/, "") === automatic.endpoint;
+  return {
+    root: `s3://${bucket}/`,
+    prefix,
+    variables: {
+      ...(endpoint !== "" && { AWS_ENDPOINT_URL: endpoint }),
+      // Not every service names the region of a bucket, and some of AWS's regions have endpoints of their own.
+      ...(region !== "us-east-1" && { AWS_REGION: region }),
+    },
+    flags: isAutomatic ? [] : [`--addressing-style=${addressingStyle}`],
+  };
+}
+
+function containerLocation(config: DriverConfig & { kind: "azure" }): RestoreLocation | null {
+  const access = readAccess(config);
+  if ("problem" in access) return null;
+  const { endpoint, container } = access;
+  const name = accountInAddress(access);
+  const isImplied = [`https://${name}`, `https://${name}.blob.core.windows.net`].includes(endpoint);
+  const variables = {
+    ...(!isImplied && { AZURE_STORAGE_SERVICE_ENDPOINT: endpoint }),
+    ...(config.signIn === "identity" && { AZURE_STORAGE_AUTH_MODE: "login" }),
+  };
+  const parts = { root: `azure://${name}/${container}/`, prefix: config.prefix, variables, flags: [] };
+  return toLocation(parts, isImplied ? null : new URL(endpoint).host);
+}
