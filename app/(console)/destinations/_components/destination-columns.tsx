@@ -56,22 +56,30 @@ export const destinationColumns: readonly Column<Destination | Host>[] = [
   column("Last verified", LastVerified),
 ];
 
-function Name({ icon, location, children }: { icon: ReactNode; location: string; children: ReactNode }) {
+type NameProps = {
+  icon: ReactNode;
+  location: string;
+  service?: string | null | undefined;
+  children: ReactNode;
+};
+
+function Name({ icon, location, service, children }: NameProps) {
   return (
     <div className={css.name}>
       {icon}
       <div className="grow">
         {children}
         <small className="t3 mono">{location}</small>
+        {service && <small className="t3">at {service}</small>}
       </div>
     </div>
   );
 }
 
-function DestinationName({ destination: { name, kind, place: location, lostWith, enabled, hold } }: Props) {
+function DestinationName({ destination: { name, kind, location, lostWith, enabled, hold } }: Props) {
   const Icon = kind === "folder" ? IconFolder : IconBucket;
   return (
-    <Name icon={<Icon aria-hidden />} location={location}>
+    <Name icon={<Icon aria-hidden />} location={location?.address ?? unknownText} service={location?.service}>
       <b className="med">{name}</b>
       {!enabled && <b className="c-warn med"> Disabled</b>}
       {hold !== null && <b className="c-warn med"> {heldWords(hold.reason)}</b>}

@@ -22,6 +22,7 @@ import { KeyPolicy } from "./key-policy.tsx";
 import { LocationFields, rareFieldNames } from "./location-fields.tsx";
 import { LockDate } from "./lock-date.tsx";
 import { isLocked, LockFields } from "./lock-fields.tsx";
+import { PrefixField } from "./prefix-field.tsx";
 import { RemoveLocalField } from "./remove-local-field.tsx";
 
 export type DestinationSuggestion = Pick<Destination, "name" | "kind">;
@@ -202,6 +203,14 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...pro
         sub={`${kind === "s3" ? "Object Lock, " : ""}datacenter, retention and more`}
         mustOpen={isUnusual || isAboutAdvanced(save.error)}
       >
+        {kind !== "folder" && (
+          <PrefixField
+            value={typed.prefix ?? ""}
+            onChange={(prefix) => setTyped({ ...typed, prefix })}
+            saved={saved?.placeFields.prefix}
+            isNew={saved === null}
+          />
+        )}
         <LocationFields {...location} isRare />
         {kind === "s3" && Boolean(typed.endpoint) && (
           <AddressingField

@@ -19,7 +19,6 @@ const fields: Record<DestinationKind, readonly Field[]> = {
     { name: "accessKeyId", label: "Access key", placeholder: "from the environment" },
     { name: "secretAccessKey", label: "Secret key", secret: true },
     { name: "endpoint", label: "Endpoint (leave empty for AWS)", placeholder: "https://s3.example.com" },
-    { name: "prefix", label: "Prefix", placeholder: "snapkeep/", rare: true },
     { name: "sessionToken", label: "Session token (only for temporary keys)", secret: true, rare: true },
     { name: "kmsKeyId", label: "KMS key, optional", rare: true },
     caFile,
@@ -27,15 +26,17 @@ const fields: Record<DestinationKind, readonly Field[]> = {
   azure: [
     { name: "account", label: "Storage account", placeholder: "acmebackups" },
     { name: "container", label: "Container", placeholder: "consul" },
-    { name: "prefix", label: "Prefix", placeholder: "snapkeep/", rare: true },
     { name: "key", label: "SAS token, account key or connection string", secret: true },
     caFile,
   ],
 };
 
-export const rareFieldNames: readonly string[] = Object.values(fields)
-  .flat()
-  .flatMap(({ name, rare }) => (rare ? [name] : []));
+export const rareFieldNames: readonly string[] = [
+  "prefix",
+  ...Object.values(fields)
+    .flat()
+    .flatMap(({ name, rare }) => (rare ? [name] : [])),
+];
 
 type Props = {
   kind: DestinationKind;

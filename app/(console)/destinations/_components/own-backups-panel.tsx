@@ -2,6 +2,7 @@
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { Dialog } from "#app/_ui/dialogs/use-dialog.ts";
+import { CliStrip } from "#app/_ui/layout/cli-strip.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
@@ -56,7 +57,29 @@ export function OwnBackupsPanel({ dialog }: { dialog: Dialog<OpenDestinationDial
         rowKey={({ id }) => id}
         below={(destination) => reasonOf(destination, dialog)}
       />
+      <RestoreCommands destinations={shown} />
     </Panel>
+  );
+}
+
+/** The console is lost with its host, so these commands have to be stored somewhere else. */
+function RestoreCommands({ destinations }: { destinations: readonly Destination[] }) {
+  const commands = destinations.flatMap(({ id, name, backup, location, isSealed }) =>
+    backup === null || location === null
+      ? []
+      : [{ id, name, command: `${location.restoreCommand}${isSealed ? " --recovery-key kit.txt" : ""}` }],
+  );
+  if (commands.length === 0) return null;
+  return (
+    <PanelBody className="stack" style={{ gap: 8 }}>
+      <p className="t2">
+        To restore Snapkeep, set the destination's credentials and run its command. Save it outside the
+        Snapkeep host.
+      </p>
+      {commands.map(({ id, name, command }) => (
+        <CliStrip key={id} command={command} label={`Copy the restore command for ${name}`} />
+      ))}
+    </PanelBody>
   );
 }
 
