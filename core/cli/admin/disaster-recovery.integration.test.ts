@@ -168,7 +168,9 @@ describe.each(["2. Restore", "With Consul alone"])("docs/disaster-recovery.md, %
     const { code } = block;
     if (code.includes("snapkeep import")) {
       await startSnapkeepOnce(path.join(folder, "data"));
-      return `export ARCHIVES=${left.archives} SNAPKEEP_ARCHIVES=${left.archives} SNAPKEEP_DATA=data\n${code}`;
+      const exports = withOwnValues(block, { ARCHIVES: left.archives });
+      const command = code.replace(/^export .*\n/gm, "");
+      return `${exports} SNAPKEEP_ARCHIVES=${left.archives} SNAPKEEP_DATA=data\n${command}`;
     }
     if (code.includes("snapkeep restore")) return `${code} --confirm dc1`;
     if (code.includes("$SNAPSHOT")) return `SNAPSHOT=${left.archives}/${left.newestId}.snap\n${code}`;
