@@ -7,6 +7,7 @@ const longest = [
   "core/runtime/instances/two-instances",
   "core/monitoring/datacenters/outages/outage",
   "core/backup/self/destinations",
+  "core/backup/destinations/copying/hanging-folders",
   "server/api",
   "core/cli/restore/restore",
   "server/entry-points",
