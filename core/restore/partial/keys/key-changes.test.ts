@@ -9,6 +9,7 @@ const at = (index: number, value = "wanted"): LiveKey => ({
   flags: "0",
   value: Buffer.from(value),
   session: "",
+  lockIndex: 0,
 });
 const done = (index: number) => ({ kind: "done", index });
 

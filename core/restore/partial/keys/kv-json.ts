@@ -7,6 +7,8 @@ export type LiveKey = {
   value: Buffer;
   /** The session that holds its lock; empty: none. */
   session: string;
+  /** How often a session has acquired it. */
+  lockIndex: number;
 };
 export type KeyState = { value: Buffer; flags: string };
 
@@ -15,6 +17,7 @@ const entry = z.object({
   Flags: z.string(),
   Value: z.string().nullish(),
   Session: z.string().nullish(),
+  LockIndex: z.number(),
   ModifyIndex: z.number(),
 });
 
@@ -27,8 +30,8 @@ export function parseKey(text: string): { key: string; live: LiveKey } {
 
 function toLive(kv: z.output<typeof entry>): { key: string; live: LiveKey } {
   const value = Buffer.from(kv.Value ?? "", "base64");
-  const { ModifyIndex: index, Flags: flags } = kv;
-  return { key: kv.Key, live: { index, flags, value, session: kv.Session ?? "" } };
+  const { ModifyIndex: index, Flags: flags, LockIndex: lockIndex } = kv;
+  return { key: kv.Key, live: { index, flags, value, session: kv.Session ?? "", lockIndex } };
 }
 
 export function parseKeyList(text: string): LiveKey | null {

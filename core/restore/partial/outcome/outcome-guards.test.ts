@@ -29,10 +29,11 @@ it.each([
 });
 
 it.each([
-  ["other flags", false, "", 42n],
-  ["a session", true, "id", 0n],
-  ["the flags of a lock", true, "", 0x2ddccbc058a50c18n],
-  ["the flags of a semaphore", true, "", 0xe0f69a2baa414de0n],
-])("a key with %s is left out as a lock: %s", (_, isLeftOut, session, flags) => {
-  expect(isLock({ session, flags: String(flags) })).toBe(isLeftOut);
+  ["other flags and an earlier session", false, "", 42n, 1],
+  ["a session", true, "id", 0n, 1],
+  ["the flags of a lock and an earlier session", true, "", 0x2ddccbc058a50c18n, 1],
+  ["only the flags of a lock", false, "", 0x2ddccbc058a50c18n, 0],
+  ["the flags of a semaphore", true, "", 0xe0f69a2baa414de0n, 0],
+])("a key with %s is left out as a lock: %s", (_, isLeftOut, session, flags, lockIndex) => {
+  expect(isLock({ session, flags: String(flags), lockIndex })).toBe(isLeftOut);
 });

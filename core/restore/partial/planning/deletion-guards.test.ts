@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { whyKeyStays } from "./plan-deletions.ts";
 
-const live = { index: 1, flags: "0", value: Buffer.from("1"), session: "" };
+const live = { index: 1, flags: "0", value: Buffer.from("1"), session: "", lockIndex: 0 };
 const large = { ...live, value: Buffer.alloc(400_000) };
 
 it.each([

@@ -109,7 +109,7 @@ export async function readWanted(
       value,
       bytes: bytes.length,
       digest: digestOf(bytes),
-      isLock: isLock({ session: record.session, flags: value.flags }),
+      isLock: isLock({ session: record.session, flags: value.flags, lockIndex: record.lockIndex }),
     });
   };
   const other = (record: OtherRecord): void => {

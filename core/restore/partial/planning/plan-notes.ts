@@ -41,7 +41,7 @@ const leftOut = (names: readonly string[], why: string): string =>
   `${keys(names.length, "is", "are")} not included, ${why}: ${quotedNames(names)}.`;
 
 export const locksNote = (locks: readonly string[]): string =>
-  `${leftOut(locks, "because locks aren't data")} A key counts as a lock if a session holds it now or in the snapshot, or if it is one of Consul's lock or semaphore keys. To restore a lock anyway, select it by its full name.`;
+  `${leftOut(locks, "because locks aren't data")} A key counts as a lock if a session holds it now or in the snapshot, or if it is a released lock or a semaphore of Consul. To restore a lock anyway, select it by its full name.`;
 
 /** Describes what the plan leaves out and what users might not expect, one sentence each. */
 export function toNotes(notes: PlanNotes): string[] {

@@ -16,6 +16,13 @@ async function lock(target: ConsulTarget, key: string, value: string): Promise<s
   expect(await callConsul(target, "PUT", `/v1/kv/${key}?acquire=${ID}`, value)).toBe(true);
   return ID;
 }
+const lockFlag = String(0x2ddccbc058a50c18n);
+/** Leaves a key as `consul lock` does. */
+async function lockAndRelease(target: ConsulTarget, key: string, value: string): Promise<void> {
+  const session = await lock(target, key, value);
+  const release = `/v1/kv/${key}?release=${session}&flags=${lockFlag}`;
+  expect(await callConsul(target, "PUT", release, value)).toBe(true);
+}
 const named = (key: string) => ({ keyId: Buffer.from(key).toString("base64url") });
 
 let fixture: PartialRestoreFixture;
@@ -23,7 +30,11 @@ beforeAll(async () => {
   fixture = await openPartialRestoreFixture(async (target) => {
     await writeKeys(target, [
       ...["db/config", "db/later", "late/key"].map((key) => ({ key, value: "old" })),
-      { key: "db/.lock", value: "old", flags: String(0x2ddccbc058a50c18n) },
+      ...["changed", "deleted", "locked"].map((key) => ({
+        key: `libkv/${key}`,
+        value: "old",
+        flags: lockFlag,
+      })),
       { key: "db/.semaphore", value: "old", flags: String(0xe0f69a2baa414de0n) },
       ...["core/keyring", "core/seal-config", "logical/a"].map((key) => ({
         key: `safe/${key}`,
@@ -31,6 +42,7 @@ beforeAll(async () => {
       })),
     ]);
     for (const key of ["db/leader", "db/member"]) await lock(target, key, "old");
+    await lockAndRelease(target, "db/.lock", "old");
   });
 });
 afterAll(() => fixture?.close());
@@ -51,6 +63,18 @@ describe("locks", () => {
     expect(now).toEqual(["db/config old", "db/later new", "db/leader new"]);
     const missing = await fixture.plan([{ prefix: "db/", onlyMissing: true }]);
     expect((await fixture.apply(missing.id)).outcomeText).toBe("There was nothing to restore.");
+  });
+
+  it("don't include keys that have their flag, but were never held", async () => {
+    await deleteTree(fixture.target, "libkv/");
+    await writeKeys(fixture.target, [{ key: "libkv/changed", value: "new", flags: lockFlag }]);
+    await lockAndRelease(fixture.target, "libkv/locked", "new");
+    await fixture.apply((await fixture.plan([{ prefix: "libkv/" }])).id);
+    expect(Object.fromEntries(await readTree(fixture.target, "libkv/"))).toMatchObject({
+      "libkv/changed": { value: Buffer.from("old"), flags: lockFlag },
+      "libkv/deleted": { value: Buffer.from("old"), flags: lockFlag },
+      "libkv/locked": { value: Buffer.from("new") },
+    });
   });
 
   it("are skipped if they are taken after the plan, also with the same value", async () => {
