@@ -1,15 +1,23 @@
 import type { Metadata } from "next";
 import { alertsQuery } from "#app/_client/alert-queries.ts";
 import { clustersQuery } from "#app/_client/cluster-queries.ts";
-import { Prefetch } from "#app/_server/prefetch.tsx";
+import { Prefetch, prefetched } from "#app/_server/prefetch.tsx";
 import { approvalsQuery } from "../schedules/index.ts";
 import { ClustersView } from "./_components/clusters-view.tsx";
+import { emptyFoldersQuery } from "./queries.ts";
 
 export const metadata: Metadata = { title: "Clusters" };
 
+async function folderQueries() {
+  const clusters = (await prefetched(clustersQuery))?.clusters ?? [];
+  return clusters
+    .filter(({ watchedFolders }) => watchedFolders.length > 0)
+    .map(({ id, watchedFolders }) => emptyFoldersQuery(id, watchedFolders.join("\n")));
+}
+
 export default function ClustersPage() {
   return (
-    <Prefetch queries={[clustersQuery, approvalsQuery, alertsQuery]}>
+    <Prefetch queries={[clustersQuery, approvalsQuery, alertsQuery, folderQueries()]}>
       <ClustersView />
     </Prefetch>
   );

@@ -105,6 +105,14 @@ export const suggestedFolders = z.object({
 });
 export type SuggestedFolders = z.infer<typeof suggestedFolders>;
 
+export const emptyFoldersInput = suggestFoldersInput.extend({
+  /** One per line. */
+  folders: z.string().max(12_000),
+});
+/** Those without keys in the latest snapshot of every datacenter. Also empty if that is unknown. */
+export const emptyFolders = z.object({ folders: z.array(z.string()) });
+export type EmptyFolders = z.infer<typeof emptyFolders>;
+
 export const changeInput = z.object({ id: z.string().min(1).max(60) });
 /** `change` is null for a few seconds until the snapshot has been compared, and for snapshots that aren't good. */
 export const changeAnswer = z.object({ change: snapshotChange.nullable() });

@@ -69,3 +69,11 @@ export const bestKeysFirst =
   (a: Hit, b: Hit): number =>
     Number(b.text.startsWith(q)) - Number(a.text.startsWith(q)) ||
     Number(b.missing !== null) - Number(a.missing !== null);
+
+/**
+ * The key prefixes that watched folders stand for. `consul kv` drops a leading slash, but a transaction can write a key
+ * that has one, so both spellings count. A lone slash doesn't become all keys.
+ */
+export const watchedPrefixes = (folders: readonly string[]): string[] => [
+  ...new Set(folders.flatMap((folder) => [folder, folder.trim().replace(/^\/+/, "") || folder])),
+];

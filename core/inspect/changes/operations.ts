@@ -5,6 +5,8 @@ import {
   changeInput,
   changesInput,
   changesPage,
+  emptyFolders,
+  emptyFoldersInput,
   findKeysInput,
   foundKeys,
   suggestedFolders,
@@ -47,6 +49,17 @@ export function createChangeOperations(deps: {
       ...reading,
       target: () => ({ kind: "snapshot", id: null, label: "snapshots" }),
       run: (context, { clusterId }) => changes.suggestFolders(clusterId, context.reach),
+    }),
+    "changes.findEmptyFolders": operation({
+      api: ["GET /empty-folders", "Find out in which of these folders no datacenter of a cluster has keys"],
+      uses: "contents",
+      input: emptyFoldersInput,
+      output: emptyFolders,
+      ...reading,
+      target: () => ({ kind: "snapshot", id: null, label: "snapshots" }),
+      run: async ({ reach }, { clusterId, folders }) => ({
+        folders: await changes.findEmptyFolders(clusterId, folders.split("\n").filter(Boolean), reach),
+      }),
     }),
     "changes.findKeys": operation({
       api: ["GET /keys", "Find keys in the latest snapshots, removed ones included"],

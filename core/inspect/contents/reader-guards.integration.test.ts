@@ -88,6 +88,20 @@ describe.each<[...OperationCall, string]>([
   });
 });
 
+describe("changes.findEmptyFolders", () => {
+  const empty = ["gone/", "App/", "app/*", "/"];
+  const folders = ["app/", "/app/", " app/\r", "", "leases/", ...empty].join("\n");
+
+  it.each<[string, string[], UserCaller, string]>([
+    ["a viewer of the cluster", empty, userWith("viewer", { clusterId, datacenter: null }), clusterId],
+    ["an administrator of one datacenter", [], userWith("administrator", dc2), clusterId],
+    ["an administrator, for a cluster without snapshots", [], userWith("administrator"), "c-other"],
+  ])("tells %s that no datacenter has keys in %j", async (_, expected, user, id) => {
+    const answer = await snapkeep.execute("changes.findEmptyFolders", { clusterId: id, folders }, user);
+    expect(answer.folders).toEqual(expected);
+  });
+});
+
 it("changes.list tells an administrator of another datacenter no counts either", async () => {
   // This snapshot now counts as waiting for its summary.
   await askRecords(

@@ -18,6 +18,7 @@ import { PendingApprovals } from "../../schedules/index.ts";
 import { AddressNotes } from "./address-notes.tsx";
 import type { ClusterAct } from "./cluster-menu.tsx";
 import { ClusterTable } from "./cluster-table.tsx";
+import { EmptyFoldersNote } from "./empty-folders-note.tsx";
 import { useEditLink } from "./use-edit-link.ts";
 
 // Each has its own boundary, because next/dynamic would otherwise hide the whole page while loading.
@@ -60,6 +61,9 @@ export function ClustersView() {
       />
       <PendingApprovals />
       <AddressNotes />
+      {rows?.map(({ id, name, watchedFolders }) => (
+        <EmptyFoldersNote key={id} clusterId={id} clusterName={name} folders={watchedFolders.join("\n")} />
+      ))}
       {clusters.error !== null && rows === undefined && (
         <ErrorPanel
           title="Could not load clusters"

@@ -1,10 +1,12 @@
 "use client";
 import { Switch, Textarea } from "@mantine/core";
+import { useDebouncedValue } from "@mantine/hooks";
 import { useRef } from "react";
 import { WholeNumber } from "#app/_ui/controls/whole-number.tsx";
 import type { ClusterDraft } from "./cluster-draft.ts";
 import type { FieldErrors } from "./cluster-fields.tsx";
 import css from "./cluster-form.module.css";
+import { EmptyFoldersNote } from "./empty-folders-note.tsx";
 import { SuggestedFolders } from "./suggested-folders.tsx";
 
 type Props = {
@@ -15,10 +17,13 @@ type Props = {
   errors: FieldErrors;
 };
 
+const typingPauseMs = 500;
+
 /** When missing records raise an alert. */
 export function RemovalFields({ clusterId, draft, onChange, errors }: Props) {
   const { removalPercent, watchedFolders } = draft;
   const folders = useRef<HTMLTextAreaElement>(null);
+  const [typedFolders] = useDebouncedValue(watchedFolders, typingPauseMs);
   return (
     <>
       <WholeNumber
@@ -50,6 +55,7 @@ export function RemovalFields({ clusterId, draft, onChange, errors }: Props) {
         classNames={{ input: css.pem ?? "" }}
         onChange={(event) => onChange({ ...draft, watchedFolders: event.currentTarget.value })}
       />
+      {clusterId !== undefined && <EmptyFoldersNote clusterId={clusterId} folders={typedFolders} />}
       {clusterId !== undefined && removalPercent > 0 && (
         <SuggestedFolders
           field={folders}

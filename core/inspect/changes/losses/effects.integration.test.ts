@@ -84,7 +84,7 @@ describe("a channel", () => {
 
   it("gets one young key that was deleted in a watched folder, but no overwritten one and no lock", async () => {
     const usual = await channel("usual");
-    await save({ watchedFolders: ["payments/"] });
+    await save({ watchedFolders: ["/payments/"] });
     await take(6 * dayMs);
     await fill("payments/new/", 1);
     await call("PUT", "kv/payments/limits/0", "overwritten");

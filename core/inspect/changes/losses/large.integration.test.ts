@@ -202,7 +202,7 @@ it("checks a watched folder separately, and nothing if it is turned off", async 
   if (cluster === undefined) throw new Error("There is a cluster.");
   const { id, name, addresses } = cluster;
   const save = (more: object) => snapkeep.execute("clusters.update", { id, name, addresses, ...more });
-  expect(await save({ watchedFolders: ["config/"] })).toMatchObject({ watchedFolders: ["config/"] });
+  expect(await save({ watchedFolders: ["/config/"] })).toMatchObject({ watchedFolders: ["/config/"] });
   await snapkeep.runtime.summarize();
   await empty("config/");
   await take(60 * minuteMs);

@@ -11,6 +11,7 @@ import {
   unreadableIndex,
 } from "../losses/inventory.ts";
 import type { Taken } from "../losses/store.ts";
+import { watchedPrefixes } from "../names.ts";
 import type { AddLossesDeps } from "./add-losses.ts";
 import type { Observation, OpenSnapshot, OwnDeletions, OwnRestore } from "./observation.ts";
 import { createPrimaries, type PrimaryDeps } from "./primaries.ts";
@@ -46,7 +47,7 @@ export function createObserver(deps: ObserverDeps, stopping: AbortSignal) {
       ...dc,
       clusterName: name,
       percent: removalPercent,
-      watchedFolders,
+      watchedFolders: watchedPrefixes(watchedFolders),
       primary: await primaryOf(dc),
       at,
       base: base && index && { ...base, index, counts: (await usualCounts.countsOf(base.id)) ?? {} },
