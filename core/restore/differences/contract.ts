@@ -4,7 +4,7 @@ import { planInput, restorableKinds } from "#core/restore/partial/contract.ts";
 
 /**
  * What became of a record after its datacenter went back. `lost`: the snapshot's write is missing, and nothing has replaced
- * it. `unsure`: it may have been changed since. `rewritten`: it was written again since.
+ * it. `unsure`: it may have been changed since. `rewritten`: it was written again since, or after the picked change.
  */
 const fate = z.enum(["lost", "unsure", "rewritten"]);
 export type Fate = z.infer<typeof fate>;
@@ -18,7 +18,7 @@ const differenceGroup = z.object({
   title: z.string(),
   /** Whether it is in the focus. A folder has a second group for its other differences. */
   isPreselected: z.boolean(),
-  /** Only in the view of lost writes. */
+  /** Every group of lost writes has one. With `changedIn`, only the `rewritten` groups do. */
   fate: fate.optional(),
   removed: z.number(),
   changed: z.number(),
@@ -60,7 +60,7 @@ export type LeftOutReason = DifferenceList["leftOut"][number]["reason"];
 export const differenceFocus = z.object({
   /** Folders, keys and record types with commas: `prefix:ID`, `key:ID` and `kind:TYPE`. IDs are in base64url. */
   within: z.string().max(100_000).optional(),
-  /** The first snapshot that has the picked change. Records that were written again since then aren't preselected. */
+  /** The first snapshot that has the picked change. Records that were written again since then are `rewritten`. */
   changedIn: z.string().min(1).max(60).optional(),
   /** `lost`, instead of the other two: the writes of side A that its datacenter has lost by going back. Side B is live. */
   view: z.enum(["lost"]).optional(),

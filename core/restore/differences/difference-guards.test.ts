@@ -2,8 +2,9 @@ import { expect, it } from "vitest";
 import { ownerOf, type RecordFields } from "#core/engine/archive/index.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import type { DifferenceGroup, DifferenceSelection, LeftOutReason } from "./contract.ts";
-import { isPreselected, parseWithin, toWithin } from "./focus.ts";
+import { focusOn, isPreselected, parseWithin, toWithin } from "./focus.ts";
 import { createFolders } from "./folders.ts";
+import type { LaterChangeOf } from "./later-changes.ts";
 import { whyLeftOut } from "./left-out.ts";
 import type { RecordFacts } from "./record-facts.ts";
 import { collectChoice, selectFrom } from "./select.ts";
@@ -61,7 +62,13 @@ const within = toWithin(
   ],
   ["kv", "config-entry", "prepared-query", "acl-policy"],
 );
-const later = [keyId("app/password"), "newer-query"];
+const later = new Map<string, ReturnType<LaterChangeOf>>([
+  [keyId("app/password"), "changed"],
+  [keyId("web/url"), "changed"],
+  [keyId("app/new"), "added or removed"],
+  ["newer-query", "added or removed"],
+]);
+const laterChangeOf: LaterChangeOf = (_kind, id) => later.get(id) ?? null;
 
 it.each<[string, boolean, Partial<DifferenceLine & RecordFacts>]>([
   ["a changed key of the folder", true, {}],
@@ -79,9 +86,23 @@ it.each<[string, boolean, Partial<DifferenceLine & RecordFacts>]>([
   ["a removed policy", false, { kind: "acl-policy", change: "removed" }],
 ])("%s is preselected: %s", (_, expected, more) => {
   const one = { ...changedKey, identityNow: null, deletesItems: false, ...more };
-  const hasChangedSince = (_kind: string, id: string) => later.includes(id);
-  expect(isPreselected(one, one, { isWithin: parseWithin(within), hasChangedSince })).toBe(expected);
-  expect(isPreselected(one, one, { isWithin: parseWithin(), hasChangedSince })).toBe(false);
+  expect(isPreselected(one, one, focusOn(parseWithin(within), laterChangeOf))).toBe(expected);
+  expect(isPreselected(one, one, focusOn(parseWithin(), laterChangeOf))).toBe(false);
+});
+
+it.each<[string, boolean, Partial<DifferenceLine & RecordFacts>]>([
+  ["a key that has changed again", true, { id: keyId("app/password") }],
+  ["such a key outside the change's folders", true, { id: keyId("web/url") }],
+  ["such a key that the change had added", true, { id: keyId("web/url"), change: "added" }],
+  ["a deleted key that was created again", true, { id: keyId("app/new") }],
+  ["a query that was created again", true, { kind: "prepared-query", identityNow: "newer-query" }],
+  ["a key that only the change has written", false, {}],
+  ["a key that was only added later", false, { id: keyId("app/new"), change: "added" }],
+  ["a key that was deleted later", false, { id: keyId("app/new"), change: "removed" }],
+])("%s stands apart as rewritten: %s", (_, isRewritten, more) => {
+  const line = { ...changedKey, ...more };
+  const fate = focusOn(parseWithin(within), laterChangeOf).fateOf(line, line.identityNow);
+  expect(fate).toBe(isRewritten ? "rewritten" : undefined);
 });
 
 it("says how to name a folder, instead of selecting something else", () => {

@@ -174,7 +174,9 @@ async function restoreDifferences(scene: Scene): Promise<void> {
     within: toWithin([folder], ["config-entry", "intention", "acl-policy"]),
   };
   const { groups } = await snapkeep.execute("comparisons.restorable", request);
-  const all = groups.flatMap(({ items, isPreselected }) => items.map((item) => ({ ...item, isPreselected })));
+  const all = groups.flatMap(({ items, isPreselected, fate }) =>
+    items.map((item) => ({ ...item, isPreselected, fate })),
+  );
   const namesOf = (items: typeof all) => items.flatMap(({ label }) => namesIn(label)).sort();
 
   const undoesChange = (record: string): boolean =>
@@ -185,6 +187,12 @@ async function restoreDifferences(scene: Scene): Promise<void> {
     (record) => /^(?:app|\w+-\w+)\//.test(record) && undoesChange(record),
   );
   expect(namesOf(all.filter(({ isPreselected }) => isPreselected)), "preselected").toEqual(meant);
+  const isHotfix = (key: string): boolean =>
+    key in now.state && (key in good.state || key in bad.state) && differs(bad.state, now.state, key);
+  const keysOf = (items: typeof all) => namesOf(items).filter((name) => /^(?:app|team)\//.test(name));
+  expect(keysOf(all.filter(({ fate }) => fate === "rewritten")), "rewritten").toEqual(
+    keysOf(all).filter(isHotfix),
+  );
 
   const ticked = all.filter(({ isPreselected }, at) => isPreselected || isTicked(at));
   const rewritten = await scene.writeWhileListed();

@@ -4,8 +4,10 @@ import type { ComparisonService } from "#core/inspect/comparisons/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { toKindAndIdentity } from "#core/restore/partial/index.ts";
-import type { RecordTest } from "./focus.ts";
 import { createRecordSurvey } from "./record-facts.ts";
+
+/** What became of a key or record after a change. null: nothing. `id`: a key's bytes in base64url, or an identity. */
+export type LaterChangeOf = (kind: string, id: string) => "changed" | "added or removed" | null;
 
 type Deps = {
   contents: Pick<ContentsService, "indexOf">;
@@ -23,25 +25,33 @@ export async function findLaterChanges(
   { contents, comparisons }: Deps,
   changed: StoredArchive,
   now: StoredArchive,
-): Promise<RecordTest> {
-  const keys = createNameSet();
+): Promise<LaterChangeOf> {
+  const [changedKeys, otherKeys] = [createNameSet(), createNameSet()];
   const survey = createRecordSurvey(
     () => contents.indexOf(changed),
     () => contents.indexOf(now),
   );
   try {
     for await (const { kind, id, change } of comparisons.linesBetween([changed, now]))
-      if (kind === "kv") keys.add(Buffer.from(id, "base64url"));
-      else survey.add(kind, id, change);
+      if (kind !== "kv") survey.add(kind, id, change);
+      else if (change === "added" || change === "removed") otherKeys.add(Buffer.from(id, "base64url"));
+      else changedKeys.add(Buffer.from(id, "base64url"));
   } catch (error) {
     if (!isAppError(error) || error.code !== "archive_invalid") throw error;
     const userMessage =
       "Could not read the snapshot after this change. Choose the snapshot before it, and select the keys yourself.";
     throw new AppError({ code: "archive_invalid", userMessage });
   }
-  const records = new Set<string>();
-  for (const [key, { kind, isListed, identityNow }] of await survey.read())
-    if (isListed) records.add(key).add(identityNow === null ? key : toKindAndIdentity(kind, identityNow));
-  return (kind, id) =>
-    kind === "kv" ? keys.has(Buffer.from(id, "base64url")) : records.has(toKindAndIdentity(kind, id));
+  const records = new Map<string, ReturnType<LaterChangeOf>>();
+  for (const [key, { kind, isListed, identityNow }] of await survey.read()) {
+    if (!isListed) continue;
+    if (identityNow === null) records.set(key, "added or removed");
+    else records.set(key, "changed").set(toKindAndIdentity(kind, identityNow), "changed");
+  }
+  return (kind, id) => {
+    if (kind !== "kv") return records.get(toKindAndIdentity(kind, id)) ?? null;
+    const key = Buffer.from(id, "base64url");
+    if (changedKeys.has(key)) return "changed";
+    return otherKeys.has(key) ? "added or removed" : null;
+  };
 }

@@ -28,7 +28,7 @@ export async function* sortDifferences(
     const facts = survey.records.get(toKindAndIdentity(compared.kind, compared.id));
     if (facts?.isListed === false) continue;
     const line = facts?.identityNow ? pairedWith(facts.identityNow, compared, survey) : compared;
-    const fate = "fateOf" in focus ? focus.fateOf(line) : undefined;
+    const fate = focus.fateOf(line, facts?.identityNow);
     if (fate === "newer") {
       yield { reason: fate };
       continue;

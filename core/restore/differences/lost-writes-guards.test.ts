@@ -80,8 +80,50 @@ it.each<[string, Write[], Write[], boolean]>([
   ["a table that lacks its last write", [token("a", 1), token("b", 1)], [token("a", 1), idle], true],
   ["a lost key, which looks like a deletion", [idle, key("a", 1)], [idle, idle], false],
   ["an entry in another letter case", [entry("web", 1)], [entry("web", 1), entry("Web", 2)], false],
+  [
+    "an entry with an older value",
+    [entry("web", 1), entry("web", 2)],
+    [entry("web", 1), idle, entry("db", 1)],
+    true,
+  ],
+  ["a lower index of the entries' table", [entry("web", 1), entry("db", 1)], [entry("web", 1), idle], true],
+  [
+    "an entry that only the earlier leader had dropped",
+    [idle, entry("web", 1)],
+    [entry("db", 1), entry("web", 1)],
+    false,
+  ],
+  [
+    "a write that only the earlier leader had dropped",
+    [entry("web", 1), idle],
+    [entry("web", 1), entry("web", 2)],
+    false,
+  ],
+  [
+    "a repaired entry with another CreateIndex",
+    [idle, entry("web", 2)],
+    [entry("web", 1), entry("web", 2)],
+    false,
+  ],
+  [
+    "an entry without a name",
+    [idle, entry("a/", 1), entry("db", 1)],
+    [entry("a/", 1), idle, entry("db", 1)],
+    false,
+  ],
+  ["a token without a name", [idle, token("", 1), token("b", 1)], [token("", 1), idle, token("b", 1)], false],
+  ["a token that got its name later", [token("", 1)], [token("a", 1), token("a", 1)], false],
 ])("judges %s", async (_, earlier, later, isProof) => {
   expect((await contradictionsOf(earlier, later)) > 0).toBe(isProof);
+});
+
+it("a record without an index proves nothing", async () => {
+  const [withIndex, without] = [replay([key("a", 1)]), replay([key("a", 1)])];
+  for (const record of without.records.values()) Object.assign(record, { created: 0, modified: 0 });
+  expect(await compareHistories(await toHistory(without), await toHistory(withIndex))).toEqual({
+    contradictions: 0,
+    highestFork: 1,
+  });
 });
 
 it("a survivor's index that the records contradict is no fork", async () => {

@@ -13,21 +13,15 @@ import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { restorableKinds } from "#core/restore/partial/contract.ts";
 import { toKindAndIdentity } from "#core/restore/partial/index.ts";
 import type { Fate } from "./contract.ts";
+import type { Focus } from "./focus.ts";
 import { restorableKindOf } from "./left-out.ts";
-
-export type LostWrites = {
-  /** Without it, nothing is preselected: a manual restore is usually deliberate. */
-  hasFork: boolean;
-  /** `newer`: the snapshot has nothing that the datacenter has missed. */
-  fateOf: (line: DifferenceLine) => Fate | "newer";
-};
 
 /** @param survivorIndex the highest raft index of the servers that came back from an outage, if all are known */
 export async function findLostWrites(
   snapshot: History,
   live: History,
   survivorIndex: number | null,
-): Promise<LostWrites> {
+): Promise<Focus> {
   const { highestFork } = await compareHistories(snapshot, live);
   // A survivor that is ahead of the snapshot has later writes, which must stay.
   const fork = Math.min(survivorIndex ?? 0, snapshot.raftIndex);
@@ -35,6 +29,7 @@ export async function findLostWrites(
   const [low, high] = hasFork ? [fork, fork] : [0, highestFork];
   const wasCreatedLater = await findCreatedAfter(high, [snapshot, live]);
 
+  /** `newer`: the snapshot has nothing that the datacenter has missed. */
   function fateOf(line: DifferenceLine): Fate | "newer" {
     const { kind, before, after } = line;
     if (before === null) {
@@ -53,7 +48,10 @@ export async function findLostWrites(
     if (before.modifyIndex <= low) return "newer";
     return after.modifyIndex > high ? "rewritten" : "unsure";
   }
-  return { hasFork, fateOf };
+  // Without a fork, nothing is meant: a manual restore is usually deliberate.
+  const isMeant = (line: DifferenceLine): boolean =>
+    hasFork && fateOf(line) === "lost" && !line.before?.lockIndex && !line.after?.lockIndex;
+  return { fateOf, isMeant };
 }
 
 /** @returns a test for a record that only one side has */

@@ -28,3 +28,19 @@ it.each([
 ])("the list of a change within %j says which keys aren't selected (%#)", (within, groups, hint) => {
   expect(toSections(groups, { within, changedIn: "s-2" }).hint).toMatch(hint);
 });
+
+it("what was written again is outside the sections that select everything", () => {
+  const groups: DifferenceGroup[] = [
+    { ...group("kv", false), id: 0 },
+    { ...group("kv", false), id: 1, fate: "rewritten" },
+    { ...group("kv", false), id: 2, action: "delete" },
+    { ...group("kv", false), id: 3, action: "delete", fate: "rewritten" },
+  ];
+  const idsIn = (start: string) =>
+    toSections(groups, { changedIn: "s-2" })
+      .sections.find(({ title }) => title.startsWith(start))
+      ?.groups.map(({ id }) => id);
+  const starts = ["Select everything", "Written again", "Delete everything", "Added, and written again"];
+  expect(starts.map(idsIn)).toEqual([[0], [1], [2], [3]]);
+  expect(toSections(groups.slice(1), { changedIn: "s-2" }).hint).toMatch(/^Nothing is preselected/);
+});

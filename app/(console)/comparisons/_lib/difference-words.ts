@@ -75,11 +75,14 @@ function unnamedKeysWords(
     : "No keys are selected, because this change isn't limited to a folder, and other teams may have written some of them. Select the folders that you want to restore.";
 }
 
+const rewrittenTitle = (since: string): string =>
+  `Written again since ${since}: restoring overwrites the newer value`;
+
 const lostTitles = {
   preselected: "Lost, and not written since",
   lost: "Lost, but not preselected",
   unsure: "May have been changed or deleted since: check before you restore",
-  rewritten: "Written again since the snapshot: restoring overwrites the newer value",
+  rewritten: rewrittenTitle("the snapshot"),
   returned: "Deleted before the snapshot, and back now: delete again",
   added: "Not in the snapshot, and may have been created since: check before you delete",
 };
@@ -107,16 +110,23 @@ export function toSections(groups: readonly DifferenceGroup[], focus: Difference
   const words =
     focusWords[focus.changedIn !== undefined ? "change" : focus.within === undefined ? "none" : "search"];
   const meant = groups.filter(({ isPreselected }) => isPreselected);
-  const others = groups.filter(({ action, isPreselected }) => action === "restore" && !isPreselected);
+  const unselected = (action: DifferenceGroup["action"], fate?: DifferenceGroup["fate"]) =>
+    groups.filter((group) => group.action === action && group.fate === fate && !group.isPreselected);
+  const others = unselected("restore");
   const sections = [
     { title: words.title, groups: meant },
     {
       title: `Select everything ${meant.length > 0 ? "else " : ""}that was removed or changed`,
       groups: others,
     },
-    { title: "Delete everything that was added", groups: groups.filter(({ action }) => action === "delete") },
+    { title: rewrittenTitle("this change"), groups: unselected("restore", "rewritten") },
+    { title: "Delete everything that was added", groups: unselected("delete") },
+    {
+      title: "Added, and written again since this change: deleting removes the newer value",
+      groups: unselected("delete", "rewritten"),
+    },
   ];
-  if (meant.length + others.length === 0)
+  if (!groups.some(({ action }) => action === "restore"))
     return { sections, hint: "No records covered by this list were removed or changed." };
   const keysHint = unnamedKeysWords(others, focus);
   const namesNothing = !focus.within && keysHint !== "";
