@@ -17,7 +17,12 @@ export type HistoryComparison = {
 
 /** Besides keys. The rule doesn't hold for the catalog. */
 const judgedKinds = ["acl-token", "acl-policy", "config-entry", "index"] as const;
-const judgedTables: readonly string[] = ["acl-tokens", "acl-policies", "config-entries"];
+const configTable = "config-entries";
+const judgedTables: readonly string[] = ["acl-tokens", "acl-policies", configTable];
+
+/** Records without a name share one identity. That of a config entry ends with its name. */
+const hasName = (identity: string): boolean => identity !== "" && !identity.endsWith("/");
+const hasIndex = ({ modified }: Version): boolean => modified > 0;
 
 /**
  * Compares the indexes of two snapshots of a datacenter. The later one must not be stale.
@@ -30,12 +35,20 @@ export async function compareHistories(earlier: History, later: History): Promis
     index > 0 && index <= earlier.raftIndex && index !== before;
 
   function judge(kind: RecordKind, now: Version, old: Version | undefined): void {
+    if (!hasIndex(now) || (old !== undefined && !hasIndex(old))) return;
     if (isRuledOut(now.created, old?.created) || isRuledOut(now.modified, old?.modified)) contradictions += 1;
-    // peers.json can drop a config entry from the shared part of the history, too.
-    if (old === undefined || kind === "config-entry" || kind === "index") return;
+    if (old === undefined || kind === "index") return;
     // Of two versions, the later one is from after the fork. Equal ones prove nothing: a job can hit an index twice.
     if (old.created !== now.created || old.modified !== now.modified)
       highestFork = Math.min(highestFork, Math.max(old.modified, now.modified) - 1);
+  }
+
+  /**
+   * A restarted server can drop config entries that the others keep. Its snapshot then lacks entries, or has them from
+   * an earlier write. Once a user has written them again, their CreateIndex differs between the servers.
+   */
+  function judgeConfig(now: Version, old: Version | undefined): void {
+    if (old !== undefined && hasIndex(now) && now.modified < old.modified) contradictions += 1;
   }
 
   await walkKeyChanges(earlier.index.kv, later.index.kv, (change, key, old) => {
@@ -45,8 +58,15 @@ export async function compareHistories(earlier: History, later: History): Promis
   });
   for (const kind of judgedKinds) {
     const before = new Map<string, Version>();
-    for await (const [name, version] of versionsOf(earlier.index, kind)) before.set(name, version);
-    for await (const [name, version] of versionsOf(later.index, kind)) judge(kind, version, before.get(name));
+    // Consul gives a legacy token its AccessorID later, and keeps its CreateIndex.
+    const createdWithoutName = new Set<number>();
+    for await (const [name, version] of versionsOf(earlier.index, kind))
+      if (hasName(name)) before.set(name, version);
+      else createdWithoutName.add(version.created);
+    for await (const [name, version] of versionsOf(later.index, kind))
+      if (kind === "config-entry" || name === configTable) judgeConfig(version, before.get(name));
+      else if (hasName(name) && !createdWithoutName.has(version.created))
+        judge(kind, version, before.get(name));
   }
   return { contradictions, highestFork };
 }
@@ -63,7 +83,7 @@ async function* versionsOf(index: ContentsIndex, kind: RecordKind): AsyncGenerat
     kind,
     (name) => !isTable || judgedTables.includes(name),
   )) {
-    // A config entry keeps its CreateIndex if it is written again in another letter case.
+    // A config entry that is written again in another letter case is the same one.
     yield [
       identity.toLowerCase(),
       isTable ? { created: 0, modified: Number(fields.Value) } : versionOf(fields),
