@@ -56,3 +56,14 @@ export function knownWith({ facts, health, own, ask, datacenters }: Change): Con
 export const asked = (source: keyof ConditionContext["ask"], answers: object): Change => ({
   ask: { [source]: { ...nobodyAsked[source], ...answers } },
 });
+
+/** A proof that the datacenter went back in an outage an hour ago. */
+export const offer = {
+  ...dc,
+  snapshotId: "s-1",
+  takenAt: ago(2),
+  since: new Date(ago(1)),
+  isCertain: true,
+  proofText: "Its index fell.",
+};
+export const aftermath = (left: object) => asked("outages", { aftermathOf: gives({ offers: [], ...left }) });

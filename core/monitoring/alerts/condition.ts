@@ -19,6 +19,8 @@ import type { SystemStatus } from "./system-status.ts";
 export type AlertOffer = Datacenter & {
   snapshotId: string;
   takenAt: string;
+  /** The start of its outage. Without one, when Snapkeep found that the datacenter went back. */
+  since: Date;
   /** The datacenter is known to be behind the snapshot. */
   isCertain: boolean;
   isRecurring: boolean;
@@ -132,13 +134,13 @@ export type AlertFinding = Where & ({ said: Said } | { said: "as before" });
  * What becomes of an open alert whose problem is no longer found.
  * - `works`: Snapkeep has seen it work again.
  * - `why`: it ends for another reason, which channels are told. null: nothing is resolved, so they get no message.
- *   A `title` or a `severity` replaces its last one.
+ *   A `title`, a `severity` or an action replaces its last one.
  * - `stays`: the fault has turned into another or can't be checked. The alert gets these words, and no reminders.
  *   With `isNews`, channels get it once, unless they already have it with this severity.
  */
 export type Outcome =
   | "works"
-  | { why: string | null; title?: string; severity?: Severity }
+  | { why: string | null; title?: string; severity?: Severity; actionJson?: string }
   | {
       stays: Partial<Pick<OpenAlert, "severity" | "title" | "detail" | "reasons" | "actionJson">>;
       isNews?: boolean;

@@ -234,9 +234,18 @@ describe("the alerts for a datacenter", () => {
   });
 
   it("that wasn't checked since the start keeps its state", async () => {
-    const { conditions, isAsBefore } = await found([facts({ health: health("unknown", 1) })]);
+    const open = conditionNames.map((condition) => ({
+      key: `c-1/dc1/${condition}`,
+      condition,
+      since: new Date(0),
+    }));
+    const ask = { ...nobodyAsked, alerts: { ...nobodyAsked.alerts, openAlerts: async () => open } };
+    const datacenters = [facts({ health: health("unknown", 1) })];
+    const { conditions, isAsBefore } = await findConditions(
+      { datacenters, own: well, ask, nowMs: now },
+      fail,
+    );
     expect(conditions).toEqual([]);
-    const open = conditionNames.map((condition) => ({ key: `c-1/dc1/${condition}`, condition }));
     expect(open.filter(isAsBefore).map(({ condition }) => condition)).toEqual([
       "no-leader",
       "unreachable",
@@ -352,17 +361,6 @@ it("two restores of one datacenter are two alerts, and one that can't be checked
   ]);
   expect(failed).toEqual(["drill"]);
   expect(isAsBefore({ key: "c-1/dc1/drill", condition: "drill" })).toBe(true);
-});
-
-it.each([
-  ["this outage", ago(2), "c-1/dc1/no-leader"],
-  ["an earlier outage", ago(0.6), "c-1/dc1/unreachable"],
-])("an outage that changes its form beside the alert of %s", async (_, recoveredAt, key) => {
-  const openAlerts = async () => [{ key: "c-1/dc1/no-leader", since: new Date(ago(1)) }];
-  const ask = { ...nobodyAsked, alerts: { ...nobodyAsked.alerts, openAlerts } };
-  const datacenters = [facts({ health: { ...health("unreachable", 0.5), recoveredAt } })];
-  const { conditions } = await findConditions({ datacenters, own: well, ask, nowMs: now }, fail);
-  expect(conditions).toMatchObject([{ key, condition: "unreachable", severity: "critical" }]);
 });
 
 it.each([

@@ -1,10 +1,10 @@
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { sentence } from "#core/kernel/sentence.ts";
-import { datacenterHref } from "#core/platform/clusters/names.ts";
-import type { ConditionContext, OpenAlert, Outcome, OutcomeRule } from "./condition.ts";
+import { datacenterHref, troubleOf } from "#core/platform/clusters/names.ts";
+import type { Aftermath, ConditionContext, OpenAlert, Outcome, OutcomeRule } from "./condition.ts";
 import { link, nameOf, utc } from "./condition-words.ts";
 import { proofDaysMost } from "./names.ts";
-import { droppedEntriesText, wentBackKeyOf } from "./outage-alerts.ts";
+import { alertKeyOf, droppedEntries } from "./outage-alerts.ts";
 import type { DatacenterStatus } from "./system-status.ts";
 
 /** A live check that fails for another reason must not keep an outage open for ever. */
@@ -31,17 +31,20 @@ export const once = (isSeen: (facts: DatacenterStatus) => boolean, detail: strin
 
 /** An outage is over when the datacenter has a leader and its data. Empty new servers have a leader, too. */
 export const afterOutage = (past: string): OutcomeRule =>
-  inDatacenter(async (facts, { severity, since }, { ask, nowMs }) => {
+  inDatacenter(async (facts, { key, severity, since }, { ask, nowMs }) => {
     const { health, removal } = facts;
     // The remedy for the outage, such as a stale snapshot, no longer fits.
     const actionJson = JSON.stringify(link("Open", datacenterHref(facts)));
     const stays = (detail: string) => ({ stays: { title: `${nameOf(facts)} ${past}.`, detail, actionJson } });
+    // Otherwise, a flapping network could leave one open notice after the other.
+    if (troubleOf(health) !== null && severity === "notice")
+      return { why: "Another outage has begun, which has its own alert." };
     if (health.state === "unreachable") return stays("None of its servers is responding now.");
     if (health.state === "no_leader") return stays("Its servers are responding again, but have no leader.");
     if (health.tokenProblem !== undefined)
       return stays("It has a leader again, but rejects Snapkeep's ACL token. Its data may be gone.");
     const backMs = Date.parse(health.since ?? "");
-    const { check, losses, large, isRead } = await readSince(facts, backMs, ask);
+    const { check, losses, large, isRead, hasSnapshot } = await readSince(facts, backMs, ask);
     const lossTimes = [
       removal?.before,
       ...losses.filter((loss) => loss.severity === "critical").map((loss) => loss.firstSeenAt),
@@ -49,9 +52,9 @@ export const afterOutage = (past: string): OutcomeRule =>
     const isLargeLossNew = large !== null && large.id !== removal?.id;
     if (isLargeLossNew || lossTimes.some((at) => at !== undefined && new Date(at) >= since))
       return stays("It has a leader again, but records are missing.");
-    const { offers, isInDoubt, mayHaveDropped, hasClosedOffer } = await ask.outages.aftermathOf(facts, since);
-    const openKeys = (await ask.alerts.openAlerts()).map(({ key }) => key);
-    const offer = offers.find((candidate) => !openKeys.includes(wentBackKeyOf(candidate)));
+    const { offers, isInDoubt, ...left } = await ask.outages.aftermathOf(facts, since);
+    const open = await ask.alerts.openAlerts();
+    const offer = offers.find((candidate) => (alertKeyOf(candidate, open) ?? key) === key);
     if (offer !== undefined) {
       const detail = `It has a leader again, but may be missing writes that the snapshot from ${utc(offer.takenAt)} has.`;
       const outcome = stays(`${detail} ${offer.proofText ?? ""}`.trim());
@@ -60,9 +63,9 @@ export const afterOutage = (past: string): OutcomeRule =>
       return isNews ? { stays: { ...outcome.stays, severity: "warning" }, isNews } : outcome;
     }
     if (isInDoubt) return stays("It has a leader again. Snapkeep is checking its raft index.");
-    const remark = hasClosedOffer ? closedOfferText : mayHaveDropped ? droppedEntriesText : null;
-    const over = remark === null ? "works" : { why: `It has a leader again. ${remark}` };
-    if (isRead) return over;
+    const over = endOfOutage(left);
+    // A live check only reads names, and new servers may have got theirs from an older file.
+    if (hasNewServers(health, since) ? hasSnapshot : isRead) return over;
     const doubt = doubtAfterOutage(health, since);
     if (doubt !== null) return stays(doubt);
     const isCheckDue = check.checkedAt !== null && Math.abs(nowMs - backMs) < liveCheckWaitMs;
@@ -71,16 +74,24 @@ export const afterOutage = (past: string): OutcomeRule =>
       : over;
   });
 
+function endOfOutage({ hasClosedOffer, mayHaveDropped }: Omit<Aftermath, "offers" | "isInDoubt">): Outcome {
+  if (hasClosedOffer) return { why: `It has a leader again. ${closedOfferText}` };
+  if (!mayHaveDropped) return "works";
+  return {
+    why: `It has a leader again. ${droppedEntries.text}`,
+    actionJson: JSON.stringify(droppedEntries.action),
+  };
+}
+
+const hasNewServers = ({ newServersSince }: DatacenterStatus["health"], since: Date): boolean =>
+  newServersSince !== undefined && new Date(newServersSince) >= since;
+
 /** Why a leader doesn't show that the outage of this time is over, or null. */
-export function doubtAfterOutage(
-  { unclearAnswer, newServersSince }: DatacenterStatus["health"],
-  since: Date,
-): string | null {
+export function doubtAfterOutage(health: DatacenterStatus["health"], since: Date): string | null {
   const proof = "The next good snapshot will show whether its data is intact.";
-  if (unclearAnswer !== undefined)
-    return `It has a leader again, but a request failed: ${sentence(unclearAnswer)} ${proof}`;
-  const hasNewServers = newServersSince !== undefined && new Date(newServersSince) >= since;
-  return hasNewServers ? `It has a leader again, but all its servers are new. ${proof}` : null;
+  if (health.unclearAnswer !== undefined)
+    return `It has a leader again, but a request failed: ${sentence(health.unclearAnswer)} ${proof}`;
+  return hasNewServers(health, since) ? `It has a leader again, but all its servers are new. ${proof}` : null;
 }
 
 /** What a datacenter lacks. `isRead`: a live check or a verified snapshot has shown that since the given time. */
@@ -89,7 +100,7 @@ async function readSince(facts: DatacenterStatus, sinceMs: number, { losses }: C
   // In this order, so that the state has the losses of the snapshot.
   const hasSnapshot = isLater(facts.lastGood?.takenAt) && (await losses.isSearched(facts));
   const state = await losses.of(facts);
-  return { ...state, isRead: hasSnapshot || isLater(state.check.checkedAt) };
+  return { ...state, hasSnapshot, isRead: hasSnapshot || isLater(state.check.checkedAt) };
 }
 
 /** A response that Snapkeep doesn't understand can be another way to reject the token. */

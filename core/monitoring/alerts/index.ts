@@ -5,7 +5,7 @@ export { createDeliveries, knownChannelConfig } from "./deliveries.ts";
 export { kindOf } from "./find-conditions.ts";
 export { createHeartbeats } from "./heartbeats.ts";
 export { createAlertOperations } from "./operations.ts";
-export { droppedEntriesText } from "./outage-alerts.ts";
+export { droppedEntries } from "./outage-alerts.ts";
 export { alertsOf } from "./pending-messages.ts";
 export { createRestoreMessages } from "./restore-messages.ts";
 export { type AlertService, createAlertService } from "./service.ts";

@@ -85,8 +85,9 @@ export async function noteAlerts(
         why,
         title = alert.title,
         severity = alert.severity,
+        actionJson = alert.actionJson,
       } = outcome === "works" ? { why: alert.detail } : outcome;
-      const end = { endedAt: now, title, severity, detail: why ?? alert.detail };
+      const end = { endedAt: now, title, severity, actionJson, detail: why ?? alert.detail };
       const row = await store.updateAlert(alert.id, end, tx);
       if (why === null) continue;
       log.info({ alarm: alert.key }, `resolved: ${title}`);

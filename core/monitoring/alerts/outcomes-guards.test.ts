@@ -2,6 +2,7 @@ import { Readable } from "node:stream";
 import { describe, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
 import {
+  aftermath,
   ago,
   asked,
   type Change,
@@ -11,6 +12,7 @@ import {
   good,
   knownWith,
   nowMs,
+  offer,
 } from "#testing/data/healthy-installation.ts";
 import { type ConditionName, conditionNames, findConditions } from "./find-conditions.ts";
 import { outcomeOf } from "./outcomes.ts";
@@ -39,12 +41,9 @@ const live = (checkedAt: string, losses: object[] = [], large: object | null = n
   ...asked("losses", { of: gives({ check: { state: "checked", checkedAt }, losses, large }) }),
 });
 const unclear = { health: { unclearAnswer: "Something new", serversHealthy: null, since: ago(0.6) } };
-const offer = { ...dc, snapshotId: "s-1", takenAt: ago(2), isCertain: true, proofText: "Its index fell." };
-const offerKey = "c-1/dc1/went-back/s-1";
-const offered = (change: object = {}) => asked("outages", { offers: gives([{ ...offer, ...change }]) });
-const aftermath = (left: object) => asked("outages", { aftermathOf: gives({ offers: [], ...left }) });
-const withOpen = (...keys: string[]) =>
-  asked("alerts", { openAlerts: gives(keys.map((key) => ({ key, since: new Date(0) }))) });
+const outageIsOpen = asked("alerts", {
+  openAlerts: gives([{ key: "c-1/dc1/no-leader" }, { key: "c-1/dc1/unreachable" }]),
+});
 const wipe = [{ severity: "critical", firstSeenAt: ago(0) }];
 const unclearEnds: Row["ends"] = {
   "an answer isn't understood": [{ ...unclear, facts: good(2) }, "stays"],
@@ -80,10 +79,11 @@ const outageEnds: Row["ends"] = {
     "works",
   ],
   "a snapshot has writes that may be missing": [aftermath({ offers: [offer] }), "stays"],
-  "an earlier offer has its own alert": [
-    { ask: { ...aftermath({ offers: [offer] }).ask, ...withOpen(offerKey).ask } },
-    "works",
+  "all servers are new, and only their names were checked": [
+    { ...live(ago(0)), health: { newServersSince: ago(0.1) } },
+    "stays",
   ],
+  "all servers are new, and a snapshot is verified": [{ health: { newServersSince: ago(0.1) } }, "works"],
   "the leader's index looks too low": [aftermath({ isInDoubt: true }), "stays"],
   "its offer was dismissed": [aftermath({ hasClosedOffer: true }), "Writes may still be missing"],
   "peers.json may have been used": [
@@ -98,7 +98,7 @@ const outageEnds: Row["ends"] = {
   ],
   "a snapshot of them is empty": [{ facts: { removal: { before: ago(0) } } }, "stays"],
   "new servers reject the token": [rejected, "stays"],
-  "Snapkeep has just started": [{ health: { state: "unknown" } }, "stays"],
+  "Snapkeep has just started": [{ health: { state: "unknown" }, ...outageIsOpen }, "stays"],
   "the datacenter is removed": [{ datacenters: [] }, "ada removed the datacenter"],
 };
 const diskEnds: Row["ends"] = {
@@ -179,7 +179,12 @@ const table: Record<ConditionName, Row[]> = {
   ],
   "no-leader": [{ fault: leaderless, ends: { ...outageEnds, "the last server dies": [down, "stays"] } }],
   unreachable: [{ fault: down, ends: { ...outageEnds, "one server returns": [leaderless, "stays"] } }],
-  "went-back": [{ fault: offered(), ends: { "its offer has ended": [{}, "no longer offered"] } }],
+  "went-back": [
+    {
+      fault: asked("outages", { offers: gives([offer]) }),
+      ends: { "its offer has ended": [{}, "no longer offered"] },
+    },
+  ],
   servers: [
     {
       fault: { health: { serversHealthy: 1 } },
@@ -443,20 +448,3 @@ it.each([
     });
   },
 );
-
-it.each<[string, object, string[], string[]]>([
-  ["is a warning", {}, [], ["warning"]],
-  ["is a notice if it recurs", { isRecurring: true }, [], ["notice"]],
-  ["needs a proof", { proofText: null }, [], []],
-  ["leaves an outage's alert the only one", {}, ["c-1/dc1/unreachable"], []],
-  ["outlasts a later outage", {}, ["c-1/dc1/unreachable", offerKey], ["warning"]],
-])("the alert about going back %s", async (_, change, openKeys, expected) => {
-  const { conditions } = await find({ ask: { ...offered(change).ask, ...withOpen(...openKeys).ask } });
-  expect(conditions.map(({ severity }) => severity)).toEqual(expected);
-});
-
-it("an outage that was too short to be sent is sent if it has lost writes", async () => {
-  const alert = { ...(await raise("no-leader", leaderless)), severity: "notice" as const };
-  const outcome = await outcomeOf(alert, knownWith(aftermath({ offers: [offer] })));
-  expect(outcome).toMatchObject({ stays: { severity: "warning" }, isNews: true });
-});

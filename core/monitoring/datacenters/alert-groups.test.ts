@@ -55,6 +55,11 @@ it("calls a cluster unreachable only if all its datacenters are, and says only w
   ]);
 });
 
+it("doesn't take two outages of one datacenter for two datacenters", () => {
+  const down = alert("a/1", "unreachable", "critical");
+  expect(grouped(down, { ...down, id: "earlier" })).toEqual(["critical 1: a/1 unreachable."]);
+});
+
 it("groups by token and by the error of a destination, and keeps losses apart", () => {
   expect(
     grouped(

@@ -132,7 +132,8 @@ function wordsOf(
   const effects = all.map((one) => (one.condition === condition ? "" : (consequences[one.condition] ?? "")));
   const detail = sentences(sharedDetail(causes), ...new Set(effects));
   const [dc] = datacenters;
-  if (causes.length === 1) {
+  // A datacenter can have the alerts of two outages.
+  if (datacentersOf(causes).length <= 1) {
     const label = pageLabels[condition];
     if (label === undefined || dc === undefined) return { title, detail, action };
     return { title, detail, action: { kind: "link", label, href: datacenterHref(dc) } };

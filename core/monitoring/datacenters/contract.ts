@@ -71,7 +71,7 @@ export const proof = z.object({
   laterIndex: z.number(),
   /** Whether Snapkeep saw an outage in between. */
   followsOutage: z.boolean(),
-  /** There was no outage, and the same has happened in the 30 days before. */
+  /** There was no outage, and the same has happened twice in the 30 days before. */
   isRecurring: z.boolean(),
 });
 export type Proof = z.infer<typeof proof>;

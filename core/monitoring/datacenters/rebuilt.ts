@@ -19,9 +19,11 @@ export type Rebuild = {
 export const restoreOntoLabel = "Restore onto new servers…";
 
 /** A server can be rebuilt with its old ID. So a leader without keys that is below a snapshot counts as new, too. */
-function emptyLeaderSince({ offer, live }: Situation): string | undefined {
+function emptyLeaderSince({ offer, live, health, isBackBelow }: Situation): string | undefined {
+  if (live.check.keys !== 0) return undefined;
   const proof = offer?.proof;
-  return proof && proof.laterIndex < proof.raftIndex && live.check.keys === 0 ? proof.foundAt : undefined;
+  if (proof && proof.laterIndex < proof.raftIndex) return proof.foundAt;
+  return isBackBelow ? health.recoveredAt : undefined;
 }
 
 export const isForNewServers = (all: Situation): boolean =>

@@ -305,6 +305,11 @@ it.each<[string, Situation, boolean]>([
     true,
   ],
   ["have their old IDs, no keys and a lower index", wentBack(12, 0), true],
+  [
+    "came back without keys and with a lower index, before any proof",
+    { ...withHealth({ recoveredAt: at("03:10") }, wentBack(12, 0)), offer: undefined, isBackBelow: true },
+    true,
+  ],
   ["have a lower index, but keys", wentBack(12, 1), false],
   ["have no keys, but a higher index", wentBack(90, 0), false],
   ["are new and lack some keys", live(fewKeys, replaced), false],

@@ -6,6 +6,7 @@ import {
 } from "#core/inspect/changes/index.ts";
 import { createComparisonService } from "#core/inspect/comparisons/index.ts";
 import { createOutages } from "#core/monitoring/datacenters/index.ts";
+import { createChoiceStore, createFindToRestore } from "#core/restore/full/index.ts";
 import type { TestIntervals } from "../base.ts";
 import type { NotificationServices } from "./notifications.ts";
 import type { SnapshotServices } from "./snapshots.ts";
@@ -16,7 +17,14 @@ export type InspectionServices = ReturnType<typeof wireInspection>;
 /** What has changed between snapshots, and what is missing now. */
 export function wireInspection(deps: SnapshotServices & NotificationServices, options: TestIntervals) {
   const { contents, dataFolder, deletion, events, health, sendSummary, stores } = deps;
-  const outages = createOutages({ ...deps, store: stores.outageRows });
+  const { countsOf } = deps.usualCounts;
+  const findToRestore = createFindToRestore({
+    ...deps,
+    store: createChoiceStore(deps.db),
+    countsOf,
+    lossesIn: (dc) => stores.lossRows.lowering(dc, new Date(0)),
+  });
+  const outages = createOutages({ ...deps, store: stores.outageRows, findToRestore, countsOf });
   const losses = createLosses({
     ...deps,
     store: stores.lossRows,
@@ -53,5 +61,5 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
     results: filesIn(dataFolder, "comparisons", "differences"),
   });
   const growth = createGrowth({ store: stores.changes, contents });
-  return { outages, losses, changes, summarizer, comparisons, growth };
+  return { findToRestore, outages, losses, changes, summarizer, comparisons, growth };
 }

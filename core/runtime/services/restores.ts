@@ -1,13 +1,7 @@
 import path from "node:path";
 import { createDifferenceService } from "#core/restore/differences/index.ts";
 import { createDrillService } from "#core/restore/drills/index.ts";
-import {
-  createChoiceStore,
-  createFindToRestore,
-  createPreflightChecks,
-  createPreflights,
-  createRestoreService,
-} from "#core/restore/full/index.ts";
+import { createPreflightChecks, createPreflights, createRestoreService } from "#core/restore/full/index.ts";
 import { createPartialRestoreService } from "#core/restore/partial/index.ts";
 import type { InspectionServices } from "./inspection.ts";
 import type { NotificationServices } from "./notifications.ts";
@@ -18,18 +12,11 @@ import { filesIn, plansFolderIn } from "./stores.ts";
 export function wireRestores(deps: SnapshotServices & InspectionServices & NotificationServices) {
   const { dataFolder, env, events, stores } = deps;
   const partialRestoresIn = stores.partialRestores.writingIn;
-  const findToRestore = createFindToRestore({
-    ...deps,
-    store: createChoiceStore(deps.db),
-    countsOf: deps.usualCounts.countsOf,
-    lossesIn: (dc) => stores.lossRows.lowering(dc, new Date(0)),
-  });
   const preflights = createPreflights({
     ...deps,
     store: stores.restores,
     checks: createPreflightChecks({
       ...deps,
-      findToRestore,
       running: async (clusterId, datacenter) => ({
         restores: await stores.restores.busyIn(clusterId, datacenter),
         partialRestores: await partialRestoresIn(clusterId, datacenter),
@@ -63,7 +50,6 @@ export function wireRestores(deps: SnapshotServices & InspectionServices & Notif
     timeLimitMs: env.SNAPKEEP_DRILL_TIMEOUT_MS,
   });
   return {
-    findToRestore,
     preflights,
     restores,
     partialRestores,

@@ -1,22 +1,29 @@
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { TakenSnapshot } from "./history-store.ts";
 import type { OfferDeps } from "./offers.ts";
 
 export type LeaderReading = Datacenter & { sinceMs: number; raftIndex: number | null; indexAskedMs?: number };
+type Recovered = Datacenter & Pick<DatacenterHealth, "raftIndex" | "recoveredAt">;
 type Watched = {
   snapshot: TakenSnapshot | undefined;
   /** The snapshot had ended by then. */
   knownMs: number;
   /** The start of the datacenter's state when the snapshot was read. null: there may be a later snapshot. */
   sinceMs: number | null;
-  /** The times of the last checks, if they were all below the snapshot. */
+  /** The raft index of the last check that wasn't low. 0: there was none. */
+  soundIndex: number;
+  /** The times of the last checks, if they were all low. */
   lowChecks: Set<number>;
 };
 
 /** Autopilot's index is a few seconds old. That is Consul's time, so it doesn't depend on Snapkeep's clock. */
 const autopilotLagMs = 10_000;
 
-/** Compares each leader's raft index with that of the latest snapshot. While all is well, that needs no query. */
+/**
+ * Compares each leader's raft index with that of the latest snapshot. While all is well, that needs no query. Autopilot
+ * repeats its last index if it can't reach a server, so a check is only low if the index has fallen, too.
+ */
 export function createLeaderWatch({ store, clock }: OfferDeps) {
   const watches = new Map<string, Watched>();
 
@@ -24,8 +31,12 @@ export function createLeaderWatch({ store, clock }: OfferDeps) {
     const before = watches.get(keyOf(reading));
     const snapshot = await store.endedBefore(reading, clock.seenMs());
     const isSame = before !== undefined && before.snapshot?.id === snapshot?.id;
+    // A snapshot of a leader that was low begins another history.
+    const soundIndex = before?.lowChecks.size === 0 ? before.soundIndex : 0;
     const watched = {
-      ...(isSame ? before : { snapshot, knownMs: performance.now(), lowChecks: new Set<number>() }),
+      ...(isSame
+        ? before
+        : { snapshot, knownMs: performance.now(), soundIndex, lowChecks: new Set<number>() }),
       sinceMs: reading.sinceMs,
     };
     watches.set(keyOf(reading), watched);
@@ -36,17 +47,24 @@ export function createLeaderWatch({ store, clock }: OfferDeps) {
     /** @returns the snapshot that the leader is below, or null. `isCertain`: two checks in a row have shown that. */
     async judge(reading: LeaderReading): Promise<{ snapshot: TakenSnapshot; isCertain: boolean } | null> {
       const { raftIndex, indexAskedMs, sinceMs } = reading;
-      const isBelow = ({ snapshot }: Watched): boolean =>
-        indexAskedMs !== undefined && (raftIndex ?? 0) < (snapshot?.raftIndex ?? 0);
+      const isLow = ({ snapshot, soundIndex }: Watched): boolean =>
+        indexAskedMs !== undefined && (raftIndex ?? 0) < Math.min(snapshot?.raftIndex ?? 0, soundIndex);
       const known = watches.get(keyOf(reading));
-      const watched = known?.sinceMs === sinceMs && !isBelow(known) ? known : await load(reading);
+      const watched = known?.sinceMs === sinceMs && !isLow(known) ? known : await load(reading);
       const { snapshot, knownMs, lowChecks } = watched;
-      if (snapshot === undefined || indexAskedMs === undefined || !isBelow(watched)) {
+      if (snapshot === undefined || indexAskedMs === undefined || !isLow(watched)) {
         lowChecks.clear();
+        if (indexAskedMs !== undefined) watched.soundIndex = raftIndex ?? 0;
         return null;
       }
       if (indexAskedMs - knownMs >= autopilotLagMs && lowChecks.size < 2) lowChecks.add(indexAskedMs);
       return { snapshot, isCertain: lowChecks.size === 2 };
+    },
+    /** Whether the leader came back from an outage below the latest snapshot. That alone is no proof. */
+    isBackBelow({ raftIndex, recoveredAt, ...dc }: Recovered): boolean {
+      const snapshot = watches.get(keyOf(dc))?.snapshot;
+      if (snapshot === undefined || raftIndex === null) return false;
+      return raftIndex < snapshot.raftIndex && snapshot.takenAt < new Date(recoveredAt ?? 0);
     },
     onSnapshot(dc: Datacenter): void {
       const watched = watches.get(keyOf(dc));

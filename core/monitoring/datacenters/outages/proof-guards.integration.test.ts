@@ -1,5 +1,8 @@
 import { expect, it } from "vitest";
+import { countRecords } from "#core/engine/archive/changes/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
+import { createChoiceStore, createFindToRestore } from "#core/restore/full/index.ts";
+import { replay, type State, toHistory, type Write } from "#testing/data/raft-history.ts";
 import { restoreRow } from "#testing/fixtures/approval-fixture.ts";
 import {
   daysAgo,
@@ -8,6 +11,8 @@ import {
   type SnapshotChange,
 } from "#testing/fixtures/deletion-fixture.ts";
 import { allIds, openTracker, snapshotOf } from "#testing/fixtures/outage-rows.ts";
+import type { Sighting } from "./proofs.ts";
+import { judgeHistory } from "./went-back.ts";
 
 const openFixture = prepareDeletionFixtures();
 type RestoreChange = Parameters<typeof restoreRow>[1];
@@ -21,9 +26,12 @@ async function openScene(laterIds = allIds) {
     a: snapshotOf(allIds, 6, 100),
     b: snapshotOf(laterIds, 4, 60),
   });
-  async function prove(laterId = "b"): Promise<void> {
+  async function prove(laterId = "b", more: Partial<Sighting> = {}): Promise<void> {
     const later = (await store.taken(dc1, laterId)) ?? expect.unreachable();
-    await tracker.prove(dc1, (await store.endedBefore(dc1, later.seenMs)) ?? expect.unreachable(), later);
+    await tracker.prove(dc1, (await store.endedBefore(dc1, later.seenMs)) ?? expect.unreachable(), {
+      ...later,
+      ...more,
+    });
   }
   return { ...scene, prove };
 }
@@ -68,11 +76,12 @@ it.each<[string, RestoreChange, string[]]>([
 });
 
 it.each([
-  ["a server that autopilot had removed", ["s0"], ["a"]],
-  ["only new servers", ["s8", "s9"], []],
-])("judges a snapshot of %s", async (_, serverIds, offered) => {
+  ["a server that autopilot had removed", ["s0"], false, ["a"]],
+  ["only new servers", ["s8", "s9"], false, []],
+  ["new servers that have data", ["s8", "s9"], true, ["a"]],
+])("judges a snapshot of %s", async (_, serverIds, hasData, offered) => {
   const { prove, offeredIds } = await openScene(serverIds);
-  await prove();
+  await prove("b", { hasData });
   expect(await offeredIds()).toEqual(offered);
 });
 
@@ -99,13 +108,14 @@ it("an outage that ended with all old IDs still gets an offer, of its newer stal
 it.each([
   [29, true],
   [31, false],
-])("going back again after %i days is recurring: %s", async (days, isRecurring) => {
+])("going back a third time, %i days after the first, is recurring: %s", async (days, isRecurring) => {
   const { store, prove, pass, addSnapshots } = await openScene();
   await prove();
   pass(days * dayMs);
-  await addSnapshots({ c: snapshotOf(allIds, -days, 55) });
+  await addSnapshots({ c: snapshotOf(allIds, 0.5 - days, 55), d: snapshotOf(allIds, -days, 50) });
   await prove("c");
-  expect((await store.list()).map(({ proof }) => proof?.isRecurring)).toEqual([isRecurring, false]);
+  await prove("d");
+  expect((await store.list()).map(({ proof }) => proof?.isRecurring)).toEqual([isRecurring, false, false]);
 });
 
 it.each([
@@ -124,3 +134,95 @@ it.each([
     expect(await offeredIds()).toEqual(offered);
   },
 );
+
+const newIds = ["s8", "s9"];
+const keys = (count: number, value: number | null): Write[] =>
+  Array.from({ length: count }, (_, at) => ({ kind: "kv", name: `shop/${at}`, value }));
+/** The night's file has 40 keys, of which one was rotated before the complete snapshot. */
+const night = keys(40, 1);
+const complete = [...night, ...keys(1, 2)];
+const restored = (file: Write[], raftIndex = 200): State => ({ ...replay(file), raftIndex });
+const deleting = (count: number) => replay([...complete, ...keys(count, null)]);
+const empty = restored([], 5);
+const few = [...keys(3, 1), ...keys(1, 2)];
+
+/** Judges one snapshot after the other. Their IDs are `0`, `1` and so on, and all but the first have these servers. */
+async function judgeInTurn(
+  states: State[],
+  serverIds: string[],
+  afterFirst?: (scene: Scene) => Promise<void>,
+) {
+  const scene = await openTracker(await openFixture());
+  const indexOf = async (id: string) => (await toHistory(states[Number(id)] ?? expect.unreachable())).index;
+  const countsOf = async (id: string) => countRecords(await indexOf(id));
+  const findToRestore = createFindToRestore({
+    store: createChoiceStore(scene.db),
+    snapshots: { get: () => expect.unreachable(), lastSuggested: () => expect.unreachable() },
+    countsOf,
+    lossesIn: async () => [],
+  });
+  const deps = { store: scene.store, contents: { openWhole: indexOf }, countsOf, findToRestore };
+  for (const [at, { raftIndex }] of states.entries()) {
+    await scene.addSnapshots({ [at]: snapshotOf(at === 0 ? allIds : serverIds, 6 - at, raftIndex) });
+    await judgeHistory(deps, dc1, String(at), scene.tracker.prove);
+    if (at === 0) await afterFirst?.(scene);
+  }
+  return scene;
+}
+type Scene = Awaited<ReturnType<typeof openTracker>>;
+
+it.each<[string, State[], string[], string[]]>([
+  ["new servers got an older file", [restored(night)], newIds, ["0"]],
+  ["new servers got the latest file", [restored(complete)], newIds, []],
+  ["new servers are empty", [empty], newIds, []],
+  ["new servers only have what applications wrote", [restored(keys(3, 9), 8)], newIds, []],
+  ["empty new servers then got an older file", [empty, restored(night)], newIds, ["0"]],
+  ["empty new servers then got the latest file", [empty, restored(complete)], newIds, []],
+  ["empty new servers then got a depleted file", [empty, restored(keys(12, 1))], newIds, []],
+  ["the old servers are empty", [empty], allIds, ["0"]],
+  ["they then got an older file", [empty, restored(night)], allIds, ["0"]],
+  ["they then got the latest file", [empty, empty, restored(complete)], allIds, []],
+  ["they lost that, too, and got it again", [empty, restored([], 3), restored(complete)], allIds, []],
+  ["a wipe was repaired with the latest file", [deleting(40), restored(complete)], allIds, []],
+  ["a wipe was repaired with an older file", [deleting(40), restored(night)], allIds, ["0"]],
+  ["a wipe was repaired with a depleted file", [deleting(40), restored(keys(12, 1))], allIds, ["0"]],
+  ["a depleted datacenter was repaired", [deleting(25), restored(complete)], allIds, []],
+  ["it got a file with only a few more keys", [deleting(21), restored(keys(25, 1))], allIds, ["0"]],
+  [
+    "a depleted datacenter went back, and still is",
+    [deleting(26), restored([...complete, ...keys(25, null)])],
+    allIds,
+    ["1"],
+  ],
+  ["a deletion that depleted nothing was reverted", [deleting(5), restored(complete)], allIds, ["1"]],
+])("offers the right snapshot if %s", async (_, later, serverIds, offered) => {
+  const { offeredIds } = await judgeInTurn([replay(complete), ...later], serverIds);
+  expect(await offeredIds()).toEqual(offered);
+});
+
+it.each<[string, State[], string[], string[]]>([
+  ["is on empty new servers", [empty], newIds, []],
+  ["was wiped and repaired", [replay([...few, ...keys(3, null)]), restored(few)], allIds, []],
+  ["was empty, and got an older file", [empty, restored(keys(3, 1))], newIds, ["0"]],
+  [
+    "was empty, and an application wrote one key",
+    [restored([], 2), replay([...few, ...keys(3, null), ...keys(1, 9)])],
+    allIds,
+    ["0"],
+  ],
+])(
+  "offers the right snapshot of a datacenter with three keys that %s",
+  async (_, later, serverIds, offered) => {
+    const { offeredIds } = await judgeInTurn([replay(few), ...later], serverIds);
+    expect(await offeredIds()).toEqual(offered);
+  },
+);
+
+it("the index of empty servers is no fork of the file that they got", async () => {
+  const outage = { ...dc1, since: daysAgo(5.5) };
+  const { store } = await judgeInTurn([replay(complete), empty, restored(night)], allIds, async (scene) => {
+    await scene.store.begin(outage, allIds);
+    await scene.store.end(outage, { offer: "behind", snapshotId: "0", forkIndex: 1 }, daysAgo(0));
+  });
+  expect(await store.list()).toMatchObject([{ snapshotId: "0", forkIndex: null }]);
+});

@@ -18,9 +18,13 @@ export type ProofDeps = OfferDeps & {
 /** A later snapshot or a health check that contradicts a snapshot. */
 export type Sighting = Pick<TakenSnapshot, "raftIndex" | "serverIds" | "takenAt" | "durationMs"> & {
   highestFork?: number;
+  /** It is a snapshot that has keys and isn't depleted. */
+  hasData?: boolean;
 };
 
 const recurringWithinMs = 30 * dayMs;
+/** One deliberate restore must not silence a colleague's mistake. */
+const recurringAfter = 2;
 
 export const possibleCauses =
   "Possible causes are peers.json, deleted raft folders, a reverted virtual machine, or a restore from the command line.";
@@ -51,9 +55,9 @@ export async function isExplained(
     return true;
   if (await store.hasRestoreBetween(dc, snapshot, new Date(later.takenAt.getTime() + later.durationMs)))
     return true;
-  const formerIds = await store.formerAmong(later.serverIds, { ...dc, since: snapshot.takenAt });
-  // `rebuilt.ts` deals with new servers.
-  return later.serverIds.length > 0 && formerIds.length === 0;
+  // `rebuilt.ts` deals with new servers until they have data.
+  if (later.hasData || later.serverIds.length === 0) return false;
+  return (await store.formerAmong(later.serverIds, { ...dc, since: snapshot.takenAt })).length === 0;
 }
 
 /** Stores that a datacenter went back behind a snapshot, with the offer and an audit entry. */
@@ -70,13 +74,14 @@ export async function saveProof(
   const outage = outages.findLast(({ offer }) => offer !== null) ?? outages[0];
   const wasRecentlyWithoutOutage = ({ proof, endedSeenAt }: Outage): boolean =>
     proof?.followsOutage === false && clock.seenMs() - (endedSeenAt?.getTime() ?? 0) < recurringWithinMs;
+  const recent = (await store.withFindings(dc)).filter(wasRecentlyWithoutOutage);
   const proof: Proof = {
     snapshotId: snapshot.id,
     raftIndex: snapshot.raftIndex,
     foundAt: later.takenAt.toISOString(),
     laterIndex: later.raftIndex,
     followsOutage: outage !== undefined,
-    isRecurring: outage === undefined && (await store.withFindings(dc)).some(wasRecentlyWithoutOutage),
+    isRecurring: outage === undefined && recent.length >= recurringAfter,
   };
   // A stale snapshot from the outage has all writes of this one, and more.
   const newest = outage?.snapshotId ? await store.restorable(outage, outage.snapshotId) : null;

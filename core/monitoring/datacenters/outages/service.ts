@@ -1,5 +1,4 @@
 import type { Tx } from "#core/engine/db/index.ts";
-import type { IndexDeps } from "#core/inspect/changes/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { conflict } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
@@ -17,7 +16,7 @@ import { offersOf } from "./offers.ts";
 import { possibleCauses, proofText } from "./proofs.ts";
 import { isOpen, type Outage } from "./store.ts";
 import { createOutageTracker, type TrackerDeps } from "./tracker.ts";
-import { findWentBack } from "./went-back.ts";
+import { type HistoryDeps, judgeHistory } from "./went-back.ts";
 
 export type Outages = ReturnType<typeof createOutages>;
 type Deps = {
@@ -25,8 +24,8 @@ type Deps = {
   clusters: Pick<ClusterService, "client">;
   log: Logger;
 } & TrackerDeps &
-  IndexDeps;
-type Health = Datacenter & Pick<DatacenterHealth, "since" | "state">;
+  HistoryDeps;
+type Health = Datacenter & Pick<DatacenterHealth, "raftIndex" | "recoveredAt" | "since" | "state">;
 
 /** An older list of servers isn't shown, because `peers.json` must not be filled from it. */
 const quorumKeptMs = minuteMs;
@@ -101,6 +100,7 @@ export function createOutages(deps: Deps) {
           ...snapshot,
           clusterId: outage.clusterId,
           datacenter: outage.datacenter,
+          since: outage.since,
           isCertain: kind === "behind",
           isRecurring: proof?.isRecurring ?? false,
           proofText: proof === undefined ? null : `${proofText(proof)} ${possibleCauses}`,
@@ -112,14 +112,14 @@ export function createOutages(deps: Deps) {
     /** @param only without it, datacenters that are down add no queries, because a list shows no steps. */
     async read(
       only?: Datacenter,
-    ): Promise<(health: Health) => Promise<Pick<Situation, "offer" | "outage" | "quorum">>> {
+    ): Promise<(health: Health) => Promise<Pick<Situation, "isBackBelow" | "offer" | "outage" | "quorum">>> {
       const byDatacenter = groupBy(await store.list(only), keyOf);
       return async (health) => {
         const outages = byDatacenter.get(keyOf(health)) ?? [];
         const [offer] = await offersOf(deps, outages);
         const outage =
           only !== undefined || health.state === "ok" ? await detailsOf(health, outages) : undefined;
-        return { offer, outage, quorum: quorumOf(health) };
+        return { offer, outage, quorum: quorumOf(health), isBackBelow: tracker.isBackBelow(health) };
       };
     },
     /** Doesn't wait for the next round. Asks the servers if the datacenter has no leader. */
@@ -130,8 +130,7 @@ export function createOutages(deps: Deps) {
     /** The search for losses calls this once for each snapshot. */
     async judgeHistory(dc: Datacenter, snapshotId: string): Promise<void> {
       tracker.onSnapshot(dc);
-      const pair = await findWentBack(deps, dc, snapshotId);
-      if (pair !== null) await tracker.prove(dc, pair.earlier, pair.later);
+      await judgeHistory(deps, dc, snapshotId, tracker.prove);
     },
     offers: async (): Promise<AlertOffer[]> => offersForAlerts(await store.list()),
     async aftermathOf(dc: Datacenter, since: Date): Promise<Aftermath> {

@@ -1,4 +1,4 @@
-import { droppedEntriesText } from "#core/monitoring/alerts/index.ts";
+import { droppedEntries } from "#core/monitoring/alerts/index.ts";
 import type { TimelineRow } from "../contract.ts";
 import { say, sentences } from "../phrase.ts";
 import { row } from "../timeline-rows.ts";
@@ -16,7 +16,8 @@ export function lostWritesRow(
       ...common,
       at: since,
       title: say("The datacenter may have dropped config entries"),
-      detail: droppedEntriesText,
+      detail: droppedEntries.text,
+      action: droppedEntries.action,
     });
   return row({
     ...common,

@@ -89,9 +89,35 @@ it.each<[string, [seconds: number, raftIndex: number][], string[]]>([
   const { check, addSnapshots, offeredIds } = await openTracker(await openFixture());
   await addSnapshots({ before: snapshotOf(allIds, 6, 100) });
   const beforeMs = performance.now();
-  await check();
+  await check({ raftIndex: 100, indexAskedMs: beforeMs });
   const afterMs = performance.now();
   for (const [seconds, raftIndex] of checks)
     await check({ raftIndex, indexAskedMs: seconds === 0 ? beforeMs : afterMs + seconds * 1_000 });
   expect(await offeredIds()).toEqual(offered);
+});
+
+it.each<[string, number | null, string[], string[]]>([
+  ["has fallen from an index below the snapshot", 26, allIds, ["before"]],
+  ["repeats its last index", 25, allIds, []],
+  ["was never read before", null, allIds, []],
+  ["is one of new servers", 100, ["s8", "s9"], []],
+])("judges a low leader that %s", async (_, raftIndex, serverIds, offered) => {
+  const { check, addSnapshots, offeredIds } = await openTracker(await openFixture());
+  await addSnapshots({ before: snapshotOf(allIds, 6, 100) });
+  await check(raftIndex === null ? {} : { raftIndex, indexAskedMs: performance.now() });
+  for (const seconds of [11, 16, 21])
+    await check({ raftIndex: 25, serverIds, indexAskedMs: performance.now() + seconds * 1_000 });
+  expect(await offeredIds()).toEqual(offered);
+});
+
+it.each([
+  ["is below the snapshot after an outage", 25, 5, true],
+  ["has reached the snapshot", 100, 5, false],
+  ["has had no outage since the snapshot", 25, 7, false],
+])("notes a leader that %s", async (_, raftIndex, recoveredDaysAgo, isBackBelow) => {
+  const { check, addSnapshots, tracker } = await openTracker(await openFixture());
+  await addSnapshots({ before: snapshotOf(allIds, 6, 100) });
+  await check();
+  const recoveredAt = daysAgo(recoveredDaysAgo).toISOString();
+  expect(tracker.isBackBelow({ ...dc1, raftIndex, recoveredAt })).toBe(isBackBelow);
 });

@@ -165,6 +165,7 @@ export function createOutageTracker(deps: TrackerDeps) {
     prove: (dc: Datacenter, snapshot: TakenSnapshot, later: Sighting): Promise<void> =>
       inTurn(() => prove(dc, snapshot, later)),
     onSnapshot: leaders.onSnapshot,
+    isBackBelow: leaders.isBackBelow,
     isInDoubt: (dc: Datacenter): boolean => doubtful.has(keyOf(dc)),
     addSurvivors: (dc: Datacenter, running: readonly Survivor[]): Promise<void> =>
       inTurn(() => addSurvivors(dc, running)),

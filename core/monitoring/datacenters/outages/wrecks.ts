@@ -1,0 +1,39 @@
+// A wreck is a snapshot that is depleted, or that has lost all keys. Snapkeep takes one after each large loss.
+import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
+import { isLargeFall } from "#core/inspect/changes/index.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import type { FindToRestore } from "#core/restore/full/index.ts";
+import type { TakenSnapshot } from "./history-store.ts";
+import type { OutageStore } from "./store.ts";
+
+export type WreckDeps = {
+  store: OutageStore;
+  findToRestore: FindToRestore;
+  /** null: the snapshot can't be read. */
+  countsOf: (snapshotId: string) => Promise<RecordCounts | null>;
+};
+
+/** A datacenter that only serves the catalog can have a year of snapshots without keys. */
+const keylessMax = 500;
+
+/** Whether the later counts have far more records, as after a restore over a wreck. */
+export const isRefilled = (earlier: RecordCounts, later: RecordCounts): boolean =>
+  (earlier.keys === 0 && (later.keys ?? 0) > 0) ||
+  ["keys", "acl", "config"].some((name) => isLargeFall(later[name] ?? 0, earlier[name] ?? 0));
+
+/** @returns the ID of the last complete snapshot before a wreck. null: this snapshot is no wreck. */
+export async function findComplete(
+  { store, findToRestore, countsOf }: WreckDeps,
+  dc: Datacenter,
+  snapshot: TakenSnapshot,
+): Promise<string | null> {
+  const choice = await findToRestore(dc, { id: snapshot.id, takenAt: snapshot.takenAt.toISOString() });
+  if (choice?.complete) return choice.complete.id;
+  // Fewer than ten keys are too few to count as depleted.
+  let candidate: TakenSnapshot | undefined = snapshot;
+  for (let count = 0; candidate !== undefined && count < keylessMax; count += 1) {
+    if ((await countsOf(candidate.id))?.keys !== 0) return candidate === snapshot ? null : candidate.id;
+    candidate = await store.endedBefore(dc, candidate.seenMs - 1);
+  }
+  return null;
+}
