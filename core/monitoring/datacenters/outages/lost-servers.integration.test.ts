@@ -54,7 +54,7 @@ async function openScene(hasAcls: boolean) {
   }
   async function confirmLoss(): Promise<void> {
     await take();
-    aheadMs += minuteMs;
+    aheadMs += 2 * minuteMs;
     await take();
   }
   async function startEmptyServer(): Promise<void> {
@@ -71,7 +71,7 @@ async function openScene(hasAcls: boolean) {
 
 it.each([
   ["with ACLs", true, ["unreachable"]],
-  // That the records are gone is a second problem, with an alert of its own.
+  // Records that stay missing for two minutes are a loss, which has an alert of its own.
   ["without ACLs", false, ["unreachable", "removal"]],
 ])("%s, each outage pages once, and only an older file leaves an offer", async (_, hasAcls, conditions) => {
   const { consul, snapkeep, take, loseServer, startEmptyServer, newPages } = await openScene(hasAcls);
