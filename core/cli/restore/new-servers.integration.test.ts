@@ -73,7 +73,7 @@ it("--repair-nodes restores and repairs in one run", async () => {
 it("names what another datacenter name disables", async () => {
   const renamed = await startConsulServer({ acl, dev: true, datacenter: "east" });
   const { errors } = await restore(renamed).finally(renamed.stop);
-  expect(errors).toContain("Warning: 1 ACL record is limited to dc1: 1 policy (only-here).");
+  expect(errors).toContain("Warning: 1 ACL record is limited to another datacenter: 1 policy (only-here).");
 });
 
 it("restores over TLS with Consul's variables, names the clients to join, and keeps initial_management", async () => {

@@ -5,7 +5,7 @@ import type { Caller } from "#core/kernel/operation.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import { evaluate, type Reach } from "#core/platform/access/contract.ts";
 import { identityView } from "#core/restore/drills/contract.ts";
-import { originWithin } from "#core/restore/origin/index.ts";
+import { originWithin, snapshotDatacenterWithin } from "#core/restore/origin/index.ts";
 import { isCopy } from "#core/restore/origin/names.ts";
 import {
   type IdentityView,
@@ -46,9 +46,11 @@ export function toRow(
   live: RestoreProgress | null,
   { isRolledBack, reach }: RowParts,
 ): RestoreRow {
+  const origin = originOfRestore(row);
   return toJson(restoreRow, {
     ...row,
-    origin: originWithin(originOfRestore(row), reach),
+    snapshotDatacenter: snapshotDatacenterWithin(row, origin, reach),
+    origin: originWithin(origin, reach),
     isRolledBack,
     phase: live?.phase ?? row.phase,
     bytesSent: live !== null && live.bytesSent > 0 ? live.bytesSent : row.bytesSent,

@@ -23,7 +23,7 @@ const { bound } = archived.result();
 
 it("another datacenter name disables what is limited to the old one", () => {
   expect(otherNameWarning(bound, { from: "dc1", to: "dc2" })).toEqual({
-    title: "4 ACL records are limited to dc1",
+    title: "4 ACL records are limited to another datacenter",
     detail:
       "1 policy (only-dc1), 1 role (web), 2 tokens (agent, dns). Permissions that are limited to dc1 don't apply in dc2.",
   });

@@ -41,7 +41,8 @@ export function otherNameWarning(
   if (affected.length === 0) return null;
   const count = affected.reduce((sum, { names }) => sum + names.length, 0);
   return {
-    title: `${countOf(count, "ACL record is", "ACL records are")} limited to ${from}`,
+    // Titles also go into errors and the target's audit log, whose readers may have no role in the source.
+    title: `${countOf(count, "ACL record is", "ACL records are")} limited to another datacenter`,
     detail: `${affected.map(({ text }) => text).join(", ")}. Permissions that are limited to ${from} don't apply in ${to}.`,
   };
 }

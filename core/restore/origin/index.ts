@@ -9,5 +9,5 @@ export {
   serversOfSnapshot,
 } from "./service.ts";
 export { storedLabelOf, writeSourceEntry } from "./source-entry.ts";
-export { originWithin, warningsWithin } from "./within-reach.ts";
+export { originWithin, snapshotDatacenterWithin, warningsWithin } from "./within-reach.ts";
 export { originWarning, type Route } from "./words.ts";

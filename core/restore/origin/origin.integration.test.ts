@@ -231,8 +231,16 @@ describe("into another cluster", { tags: ["linux"] }, () => {
       await snapkeep.execute("recoveries.list", {}, user),
       await snapkeep.execute("snapshots.origin", { id }, user),
       await snapkeep.execute("audit.custody", { id }, user),
+      (
+        await snapkeep.execute("audit.list", { clusterId: staging.clusterId, action: "restore.run" })
+      ).rows.map(({ detail }) => detail),
       await snapkeep.execute("restores.preflight", { id: (await words(id).preflight(staging)).id }, user),
     ];
+    for (const list of ["restores.list", "recoveries.list"] as const) {
+      const { rows } = await snapkeep.execute(list, {}, user);
+      const copies = rows.filter(({ origin }) => origin?.kind === "other");
+      expect(new Set(copies.map(({ snapshotDatacenter }) => snapshotDatacenter))).toEqual(new Set([null]));
+    }
     expect(answers[2]).toEqual({ kind: "other", source: null });
     expect(JSON.stringify(answers)).not.toMatch(new RegExp(`production|${production.clusterId}`));
   });

@@ -7,21 +7,37 @@ const isHidden = (origin: Origin | null, reach: Reach): boolean =>
 export const originWithin = <Known extends Origin | null>(origin: Known, reach: Reach): Known | Origin =>
   isHidden(origin, reach) ? { ...origin, kind: "other", source: null } : origin;
 
+/** Without an origin, the snapshot's cluster is unknown. Another name than the target's then needs a role for all clusters. */
+export function snapshotDatacenterWithin(
+  { snapshotDatacenter, datacenter }: { snapshotDatacenter: string | null; datacenter: string },
+  origin: Origin | null,
+  reach: Reach,
+): string | null {
+  const mayBeHidden = origin === null && reach !== null && snapshotDatacenter !== datacenter;
+  return mayBeHidden || isHidden(origin, reach) ? null : snapshotDatacenter;
+}
+
 const hiddenWords = {
   detail: "Your roles don't cover the datacenter that the snapshot is from.",
   accept: "I want to restore data from another datacenter",
 };
 
-/** Replaces the words of the warning that names a hidden source. */
+const hiddenNameWords = {
+  title: "Some ACL records are limited to another datacenter",
+  detail: "Their permissions don't apply in the target.",
+  todo: "Add the target to these records afterwards.",
+};
+
+/** Replaces the words of the warnings that name a hidden source. */
 export function warningsWithin<Warning extends { name: string; detail: string; accept: string }>(
   warnings: readonly Warning[],
   origin: Origin | null,
   reach: Reach,
   words = hiddenWords,
 ): Warning[] {
-  return warnings.map((warning) =>
-    isHidden(origin, reach) && ["same_cluster", "origin"].includes(warning.name)
-      ? { ...warning, ...words }
-      : warning,
-  );
+  if (!isHidden(origin, reach)) return [...warnings];
+  return warnings.map((warning) => {
+    if (warning.name === "datacenter_name") return { ...warning, ...hiddenNameWords };
+    return ["same_cluster", "origin"].includes(warning.name) ? { ...warning, ...words } : warning;
+  });
 }

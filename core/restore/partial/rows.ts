@@ -4,7 +4,7 @@ import { serverList } from "#core/kernel/consul-servers.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
-import { originWithin, warningsWithin } from "#core/restore/origin/index.ts";
+import { originWithin, snapshotDatacenterWithin, warningsWithin } from "#core/restore/origin/index.ts";
 import { nextStepNames, toNextSteps } from "#core/restore/verdict/index.ts";
 import {
   type PartialRestore,
@@ -115,7 +115,7 @@ export function toPartialRestore(
     progress: live?.progress ?? null,
     waitingText: live?.waitingText ?? null,
     snapshotTakenAt,
-    snapshotDatacenter,
+    snapshotDatacenter: snapshotDatacenterWithin({ ...row, snapshotDatacenter }, origin, reach),
     selections: parseSelections(row),
     counts,
     notes,

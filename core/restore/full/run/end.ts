@@ -1,5 +1,4 @@
 import type { Outcome } from "#core/engine/consul/index.ts";
-import { nullIfNotFound } from "#core/kernel/errors.ts";
 import { createSaveEnd } from "#core/platform/jobs/index.ts";
 import { originWithin, storedLabelOf } from "#core/restore/origin/index.ts";
 import { sourceName } from "#core/restore/origin/names.ts";
@@ -37,7 +36,7 @@ export async function endRestore(deps: Deps, restoring: Restoring, outcome: Outc
   } as const;
   const saveEnd = createSaveEnd(deps);
   await job.write(async () => {
-    const text = `${await sourceText(deps, row)}${outcome.text}${await unacceptedText(deps, row)}`;
+    const text = `${sourceText(row)}${outcome.text}${await unacceptedText(deps, row)}`;
     const doubts = ended.outcomeText === undefined ? {} : await changedDoubts(deps, row.id, outcome);
     const before = progress.phase;
     // Set before the row, because readers of the row ask for this state immediately. Reverted if the write fails.
@@ -70,14 +69,14 @@ async function changedDoubts({ store }: Deps, id: string, { reason }: Outcome) {
   return isChanged ? withDoubts(row, { hasMetOtherServers }) : {};
 }
 
-/** Names the source for the audit log. Empty if that is the target. */
-async function sourceText({ snapshots }: Deps, row: Restoring["row"]): Promise<string> {
+/**
+ * For the target's audit log, whose readers may have no role in a connected source. Its own entry, `restore.send`, names
+ * both datacenters.
+ */
+function sourceText(row: Restoring["row"]): string {
   const origin = originOfRestore(row);
   if (origin === null || origin.kind === "same") return "";
-  // The snapshot's activity shows this text to everyone with a role for the snapshot's label.
-  const label = await snapshots.scopeOf(row.snapshotId).catch(nullIfNotFound);
-  const shown = originWithin(origin, label === null ? null : [label]);
-  return `The data is from ${sourceName(shown, storedLabelOf)}. `;
+  return `The data is from ${sourceName(originWithin(origin, []), storedLabelOf)}. `;
 }
 
 /** The warnings that the caller didn't have to accept, for the audit log. Empty if there are none. */
