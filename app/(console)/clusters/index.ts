@@ -8,4 +8,5 @@ export { PemField } from "./_components/pem-field.tsx";
 export { unmetObjective } from "./_components/unmet-objective.ts";
 export { useClusterForm } from "./_components/use-cluster-form.ts";
 export { useConnectionTest } from "./_components/use-connection-test.ts";
+export { useWhyAddressesFixed } from "./_components/use-why-addresses-fixed.ts";
 export { testConnection, updateCluster } from "./actions.ts";

@@ -32,7 +32,7 @@ export async function fetchSnapshot(
     });
     const answer = await request.catch(async (error: unknown) => {
       const elapsedMs = performance.now() - startedMs;
-      throw await explainSilence(client, error, { address: undefined, token, elapsedMs });
+      throw await explainSilence(client, error, { datacenter, address: undefined, token, elapsedMs });
     });
     const transfer = createTransfer(client, answer, token);
     const report = await verifyArchive(writeThrough(transfer.bytes(), handle.write.bind(handle)), {}).catch(

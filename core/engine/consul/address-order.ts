@@ -1,4 +1,6 @@
-import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { AppError, type ErrorCode, isAppError } from "#core/kernel/errors.ts";
+import { sentence } from "#core/kernel/sentence.ts";
+import { allOf } from "#core/kernel/words.ts";
 import type { ConsulAddress } from "./address.ts";
 import { fromFault } from "./errors.ts";
 import { RateLimitError } from "./rate-limit.ts";
@@ -6,26 +8,52 @@ import { RateLimitError } from "./rate-limit.ts";
 export const noAddress = () =>
   new AppError({ code: "consul_unreachable", userMessage: "This cluster has no address." });
 
+/** The datacenter that a request is for. undefined: that of whichever agent responds. */
+export const datacenterIn = (path: string): string | undefined =>
+  new URLSearchParams(path.split("?")[1]).get("dc") ?? undefined;
+
 /**
- * Puts the address that responded last first. Otherwise, a server that doesn't respond would delay every request by the
- * whole timeout.
+ * Puts the address that last responded for a datacenter first. Otherwise, a server that doesn't respond would delay every
+ * request by the whole timeout. Each datacenter has its own order, because without the WAN link, an agent only reaches
+ * its own.
  */
 export function createAddressOrder(addresses: readonly ConsulAddress[]) {
-  let lastAnswered: string | null = null;
+  const lastAnswered = new Map<string | undefined, string>();
   let asideTexts: readonly string[] = [];
+  const inUse = (): ConsulAddress[] => addresses.filter(({ text }) => !asideTexts.includes(text));
+
+  /** Snapkeep may have set aside the wrong addresses, so a problem with the others names them. */
+  const withAsideNote = (problem: string): string =>
+    asideTexts.length === 0
+      ? problem
+      : `${sentence(problem)} Snapkeep has set aside ${allOf(asideTexts)}, where other servers answered. Choose the addresses on the Clusters page.`;
+
   return {
+    /** In the saved order. */
+    inUse,
+    withAsideNote,
+
     setAside(texts: readonly string[]): void {
       asideTexts = texts;
     },
 
-    answered(text: string): void {
-      lastAnswered = text;
+    answered(datacenter: string | undefined, text: string): void {
+      lastAnswered.set(datacenter, text);
     },
 
-    inOrder(): ConsulAddress[] {
-      return addresses
-        .filter(({ text }) => !asideTexts.includes(text))
-        .sort((a, b) => Number(b.text === lastAnswered) - Number(a.text === lastAnswered));
+    inOrder(datacenter?: string): ConsulAddress[] {
+      const rankOf = ({ text }: ConsulAddress): number =>
+        text === lastAnswered.get(datacenter) ? 2 : Number(text === lastAnswered.get(undefined));
+      return inUse().sort((a, b) => rankOf(b) - rankOf(a));
+    },
+
+    /** The error of a request that could use any address, after none has helped. */
+    explain(failure: unknown): unknown {
+      const isAboutAddresses =
+        isAppError(failure) && mayDifferByAddress(failure) && !(failure instanceof RateLimitError);
+      if (!isAboutAddresses || asideTexts.length === 0) return failure;
+      const { code, retryable, cause, userMessage } = failure;
+      return new AppError({ code, retryable, cause, userMessage: withAsideNote(userMessage) });
     },
 
     /** @throws AppError `invalid_input` if the address doesn't belong to this cluster. */
@@ -81,9 +109,15 @@ export function mayDifferByAddress(failure: AppError): boolean {
 export const isSilence = (failure: AppError): boolean =>
   failure.code === "consul_unreachable" || failure.code === "consul_tls";
 
-/** An error from Consul is more informative than a TLS error, and that more than an unreachable address. */
+/** An error from the datacenter tells more than one from an agent that can't reach it, and so on down to no connection. */
+const leastTellingFirst: readonly ErrorCode[] = [
+  "consul_unreachable",
+  "consul_tls",
+  "consul_unknown_datacenter",
+];
+
 export function moreTelling(before: AppError | null, next: AppError): AppError {
   const rankOf = ({ code }: AppError): number =>
-    code === "consul_unreachable" ? 0 : code === "consul_tls" ? 1 : 2;
+    leastTellingFirst.includes(code) ? leastTellingFirst.indexOf(code) : leastTellingFirst.length;
   return before !== null && rankOf(before) > rankOf(next) ? before : next;
 }

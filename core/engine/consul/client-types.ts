@@ -68,6 +68,8 @@ export type QueryOptions = Patience & {
   token?: string | undefined;
   /** Use only this address of the connection. */
   address?: string | undefined;
+  /** For a path without `?dc=`: start with the address that responds for this datacenter. */
+  datacenter?: string;
   timeoutMs?: number;
   /** Statuses besides 200 whose body is an answer all the same. */
   acceptStatuses?: number[];

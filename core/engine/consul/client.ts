@@ -3,7 +3,7 @@ import { isNeverConnected } from "#core/kernel/network-faults.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { explainSecondary } from "./acl-replication.ts";
 import type { ConsulAddress } from "./address.ts";
-import { createAddressOrder, isSilence, noAddress, readFromFirst } from "./address-order.ts";
+import { createAddressOrder, datacenterIn, isSilence, noAddress, readFromFirst } from "./address-order.ts";
 import {
   acceptGzip,
   bodyBufferBytes,
@@ -35,10 +35,11 @@ const changeTimeoutMs = 30_000;
 export type ConsulClient = ReturnType<typeof createConsulClient>;
 
 /**
- * Sends requests to one cluster's HTTP API. Addresses are tried in order, except that the one that responded last comes
- * first. If an address has no leader, asks to slow down or is unreachable, a read tries the next one. A snapshot does
- * so only if no server can have started it, and a change is never sent twice. Errors are AppErrors with Consul's words
- * (`consul_*` codes). If no address helps against a rate limit, reads and snapshots wait briefly and try again.
+ * Sends requests to one cluster's HTTP API. Addresses are tried in order, except that the one that last responded for the
+ * request's datacenter comes first. If an address has no leader, asks to slow down or is unreachable, a read tries the
+ * next one. A snapshot does so only if no server can have started it, and a change is never sent twice. Errors are
+ * AppErrors with Consul's words (`consul_*` codes). If no address helps against a rate limit, reads and snapshots wait
+ * briefly and try again.
  * @param source the connection, or a function that returns the current one.
  * @param targets the allowed addresses.
  */
@@ -75,17 +76,21 @@ export function createConsulClient(
     return waitOutRateLimit(() => readFromFirst(addresses, { ask, isPoor, knowsLeader }), waiting);
   }
 
+  function failAtAll(failure: unknown): never {
+    throw addressOrder.explain(failure);
+  }
+
   async function query(path: string, options: QueryOptions): Promise<FreshAnswer> {
-    const { address, isPoor } = options;
+    const { address, isPoor, datacenter = datacenterIn(path) } = options;
     if (address !== undefined)
       return readFrom(addressOrder.only(address), options, (only) => queryFrom(only, path, options));
     const answer = await readFrom(
-      addressOrder.inOrder(),
+      addressOrder.inOrder(datacenter),
       options,
       (nextAddress) => queryFrom(nextAddress, path, options),
       ({ json }) => isPoor?.(json) ?? false,
-    );
-    addressOrder.answered(answer.address);
+    ).catch(failAtAll);
+    addressOrder.answered(datacenter, answer.address);
     return answer;
   }
 
@@ -139,7 +144,7 @@ export function createConsulClient(
     request: Omit<ItemsOptions, "itemBytesMax">,
     headers: Record<string, string> = {},
   ): Promise<Answer> =>
-    readFrom(addressOrder.inOrder(), request, async (address) => {
+    readFrom(addressOrder.inOrder(datacenterIn(path)), request, async (address) => {
       const answer = await sender.get(address, path, {
         token: request.token,
         headers,
@@ -150,7 +155,7 @@ export function createConsulClient(
       });
       if (answer.statusCode === 200 || answer.statusCode === 404) return answer;
       throw await explainSecondary(fromAnswer(await refusalIn(answer, request.token)), askAt(address), path);
-    });
+    }).catch(failAtAll);
 
   return {
     openList,
@@ -160,8 +165,10 @@ export function createConsulClient(
     /** From now on, these addresses only get the requests that name them. */
     setAside: addressOrder.setAside,
 
-    /** The addresses that aren't set aside, with the one that responded last first. */
-    addressesInOrder: () => addressOrder.inOrder().map((address) => address.text),
+    withAsideNote: addressOrder.withAsideNote,
+
+    /** The addresses that aren't set aside, starting with the one that last responded for this datacenter. */
+    addressesInOrder: (datacenter?: string) => addressOrder.inOrder(datacenter).map(({ text }) => text),
 
     /** GET of a JSON endpoint, such as `/v1/status/leader?dc=dc1`. Unparsed: the caller knows the shape. */
     getJson: (path: string, options: QueryOptions = {}) => query(path, options).then((answer) => answer.json),
@@ -181,7 +188,7 @@ export function createConsulClient(
     },
 
     /**
-     * Sends a change, or a request with a body, to a single server. It goes to the address that responded last, and
+     * Sends a change, or a request with a body, to a single server. It goes to the datacenter's first address, and
      * never a second time once it may have arrived.
      * @returns every response of Consul, including refusals: only the caller knows what a 409 means.
      * @throws AppError if there was no response (`consul_unreachable` and similar). The change may have happened then,
@@ -189,9 +196,10 @@ export function createConsulClient(
      */
     change: async (path: string, request: ChangeRequest): Promise<{ status: number; text: string }> => {
       const timeoutMs = request.timeoutMs ?? changeTimeoutMs;
+      const datacenter = datacenterIn(path);
       let lastFailure: AppError | null = null;
       for (const address of request.address === undefined
-        ? addressOrder.inOrder()
+        ? addressOrder.inOrder(datacenter)
         : addressOrder.only(request.address)) {
         const signal = AbortSignal.any([
           AbortSignal.timeout(timeoutMs),
@@ -207,8 +215,8 @@ export function createConsulClient(
             bodyTimeout: timeoutMs,
             signal,
           });
-          addressOrder.answered(address.text);
           const { statusCode: status } = answer;
+          if (status < 500) addressOrder.answered(datacenter, address.text);
           const text = await readText(answer.body, request.bytesMax ?? jsonBytesMax);
           return { status, text: status === 200 ? text : sender.clean(text, request.token) };
         } catch (error) {
@@ -216,7 +224,7 @@ export function createConsulClient(
           if (!isNeverConnected(error)) throw lastFailure;
         }
       }
-      throw lastFailure ?? noAddress();
+      throw addressOrder.explain(lastFailure ?? noAddress());
     },
 
     ...createSnapshotEndpoint({ sender, addressOrder, isResponding, askAt }),

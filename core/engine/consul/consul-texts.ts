@@ -23,6 +23,8 @@ const texts = {
   /** No server has started the work. */
   notStarted:
     /^(?:No cluster leader|Raft leader not found in server lookup mapping|No path to datacenter|No known Consul servers|Not ready to serve consistent reads|node is not the leader|(?:RPC )?rate limit exceeded)/i,
+  /** The agent couldn't connect to the server that it forwards to. A snapshot dials once, and before it sends anything. */
+  dialFailed: /^(?:rpc error getting client: )?(?:failed to get conn: )?dial tcp\b/i,
   /** The agent lost its server, or the leader its role. A write may have happened. */
   serverLost:
     /^rpc error\b|(?:^|: )(?:(?:unexpected )?EOF|stream closed|session shutdown|connection is shut down|i\/o (?:timeout|deadline reached)|connection reset(?: by peer)?|broken pipe|leadership lost while committing log)$/i,

@@ -78,7 +78,7 @@ export type AgentSelf = {
 /** `/v1/agent/self`; needs agent:read. */
 export async function readAgentSelf(
   client: ConsulClient,
-  options: { token?: string | undefined; address?: string } = {},
+  options: Pick<QueryOptions, "token" | "address" | "datacenter"> = {},
 ): Promise<AgentSelf> {
   const path = "/v1/agent/self";
   const { Config, Member, Stats } = parseAs(selfSchema, await client.getJson(path, options), path);

@@ -1,6 +1,6 @@
 export { faultWords, isNeverConnected } from "#core/kernel/network-faults.ts";
 export { parseConsulAddress } from "./address.ts";
-export { mayDifferByAddress, moreTelling } from "./address-order.ts";
+export { datacenterIn, mayDifferByAddress, moreTelling } from "./address-order.ts";
 export { applyMayTakeMs, deniedAfterRestoreMs, replicatedAfterRestoreMs } from "./after-restore.ts";
 export {
   type AuthMethod,

@@ -60,7 +60,7 @@ export async function readGossipMembers(
     return isMember && (!onlyServers || agent.Tags.role === "consul") ? agent : undefined;
   };
   const isPoor = (json: unknown): boolean => triesAllAddresses && Array.isArray(json) && json.length === 0;
-  const json = await client.getJson(path, { ...options, keepOfItem, isPoor });
+  const json = await client.getJson(path, { ...options, datacenter, keepOfItem, isPoor });
   return parseAs(z.array(member), json, path).map(({ Name, Addr, Status, Tags }) => ({
     name: Name,
     id: Tags.id,

@@ -57,7 +57,7 @@ export async function readWriteTarget(client: ConsulClient, datacenter: string):
 /** Consul ignores `?dc=` when it writes a config entry, and uses the primary datacenter of the agent's own servers. */
 async function readTargetWithoutAcls(client: ConsulClient, datacenter: string): Promise<WriteTarget> {
   const path = "/v1/agent/self";
-  const { Config, DebugConfig } = parseAs(selfSchema, await client.getJson(path), path);
+  const { Config, DebugConfig } = parseAs(selfSchema, await client.getJson(path, { datacenter }), path);
   return {
     datacenter: DebugConfig?.PrimaryDatacenter || Config.Datacenter,
     acls: "none",

@@ -48,6 +48,7 @@ const texts: Record<ConsulText, string[]> = {
     "Not ready to serve consistent reads",
     "node is not the leader",
   ],
+  dialFailed: ["dial tcp 10.0.1.1:0->10.0.2.1:8300: connect: connection refused"],
   serverLost: [
     "EOF",
     "rpc error getting client: failed to get conn: connection refused",

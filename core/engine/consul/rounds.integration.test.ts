@@ -80,6 +80,17 @@ describe("a read continues with the next address if this one", () => {
   });
 });
 
+it("each datacenter keeps the address that has responded for it", async () => {
+  await first.use(answer(200, '"10.0.2.1:8300"'), { path: "/v1/status/leader", times: 1 });
+  await readLeader(start(), "dc2");
+  await first.use(answer(500, "No path to datacenter"));
+  await readLeader(client, "dc1");
+  expect(["dc1", "dc2"].map((name) => client.addressesInOrder(name)[0])).toEqual([
+    second.address,
+    first.address,
+  ]);
+});
+
 describe("a rate limit", () => {
   it.each([
     [429, ""],

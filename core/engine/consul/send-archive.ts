@@ -76,7 +76,7 @@ export type SendOptions = {
  */
 export async function sendArchive(options: SendOptions): Promise<Outcome> {
   let lastOutcome: Outcome = { state: "failed", text: "This cluster has no address.", consulStatus: null };
-  for (const address of options.client.addressesInOrder()) {
+  for (const address of options.client.addressesInOrder(options.datacenter)) {
     // Read in advance, because the restore can remove the token.
     const limits = await readTransferLimits(options.client, { address, token: options.token });
     await options.assertAddress?.(address);
@@ -112,7 +112,7 @@ export async function sendArchive(options: SendOptions): Promise<Outcome> {
       body.destroy();
     }
   }
-  return lastOutcome;
+  return { ...lastOutcome, text: options.client.withAsideNote(lastOutcome.text) };
 }
 
 /** The progress of one attempt. */

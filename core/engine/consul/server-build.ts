@@ -38,7 +38,7 @@ async function readMemberBuilds(
 }
 
 async function readOwnBuild({ client, datacenter, token }: Where): Promise<string[]> {
-  const agent = await readAgentSelf(client, { token });
+  const agent = await readAgentSelf(client, { token, datacenter });
   return agent.server && agent.datacenter === datacenter ? [agent.version] : [];
 }
 

@@ -12,7 +12,7 @@ import { retryIfOvertaken } from "./overtaken.ts";
 import { RateLimitError, waitOutRateLimit } from "./rate-limit.ts";
 import { type Answer, type createSender, toFailure } from "./sender.ts";
 import type { AskAddress } from "./server-status.ts";
-import { explainRestart, isAboutOneServer, newestFirst } from "./snapshot-sources.ts";
+import { explainRestart, inStaleOrder, isAboutOneServer } from "./snapshot-sources.ts";
 
 type SnapshotOrRefusal =
   | { snapshot: SnapshotAnswer; refusal?: never }
@@ -42,9 +42,14 @@ export function createSnapshotEndpoint(deps: {
     datacenter,
     token,
   }: SnapshotRequest): Promise<ConsulAddress[]> {
-    const named = address === undefined ? addressOrder.inOrder() : addressOrder.only(address);
+    const inUse = stale ? addressOrder.inUse() : addressOrder.inOrder(datacenter);
+    const named = address === undefined ? inUse : addressOrder.only(address);
     const resolved = (await Promise.all(named.map(sender.resolve))).flat();
-    return stale ? newestFirst(resolved, (candidate) => askAt(candidate, token), datacenter) : resolved;
+    if (!stale) return resolved;
+    const ordered = await inStaleOrder(resolved, (candidate) => askAt(candidate, token), datacenter);
+    // If this snapshot never starts, `explainSilence` asks the datacenter's first address why.
+    if (address === undefined && ordered[0] !== undefined) addressOrder.answered(datacenter, ordered[0].text);
+    return ordered;
   }
 
   async function toSnapshotFailure(refusal: ConsulAnswer, address: ConsulAddress, request: SnapshotRequest) {
@@ -79,7 +84,10 @@ export function createSnapshotEndpoint(deps: {
       if (lastFailure !== null && !(await isResponding(address))) continue;
       try {
         const { snapshot, refusal } = await retryIfOvertaken(() => askOnce(address), request.signal);
-        if (snapshot !== undefined) return snapshot;
+        if (snapshot !== undefined) {
+          if (request.address === undefined) addressOrder.answered(request.datacenter, address.text);
+          return snapshot;
+        }
         const { failure, mayTryNext } = await toSnapshotFailure(refusal, address, request);
         lastFailure = moreTelling(lastFailure, failure);
         if (!mayTryNext) break;
@@ -91,7 +99,8 @@ export function createSnapshotEndpoint(deps: {
         if (!isNeverSent(error)) break;
       }
     }
-    throw lastFailure ?? noAddress();
+    const failure = lastFailure ?? noAddress();
+    throw request.address === undefined ? addressOrder.explain(failure) : failure;
   }
 
   return {

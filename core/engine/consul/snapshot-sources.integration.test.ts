@@ -47,6 +47,7 @@ async function sourceOf(stale: boolean, client = connect()): Promise<string> {
 it.each([
   ["Raft error when taking snapshot: nothing new to snapshot", false],
   ["Raft error when taking snapshot: cannot take snapshot now, wait until", false],
+  ["dial tcp 10.0.1.1:0->10.0.2.1:8300: connect: connection refused", false],
   ["ACL not found", true],
 ])("a snapshot tries the next address after '%s' (stale: %s)", async (text, stale) => {
   await proxy.use(answer(500, text), { path: "/v1/snapshot" });
@@ -65,6 +66,15 @@ it("a stale snapshot starts with the highest index only if there is no leader", 
   expect(await sourceOf(true)).toBe(proxy.address);
   await proxy.use(answer(200, '""'), { path: "/v1/status/leader" });
   expect(await sourceOf(true)).toBe(ahead.server.httpAddress);
+});
+
+it("a stale snapshot returns to the first saved address once that responds again", async () => {
+  const client = connect();
+  await proxy.use({ kind: "refuse-connections" });
+  await client.getJson("/v1/status/leader?dc=dc1");
+  expect(await sourceOf(true, client)).toBe(ahead.server.httpAddress);
+  await proxy.clear();
+  expect(await sourceOf(true, client)).toBe(proxy.address);
 });
 
 it("only a server with a leader gets the advice to bootstrap its ACLs", async () => {

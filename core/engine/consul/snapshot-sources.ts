@@ -4,20 +4,31 @@ import { consulSays } from "./consul-texts.ts";
 import { type AskAddress, readServerStatus, restartedText } from "./server-status.ts";
 
 /**
- * Orders the addresses for a stale snapshot. Without a leader, the servers don't catch up with each other, so the one
- * with the highest raft index comes first.
+ * Orders the addresses for a stale snapshot. The first one that responds is used, so users can spare the leader by saving
+ * a follower first. Without a leader, the servers don't catch up with each other, so the highest raft index comes first.
+ * @param addresses in the saved order
  */
-export async function newestFirst(
+export async function inStaleOrder(
   addresses: ConsulAddress[],
   askAt: (address: ConsulAddress) => AskAddress,
   datacenter: string,
 ): Promise<ConsulAddress[]> {
-  const [first, second] = addresses;
-  if (first === undefined || second === undefined) return addresses;
-  const leader = await askAt(first)(`/v1/status/leader?dc=${encodeURIComponent(datacenter)}`).catch(
-    nullIfExpected,
-  );
-  if (leader?.json) return addresses;
+  if (addresses.length < 2) return addresses;
+  const path = `/v1/status/leader?dc=${encodeURIComponent(datacenter)}`;
+  for (const [position, address] of addresses.entries()) {
+    const leader = await askAt(address)(path).catch(nullIfExpected);
+    if (leader === null) continue;
+    if (!leader.json) return newestFirst(addresses, askAt, datacenter);
+    return [...addresses.slice(position), ...addresses.slice(0, position)];
+  }
+  return addresses;
+}
+
+async function newestFirst(
+  addresses: ConsulAddress[],
+  askAt: (address: ConsulAddress) => AskAddress,
+  datacenter: string,
+): Promise<ConsulAddress[]> {
   const ranked = await Promise.all(
     addresses.map(async (address) => {
       const status = await readServerStatus(askAt(address), datacenter).catch(nullIfExpected);
@@ -29,7 +40,9 @@ export async function newestFirst(
 
 /** Whether a refusal is only about the server that gave it. In stale mode, each server checks the token against its own data. */
 export const isAboutOneServer = (failure: AppError, isStale: boolean): boolean =>
-  consulSays("noSnapshotYet", failure) || (isStale && failure.code === "consul_denied");
+  consulSays("noSnapshotYet", failure) ||
+  consulSays("dialFailed", failure) ||
+  (isStale && failure.code === "consul_denied");
 
 /** If a restarted server refuses a stale snapshot, neither another token nor another attempt helps. */
 export async function explainRestart(

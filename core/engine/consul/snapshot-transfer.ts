@@ -100,10 +100,10 @@ const refusedWithinMs = 5_000;
 export async function explainSilence(
   client: ConsulClient,
   failure: unknown,
-  request: { address: string | undefined; token: string | undefined; elapsedMs: number },
+  request: { datacenter: string; address: string | undefined; token: string | undefined; elapsedMs: number },
 ): Promise<unknown> {
   const { elapsedMs, token } = request;
-  const address = request.address ?? client.addressesInOrder()[0];
+  const address = request.address ?? client.addressesInOrder(request.datacenter)[0];
   const isSilence =
     isAppError(failure) &&
     (failure.code === "consul_unreachable" || failure.code === "consul_tls") &&

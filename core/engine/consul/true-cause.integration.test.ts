@@ -250,7 +250,7 @@ describe("a gateway in front of Consul", () => {
       const limits = { firstByteTimeoutMs: 10_000, idleTimeoutMs: 10_000 };
       const signal = new AbortController().signal;
       const asked = client.getSnapshot({ datacenter: "dc1", stale: false, ...limits, signal });
-      const waited = { address: undefined, token: undefined, elapsedMs: 60_000 };
+      const waited = { datacenter: "dc1", address: undefined, token: undefined, elapsedMs: 60_000 };
       await asked.catch(async (error: unknown) => {
         throw await explainSilence(client, error, waited);
       });

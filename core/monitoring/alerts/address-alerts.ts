@@ -1,11 +1,15 @@
 import { allOf } from "#core/kernel/words.ts";
-import type { ClusterView } from "#core/platform/clusters/contract.ts";
+import { type AddressSide, type ClusterView, serversText } from "#core/platform/clusters/contract.ts";
 import type { AlertFinding, ConditionContext, OutcomeRule, Said } from "./condition.ts";
 import { inEach, link } from "./condition-words.ts";
 import { datacenterOf } from "./datacenter-outcomes.ts";
 
-const asideText = (addresses: string): string =>
-  `Snapkeep has set aside ${addresses}, where other servers answered than at the cluster's other addresses. An address stays unused, also during an outage, until it has the cluster's servers. Check which servers are the right ones, and save the cluster with only their addresses.`;
+const sideText = (side: AddressSide): string =>
+  `${side.isInUse ? "In use" : "Set aside"}: ${allOf(side.addresses)}, with ${serversText(side)}.`;
+
+/** It blames neither side, because Snapkeep can have set aside the one with the data. */
+const sidesText = (sides: readonly AddressSide[]): string =>
+  `${sides.map(sideText).join(" ")} Snapkeep can't tell which servers are the right ones. Check which have your data, and choose their addresses on the Clusters page.`;
 
 /** It doesn't name the other datacenter, which the reader's roles may hide. */
 export const movedText = (address: string): string =>
@@ -27,8 +31,11 @@ const ofDatacenters = inEach(({ health: { misroutedAddress, movedAddress, proble
 export async function addressAlerts(known: ConditionContext): Promise<AlertFinding[]> {
   const ofCluster = (cluster: ClusterView): AlertFinding[] => {
     const { id: clusterId, name: clusterName, asideAddresses = [] } = cluster;
-    if (asideAddresses.length > 0)
-      return [{ clusterId, clusterName, said: wordsOf(clusterName, asideText(allOf(asideAddresses))) }];
+    if (asideAddresses.length > 0) {
+      const title = `The addresses of ${clusterName} lead to different servers.`;
+      const said = { ...wordsOf(clusterName, sidesText(known.ask.health.sidesOf(cluster))), title };
+      return [{ clusterId, clusterName, said }];
+    }
     return known.ask.health.hasCompared(cluster) ? [] : [{ clusterId, said: "as before" }];
   };
   return [...(await known.ask.clusters.list()).flatMap(ofCluster), ...ofDatacenters(known)];

@@ -56,7 +56,7 @@ export type ConditionContext = SystemStatus & {
     approvals: Pick<ApprovalStore, "list">;
     audit: { feeds: Pick<AuditService["feeds"], "failing" | "has"> };
     clusters: Pick<ClusterService, "list">;
-    health: Pick<HealthMonitor, "hasCompared">;
+    health: Pick<HealthMonitor, "hasCompared" | "sidesOf">;
     growth: Pick<Growth, "largestIn" | "of">;
     drills: Pick<DrillStore, "isScheduled" | "newestEnded">;
     losses: Pick<Losses, "alerting" | "isSearched" | "of" | "ofAlert" | "postpone">;

@@ -47,7 +47,7 @@ export async function askAgent(
 
 /** An agent ignores `dc` there, and would list the members of another datacenter. */
 async function assertMemberOf(client: ConsulClient, datacenter: string): Promise<void> {
-  if ((await readAgentSelf(client)).datacenter === datacenter) return;
+  if ((await readAgentSelf(client, { datacenter })).datacenter === datacenter) return;
   const userMessage = `Snapkeep has no connection to an agent in ${datacenter}, so it can't list its members. Use /v1/catalog/service/consul for its servers.`;
   throw new AppError({ code: "invalid_input", userMessage });
 }

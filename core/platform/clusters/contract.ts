@@ -74,6 +74,15 @@ export const clusterInput = z.object({
 });
 export type ClusterInput = z.input<typeof clusterInput>;
 
+/** Addresses of a cluster that lead to other servers than its other ones. */
+const addressSide = z.object({
+  addresses: z.array(z.string()),
+  /** The raft addresses of the servers that last answered there. Empty if none had a leader since Snapkeep's start. */
+  servers: z.array(z.string()),
+  isInUse: z.boolean(),
+});
+export type AddressSide = z.infer<typeof addressSide>;
+
 /** The public settings of a cluster: no secrets, only whether they are set. */
 export const clusterView = z.object({
   id: z.string(),
@@ -90,6 +99,8 @@ export const clusterView = z.object({
   clientCertPem: z.string(),
   /** The addresses that Snapkeep doesn't use, because they lead to other servers than the rest. */
   asideAddresses: z.array(z.string()).optional(),
+  /** Only in the list of clusters, and only while addresses are set aside. */
+  sides: z.array(addressSide).optional(),
   /** Why a renewed credential file isn't used yet. Only for the cluster of the environment. */
   filesProblem: z.string().nullable().optional(),
   /** Set if the cluster is managed in the settings file and can't be changed here. */

@@ -1,10 +1,10 @@
-import { readDatacenters } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { noteProgress } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { ClusterView } from "./contract.ts";
 import type { KnownDatacenters } from "./known-datacenters.ts";
+import { type Listings, readListings } from "./listings.ts";
 import { type Needed, type Reliance, readNeeded } from "./needed.ts";
 import { failedReading } from "./read-health.ts";
 import type { SeenDatacenters } from "./seen.ts";
@@ -70,11 +70,12 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
   /** After a stop, a failed request says nothing about its datacenter: Snapkeep has closed the connection. */
   async function checkCluster(cluster: ClusterView, needed: Needed): Promise<void> {
     const client = await clusters.client(cluster.id);
-    let names: string[];
+    const expectedNames = known.expectedIn(cluster, needed).map(({ datacenter }) => datacenter);
+    let listings: Listings;
     try {
-      names = await readDatacenters(client, {
-        isPoor: (json) => Array.isArray(json) && known.areForeignNames(cluster.id, json),
-      });
+      listings = await readListings(client, expectedNames, (names) =>
+        known.areForeignNames(cluster.id, names),
+      );
     } catch (error) {
       if (signal.aborted) return;
       const found = failedReading(error);
@@ -83,8 +84,9 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
       return;
     }
     known.noteReached(cluster);
+    const names = [...new Set([...listings.values()].flat())];
     const readHealth = ownServers.healthReader(cluster, client, {
-      names,
+      listings,
       onCompared: () => refreshAfterChange(cluster.id),
     });
     const waiting = names.values();
@@ -188,6 +190,7 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
     lastRoundMs: () => lastRoundMs,
     ownServers,
     hasCompared: comparisons.hasCompared,
+    sidesOf: comparisons.sidesOf,
     recall,
     refresh,
     refreshInBackground,

@@ -115,6 +115,9 @@ export function createHealthMonitor(deps: HealthDeps) {
     /** Whether the cluster's addresses were compared since it was saved. */
     hasCompared: rounds.hasCompared,
 
+    /** The groups of addresses that disagree about a cluster's servers, without asking. */
+    sidesOf: rounds.sidesOf,
+
     /** Accepts that a datacenter has the servers of another connected one. @throws AppError `conflict`. */
     async dismissMove(dc: Datacenter): Promise<void> {
       await rounds.recall();

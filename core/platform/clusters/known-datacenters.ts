@@ -103,12 +103,12 @@ export function createKnownDatacenters(clock: Clock) {
     }
   }
 
-  /** Datacenters that Consul doesn't list stay as long as backups depend on them. */
+  const expectedIn = (cluster: ClusterView, needed: Needed): Datacenter[] =>
+    [...known.values(), ...needed.datacenters].filter(({ clusterId }) => clusterId === cluster.id);
+
+  /** Datacenters that no address lists stay as long as backups depend on them. */
   function noteUnlisted(cluster: ClusterView, names: readonly string[], needed: Needed): void {
-    const before = [...known.values(), ...needed.datacenters].filter(
-      ({ clusterId }) => clusterId === cluster.id,
-    );
-    for (const one of before) {
+    for (const one of expectedIn(cluster, needed)) {
       if (names.includes(one.datacenter)) continue;
       if (needed.has(one))
         note(cluster, one.datacenter, { state: "unreachable", problem: unlistedText, isListed: false });
@@ -127,6 +127,7 @@ export function createKnownDatacenters(clock: Clock) {
   return {
     all,
     inCluster,
+    expectedIn,
     get: (key: string) => known.get(key),
     unreached: () => [...unreached.values()],
     recall,

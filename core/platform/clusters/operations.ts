@@ -29,7 +29,7 @@ const waiting = z.boolean().default(false);
 
 export function createClusterOperations(deps: {
   clusters: ClusterService;
-  health: Pick<HealthMonitor, "dismissMove" | "knownServers" | "refreshAfterChange" | "remove">;
+  health: Pick<HealthMonitor, "dismissMove" | "knownServers" | "refreshAfterChange" | "remove" | "sidesOf">;
   clock: Clock;
 }) {
   const { clusters, health, clock } = deps;
@@ -54,7 +54,11 @@ export function createClusterOperations(deps: {
       async run({ reach }) {
         const allClusters = await clusters.list();
         const isVisible = ({ id }: { id: string }) => touches(reach, { clusterId: id, datacenter: null });
-        const visible = allClusters.filter(isVisible);
+        const visible = allClusters
+          .filter(isVisible)
+          .map((cluster) =>
+            cluster.asideAddresses ? { ...cluster, sides: health.sidesOf(cluster) } : cluster,
+          );
         const currentIds = new Set(allClusters.map(({ id }) => id));
         const removed = (await clusters.formerNames())
           .filter(({ id }) => !currentIds.has(id))

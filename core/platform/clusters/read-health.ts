@@ -47,7 +47,7 @@ export async function readHealth(
   } catch (error) {
     return failedReading(error);
   }
-  if (leader === null) return { state: "no_leader", problem: "No cluster leader" };
+  if (leader === null) return { state: "no_leader", problem: client.withAsideNote("No cluster leader") };
   // A server without a leader can still return the old one for a while. Autopilot needs a live leader.
   try {
     const indexAskedMs = performance.now();

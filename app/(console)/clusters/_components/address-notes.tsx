@@ -1,7 +1,7 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
 import { alertsQuery } from "#app/_client/alert-queries.ts";
-import { datacentersQuery } from "#app/_client/cluster-queries.ts";
+import { clustersQuery, datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
@@ -9,17 +9,22 @@ import { sayFailed } from "#app/_ui/status/say-failed.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { dismissMove } from "../actions.ts";
 import css from "./address-notes.module.css";
+import { AddressSides } from "./address-sides.tsx";
 
 /** The alerts about addresses that lead to other servers, which link here. */
 export function AddressNotes() {
   const alerts = useQuery(alertsQuery).data?.alarms ?? [];
   const datacenters = useQuery(datacentersQuery).data?.datacenters ?? [];
+  const clusters = useQuery(clustersQuery).data?.clusters ?? [];
   return (
     <div id="addresses" className={css.notes}>
       {alerts
         .filter(({ condition, endedAt }) => condition === "address" && endedAt === null)
         .map((alert) => {
           const moved = datacenters.find((dc) => dc.movedAddress !== undefined && keyOf(dc) === keyOf(alert));
+          const divided = clusters.find(
+            ({ id, sides }) => sides && id === alert.clusterId && alert.datacenter === null,
+          );
           return (
             <Note
               key={alert.id}
@@ -28,6 +33,7 @@ export function AddressNotes() {
               action={moved && <DismissButton dc={moved} />}
             >
               {alert.detail}
+              {divided && <AddressSides cluster={divided} />}
             </Note>
           );
         })}

@@ -4,7 +4,6 @@ import { Button, InputBase } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { type FormEvent, useEffect, useEffectEvent, useRef, useState } from "react";
 import { clustersQuery } from "#app/_client/cluster-queries.ts";
-import { useCan } from "#app/_client/viewer.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { SecretInput } from "#app/_ui/controls/secret-input.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
@@ -12,8 +11,9 @@ import layout from "#app/_ui/restores/restore-page.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatSentence } from "#app/_ui/text/format.ts";
-import { draftOf, toInput } from "#app/(console)/clusters/index.ts";
+import { draftOf, toInput, useWhyAddressesFixed } from "#app/(console)/clusters/index.ts";
 import type { ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
+import { toMove } from "../_lib/move.ts";
 import classes from "./restores.module.css";
 import { type ServerTls, ServerTlsFields } from "./server-tls.tsx";
 import { useMoveCluster } from "./use-move-cluster.ts";
@@ -39,14 +39,6 @@ export function NewServers(props: Props) {
   );
 }
 
-/** Why this user can't enter other addresses, or null. */
-function useWhyFixed({ id, source, fixed }: ClusterView): string | null {
-  const can = useCan("cluster.manage", { clusterId: id, datacenter: null });
-  if (source === "environment")
-    return "To change the addresses, restart Snapkeep with another CONSUL_HTTP_ADDR and, for HTTPS, CONSUL_CACERT.";
-  return fixed ?? (can.allowed ? null : "Only an administrator of the cluster can change its addresses.");
-}
-
 function Fields({
   cluster,
   health,
@@ -59,10 +51,11 @@ function Fields({
   const [httpAuth, setHttpAuth] = useState("");
   const [typedTls, setTls] = useState<ServerTls | null>(null);
   const tls = typedTls ?? { caPem: cluster.caPem, tlsServerName: cluster.tlsServerName };
-  const whyFixed = useWhyFixed(cluster);
+  const whyFixed = useWhyAddressesFixed(cluster);
   const move = useMoveCluster(cluster, health.datacenter, onConnected);
   const input = toInput({ ...draftOf(cluster), addresses: addresses.replace(/\s+/g, "\n") });
-  const hasMoved = input.addresses.some((address) => !cluster.addresses.includes(address));
+  const changes = toMove(cluster, { addresses: input.addresses, token, httpAuth });
+  const hasMoved = changes !== null;
   const hasTls = input.addresses.some((address) => /^https:/i.test(address));
   const startsAtAddresses = health.state !== "ok" && whyFixed === null;
   const addressField = useRef<HTMLTextAreaElement>(null);
@@ -74,7 +67,7 @@ function Fields({
   function connect(event: FormEvent) {
     event.preventDefault();
     move.reset();
-    if (hasMoved) move.mutate({ ...typedTls, addresses: input.addresses, token, httpAuth });
+    if (hasMoved) move.mutate({ ...typedTls, ...changes });
     else onConnected();
   }
   return (
@@ -110,7 +103,7 @@ function Fields({
         value={token}
         onChange={(event) => onToken(event.currentTarget.value)}
       />
-      {hasMoved && cluster.hasHttpAuth && (
+      {changes?.httpAuth !== undefined && cluster.hasHttpAuth && (
         <SecretInput
           label="HTTP basic auth"
           description="Enter user:password again. The saved password is only sent to the old addresses."

@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { toMove } from "./move.ts";
 import { findMoveObstacle } from "./move-obstacle.ts";
 
 const west = { clusterId: "c-1", datacenter: "west" };
@@ -12,4 +13,15 @@ it.each([
   ["are saved without one of another cluster", ["west"], { ...east, clusterId: "c-2" }, true],
 ] as const)("new addresses %s", (_, listed, other, isSaved) => {
   expect(findMoveObstacle(west, listed, [other]) === null).toBe(isSaved);
+});
+
+it.each([
+  ["a new address replaces the credentials", ["new"], "", { addresses: ["new"], token: "", httpAuth: "" }],
+  ["an address that is set aside is saved", ["aside"], "t", { addresses: ["aside"], token: "t" }],
+  ["and keeps the token if none is entered", ["aside"], "", { addresses: ["aside"] }],
+  ["an address in use saves nothing", ["used"], "t", null],
+  ["nor does an empty field", [], "t", null],
+])("%s", (_, addresses, token, saved) => {
+  const cluster = { addresses: ["used", "aside"], asideAddresses: ["aside"] };
+  expect(toMove(cluster, { addresses, token, httpAuth: "" })).toEqual(saved);
 });

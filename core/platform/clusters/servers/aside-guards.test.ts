@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { toServers } from "#testing/data/servers.ts";
 import { asideAfterSaving, chooseAside } from "./aside.ts";
+import { toSides } from "./sides.ts";
 
 it.each<[string, first: string, second: string, known: string, before: string[], after: string[]]>([
   ["addresses with a common server agree", "a@1 b@2", "b@2 c@3", "a@1", [], []],
@@ -30,4 +31,16 @@ it.each<[string, addresses: string[], after: string[]]>([
   ["only that address brings it back", ["other"], []],
 ])("with an address aside, saving %s", (_, addresses, after) => {
   expect(asideAfterSaving(["other"], addresses)).toEqual(after);
+});
+
+it.each<[string, second: string, third: string, sides: string[]]>([
+  ["the same servers are one side", "b@2 c@3", "b@2 c@3", ["first", "second third"]],
+  ["different servers are never saved together", "b@2", "c@3", ["first", "second", "third"]],
+  ["unknown servers stay together", "", "", ["first", "second third"]],
+])("of the addresses that are set aside, those with %s", (_, second, third, sides) => {
+  const cluster = { addresses: ["first", "second", "third"], asideAddresses: ["second", "third"] };
+  const servers = Object.entries({ first: "a@1", second, third }).map(
+    ([address, text]) => [address, toServers(text)] as const,
+  );
+  expect(toSides(cluster, new Map(servers)).map(({ addresses }) => addresses.join(" "))).toEqual(sides);
 });

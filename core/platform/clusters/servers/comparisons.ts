@@ -5,11 +5,12 @@ import { minuteMs } from "#core/kernel/durations.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
-import type { ClusterView } from "../contract.ts";
+import type { AddressSide, ClusterView } from "../contract.ts";
 import type { KnownDatacenters } from "../known-datacenters.ts";
 import { readServersWithLeader } from "./answering.ts";
 import { chooseAside } from "./aside.ts";
 import { type KnownServersDeps, readKnownServers } from "./known.ts";
+import { toSides } from "./sides.ts";
 
 const compareEveryMs = 2 * minuteMs;
 
@@ -27,6 +28,9 @@ export function createAddressComparisons(
 
   /** The comparisons that health rounds have started for unexpected servers, by `keyOf`. */
   const doubts = new Map<string, { servers: Servers; hasEnded: boolean }>();
+
+  /** The servers that last answered at each address, by the cluster's ID. */
+  const lastServers = new Map<string, Map<string, Servers>>();
 
   const warn = (cluster: ClusterView, error: unknown): void =>
     log.warn({ err: error, clusterId: cluster.id }, "addresses could not be compared");
@@ -74,6 +78,16 @@ export function createAddressComparisons(
     const answers = await Promise.all(client.addresses.map((address) => ask(client, dc, address)));
     answers.sort((a, b) => Number(a.isForeign) - Number(b.isForeign));
     if (stopping.aborted) return [];
+    const serversBefore = lastServers.get(cluster.id);
+    lastServers.set(
+      cluster.id,
+      new Map(
+        answers.map(({ address, servers }) => [
+          address,
+          servers.length > 0 ? servers : (serversBefore?.get(address) ?? []),
+        ]),
+      ),
+    );
     const { asideAddresses: asideBefore = [] } = await clusters.get(cluster.id);
     const aside = chooseAside(answers, knownServers, asideBefore);
     if (aside.join() !== asideBefore.join()) await clusters.setAside(cluster, aside);
@@ -99,6 +113,9 @@ export function createAddressComparisons(
         (error: unknown) => warn(cluster, error),
       );
     },
+
+    sidesOf: (cluster: ClusterView): AddressSide[] =>
+      toSides(cluster, lastServers.get(cluster.id) ?? new Map()),
 
     hasCompared: (cluster: ClusterView): boolean =>
       cluster.addresses.length < 2 || latestOf(cluster)?.hasEnded === true,

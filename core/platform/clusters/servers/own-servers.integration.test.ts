@@ -5,7 +5,7 @@ import { fetchArchive } from "#testing/consul-http.ts";
 import { type Federation, startConsulFederation } from "#testing/consul-wan.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
-import { endedPreflight } from "#testing/fixtures/restore-fixture.ts";
+import { endedPreflight, quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import { runHere } from "#testing/fixtures/run-here.ts";
 import { refusal } from "#testing/refusal.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
@@ -58,7 +58,7 @@ beforeAll(async () => {
 afterAll(() => Promise.all([own?.stop(), other?.stop()]));
 beforeEach(async () => {
   proxy = await startFaultProxy({ target: addressOf(own.primary) });
-  snapkeep = await startRuntime({ consulAddress: "" });
+  snapkeep = await startRuntime({ consulAddress: "", env: quickRestores });
 });
 afterEach(async () => {
   vi.unstubAllEnvs();
@@ -69,6 +69,18 @@ afterEach(async () => {
 it("another cluster's address stays aside through an outage, a save and a restart, until it is the only one", async () => {
   const dc = await connect("shop", proxy.address, addressOf(other));
   await expectAlertAbout(addressOf(other));
+  const [ownServer, otherServer] = [own.primary, other].map(({ servers }) => servers[0]?.serverAddress);
+  expect((await openAlerts())[0]?.detail).toContain(
+    `In use: ${proxy.address}, with server ${ownServer}. Set aside: ${addressOf(other)}, with server ${otherServer}.`,
+  );
+  expect((await snapkeep.execute("clusters.list", {})).clusters[0]?.sides).toMatchObject([
+    { addresses: [proxy.address], isInUse: true },
+    { addresses: [addressOf(other)], isInUse: false },
+  ]);
+  const namesAside = expect.stringContaining(`has set aside ${addressOf(other)}`);
+  await proxy.use({ kind: "answer-at-once", status: 200, text: '""' }, { path: "/v1/status/leader" });
+  await expect.poll(() => check(dc)).toMatchObject({ state: "no_leader", problem: namesAside });
+  await proxy.clear();
   expect(await snapkeep.take({ ...dc, mode: "stale", address: addressOf(other) })).toMatchObject({
     state: "failed",
   });
@@ -79,7 +91,12 @@ it("another cluster's address stays aside through an outage, a save and a restar
     addresses: [proxy.address, addressOf(other)],
   });
   await restart();
-  expect(await snapkeep.take(dc)).toMatchObject({ state: "failed", failureCode: "consul_unreachable" });
+  expect(await snapkeep.take(dc)).toMatchObject({
+    state: "failed",
+    failureCode: "consul_unreachable",
+    failureText: namesAside,
+  });
+  expect(await afterRound(dc)).toMatchObject({ state: "unreachable", problem: namesAside });
 
   await snapkeep.execute("clusters.update", {
     id: dc.clusterId,
@@ -194,6 +211,27 @@ it("a health round neither waits for a silent address nor accepts unexpected ser
   expect((await afterRound(dc))?.leader).toBe(own.primary.servers[0]?.serverAddress);
   await silent.use({ kind: "refuse-connections" });
   await expect.poll(() => afterRound(dc)).toMatchObject({ leader: other.servers[0]?.serverAddress });
+});
+
+it("without the WAN link, each datacenter is checked, saved and restored at its own address", async () => {
+  const west = await startConsulServer({ dev: true, datacenter: "dc2" });
+  onTestFinished(() => west.stop());
+  const second = await startFaultProxy({ target: addressOf(own.secondary) });
+  onTestFinished(second.stop);
+  const dc1 = await connect("shop", proxy.address, second.address);
+  const dc2 = { ...dc1, datacenter: "dc2" };
+  const { id: snapshotId } = await snapkeep.take(dc2);
+  // Neither of these servers knows the other datacenter.
+  proxy.retarget(addressOf(other));
+  second.retarget(addressOf(west));
+  const leader = west.server.serverAddress;
+  await expect.poll(() => afterRound(dc2)).toMatchObject({ state: "ok", isListed: true, leader });
+  expect(await snapkeep.take(dc1)).toMatchObject({ state: "verified", answeredBy: proxy.address });
+  expect(await restoreWords(() => snapkeep, snapshotId).restore(dc2)).toMatchObject({ state: "succeeded" });
+  expect(proxy.requests.filter(({ method }) => method === "PUT")).toEqual([]);
+
+  await second.use({ kind: "refuse-connections" });
+  await expect.poll(() => afterRound(dc2)).toMatchObject({ state: "unreachable", isListed: false });
 });
 
 it("an address of a cluster with another datacenter name is set aside, too", async () => {

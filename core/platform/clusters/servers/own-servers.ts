@@ -4,6 +4,7 @@ import { AppError } from "#core/kernel/errors.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { ClusterView } from "../contract.ts";
 import type { KnownDatacenters } from "../known-datacenters.ts";
+import type { Listings } from "../listings.ts";
 import { type HealthReading, readHealth } from "../read-health.ts";
 import type { ClusterService } from "../service.ts";
 import type { AddressComparisons } from "./comparisons.ts";
@@ -12,16 +13,16 @@ import { createRoutingCheck } from "./misrouting.ts";
 /** Who has answered for a datacenter. */
 export type Answerer = {
   servers: Servers;
-  /** Default: the address that responded last. */
+  /** Default: the address that last responded for the datacenter. */
   address?: string;
   /** The datacenters that an archive names. */
   archivedNames?: readonly string[] | undefined;
 };
 
-/** `names`: the datacenters that the client has just listed. */
-type Round = { names: readonly string[]; onCompared: () => void };
+type Round = { listings: Listings; onCompared: () => void };
 
-const lastAddressOf = (client: ConsulClient): string => client.addressesInOrder()[0] ?? "";
+const lastAddressOf = (client: ConsulClient, datacenter: string): string =>
+  client.addressesInOrder(datacenter)[0] ?? "";
 
 /** Keeps the answers of other servers from counting as a datacenter's health, snapshot or plan. */
 export function createOwnServers(
@@ -32,11 +33,18 @@ export function createOwnServers(
   return {
     /** A round doesn't wait for the comparison of unexpected servers. Their reading is null until `onCompared`. */
     healthReader(cluster: ClusterView, client: ConsulClient, round?: Round) {
-      const routing = createRoutingCheck(client, lastAddressOf(client), round?.names);
+      const routingChecks = new Map<string, ReturnType<typeof createRoutingCheck>>();
+      function routingAt(address: string) {
+        const check =
+          routingChecks.get(address) ?? createRoutingCheck(client, address, round?.listings.get(address));
+        routingChecks.set(address, check);
+        return check;
+      }
       return async (datacenter: string): Promise<HealthReading | null> => {
         const reading = await readHealth(client, datacenter);
         if (!reading.leader) return reading;
         const servers = reading.raftServers ?? [{ id: "", address: reading.leader }];
+        const routing = routingAt(lastAddressOf(client, datacenter));
         // With a rejected token, the agent can't confirm its datacenter, and the token is the first thing to fix.
         const problem = reading.tokenProblem ? null : await routing.problemOf(datacenter, servers);
         if (problem !== null) return { state: "unreachable", problem, misroutedAddress: routing.address };
@@ -50,7 +58,7 @@ export function createOwnServers(
         const isOutdated = aside.some((address) => !cluster.asideAddresses?.includes(address));
         return {
           ...(isOutdated ? await readHealth(client, datacenter) : reading),
-          answeredBy: lastAddressOf(client),
+          answeredBy: lastAddressOf(client, datacenter),
         };
       };
     },
@@ -60,7 +68,7 @@ export function createOwnServers(
       // A snapshot can outlast its cluster.
       if (!(await clusters.exists(clusterId))) return;
       const client = await clusters.client(clusterId);
-      const { servers, address = lastAddressOf(client), archivedNames } = answerer;
+      const { servers, address = lastAddressOf(client, datacenter), archivedNames } = answerer;
       // An archive that only names this datacenter needs no further request.
       const problem =
         archivedNames?.join() === datacenter
@@ -69,7 +77,7 @@ export function createOwnServers(
       if (problem !== null) throw new AppError({ code: "consul_error", userMessage: problem });
       const aside = await comparisons.asideAfterSeeing(await clusters.get(clusterId), datacenter, servers);
       if (!aside.includes(address)) return;
-      const userMessage = `${address} leads to other servers than the cluster's other addresses, so Snapkeep no longer uses it. Try again with another address.`;
+      const userMessage = `${address} leads to other servers than the cluster's other addresses, so Snapkeep has set it aside. Try again, or choose the addresses on the Clusters page.`;
       throw new AppError({ code: "consul_error", userMessage, retryable: true });
     },
   };

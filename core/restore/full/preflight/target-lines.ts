@@ -14,7 +14,7 @@ export function healthLines(health: DatacenterHealth, label: string): CheckResul
     case "no_leader":
       return [
         block("target", "The target has no leader", {
-          detail: `${problem ?? "No cluster leader"}. Consul can't restore without a leader.`,
+          detail: `${sentence(problem ?? "No cluster leader")} Consul can't restore without a leader.`,
           todo: "Start the servers that are down, or follow the steps on the datacenter's page. Then run the checks again.",
         }),
       ];

@@ -15,7 +15,7 @@ export function localAgentOf(reading: Reading): Promise<string | null> {
 }
 
 async function find({ client, datacenter, token }: Reading): Promise<string | null> {
-  for (const address of client.addressesInOrder()) {
+  for (const address of client.addressesInOrder(datacenter)) {
     // This needs no permission, and is enough without a federation.
     const datacenters = await client.getJson("/v1/catalog/datacenters", { address }).catch(nullIfExpected);
     if (!Array.isArray(datacenters)) continue;

@@ -1,0 +1,42 @@
+"use client";
+import { useAction } from "#app/_client/use-action.ts";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
+import { allOf } from "#core/kernel/words.ts";
+import type { AddressSide, ClusterView } from "#core/platform/clusters/contract.ts";
+import { serversText } from "#core/platform/clusters/names.ts";
+import { updateCluster } from "../actions.ts";
+import { draftOf, toInput } from "./cluster-draft.ts";
+import { fetchCluster } from "./fetch-cluster.ts";
+
+type Props = { cluster: ClusterView; side: AddressSide; opened: boolean; onClose: () => void };
+
+/** Saves a cluster with only the addresses of one side, and keeps its other settings. */
+export function ChooseSideDialog({ cluster, side, ...common }: Props) {
+  const { addresses } = side;
+  const act = useAction(
+    async () =>
+      updateCluster({ ...toInput(draftOf(await fetchCluster(cluster))), addresses, id: cluster.id }),
+    (output) => {
+      sayIfWaiting(output);
+      common.onClose();
+    },
+  );
+  const removed = cluster.addresses.filter((address) => !addresses.includes(address));
+  return (
+    <ActionDialog
+      {...common}
+      danger
+      title={`Choose the addresses of ${cluster.name}`}
+      act={act}
+      verb="Save addresses"
+      failed="Could not save the addresses."
+      onAct={act.mutate}
+    >
+      <p>
+        Snapshots and restores will use {allOf(addresses)}, with {serversText(side)}.
+      </p>
+      <p>Snapkeep removes {allOf(removed)} from its settings. Consul and existing snapshots don't change.</p>
+    </ActionDialog>
+  );
+}
