@@ -76,8 +76,13 @@ test("a deleted key is back after a restore in the browser, and gone again after
   await page.goto(`/snapshots/${id}`);
   await page.getByRole("link", { name: "Restore…" }).click();
   const ways = page.getByRole("region", { name: "Ways to restore" }).getByRole("link");
-  await expect(ways).toHaveText(["Browse the snapshot", "Compare with now", "Restore everything…"]);
-  await ways.last().click();
+  await expect(ways).toHaveText([
+    "Browse the snapshot",
+    "Compare with now",
+    "Restore everything…",
+    "Copy into…",
+  ]);
+  await ways.filter({ hasText: "Restore everything…" }).click();
   await page.waitForURL(/preflight=p-/);
   await expect(page.getByText(/no blockers/).first()).toBeVisible();
   await expect(page.getByRole("table", { name: "Impact" })).toContainText("Keys");

@@ -1,4 +1,5 @@
 import type { Page } from "@playwright/test";
+import { z } from "zod";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
@@ -21,6 +22,8 @@ const hostsIn = (consul: SingleServer) => callConsul(consul.target(), "GET", "/v
 const timeTravel =
   /dead addresses|after the snapshot|stopped service|revoked on purpose|valid again|orders-db/;
 let formUrl: string;
+let stagingId: string;
+let productionSnapshotId: string;
 
 /** Fills in the open form, and waits until staging has the data of production. */
 async function copyProduction(reason: string, { savesToken }: { savesToken: boolean }): Promise<void> {
@@ -31,6 +34,10 @@ async function copyProduction(reason: string, { savesToken }: { savesToken: bool
     .fill(` ${production.managementToken} `);
   await page.keyboard.press("Enter");
   await page.getByRole("checkbox", { name: /^Save it as the token of staging/ }).setChecked(savesToken);
+  await confirmCopy(reason);
+}
+
+async function confirmCopy(reason: string): Promise<void> {
   await page.getByLabel("Reason").fill(reason);
   await page.getByLabel("Type staging/dc1 to confirm").fill("staging/dc1");
   await page.getByRole("checkbox", { name: /^I confirm/ }).click();
@@ -68,9 +75,10 @@ test.afterAll(async () => {
 test("a download of production is restored into staging and rolled back, and production stays as it was", async () => {
   test.slow();
   const clusterId = await connect("production", production);
-  const stagingId = await connect("staging", staging, stagingProxy.address);
+  stagingId = await connect("staging", staging, stagingProxy.address);
   const { id } = await send<{ id: string }>(page, "post", "/snapshots", { clusterId, datacenter: "dc1" });
   await ended(page, `/snapshots/${id}`);
+  productionSnapshotId = id;
   await page.goto(`/snapshots/${id}`);
   const [download] = await Promise.all([
     page.waitForEvent("download"),
@@ -225,4 +233,35 @@ test("a preflight that hangs doesn't block a rollback, and reversing a rollback 
   expect(await readKey({ ...production.target(), httpAddress: staging.server.httpAddress }, "owner")).toBe(
     "production",
   );
+});
+
+test("a copy of a snapshot that Snapkeep took keeps the target's backups going", async () => {
+  test.slow();
+  // The last copy has left staging with production's tokens, and this token is in none of production's snapshots.
+  const target = { ...production.target(), httpAddress: staging.server.httpAddress };
+  const policies = [{ Name: "global-management" }];
+  const created = await callConsul(target, "PUT", "/v1/acl/token", { Policies: policies });
+  const token = z.object({ SecretID: z.string() }).parse(created).SecretID;
+  const connection = { name: "staging", addresses: [stagingProxy.address], token };
+  await page.getByRole("button", { name: "End monitoring" }).click();
+  await send(page, "put", `/clusters/${stagingId}`, connection);
+
+  await page.goto(`/snapshots/${productionSnapshotId}`);
+  await page.getByRole("link", { name: "Restore…" }).click();
+  await page.getByRole("link", { name: "Copy into…" }).click();
+  await expect(page.getByRole("heading", { name: "Copy into another cluster" })).toBeVisible();
+  await page.getByLabel("Target", { exact: true }).first().click();
+  await expect(page.getByRole("option")).toHaveText([/staging/]);
+  await page.getByRole("option").click();
+  await expect(page.getByRole("checkbox", { name: "Keep backing up staging" })).toBeChecked();
+  await expect(page.getByRole("main")).not.toContainText("Have a token ready");
+  await confirmCopy("one flow");
+  await expect(headline()).not.toContainText("but");
+  await page.getByText("Details", { exact: true }).click();
+  await expect(page.getByText(/Snapshot age.*The form doesn't list these/)).toBeVisible();
+  const { id } = await send<{ id: string }>(page, "post", "/snapshots", {
+    clusterId: stagingId,
+    datacenter: "dc1",
+  });
+  expect(await ended(page, `/snapshots/${id}`)).toMatchObject({ state: "verified" });
 });

@@ -6,7 +6,7 @@ import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useId, useRef } from "react";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf, type Scope } from "#core/kernel/permission.ts";
 import { Optional } from "../controls/optional.tsx";
 import { hasSearch } from "../popups/has-search.ts";
 import { type ListOption, OptionList } from "../popups/option-list.tsx";
@@ -30,12 +30,22 @@ type Props = {
   onChange: (value: DatacenterChoice | null) => void;
   /** Makes the field optional, and says what no choice means: "All datacenters". */
   none?: string;
+  /** Isn't offered. */
+  except?: Scope | undefined;
   description?: ReactNode;
   disabled?: boolean;
 };
 
 /** The list with which every form chooses a datacenter. Each is shown with its leader or problem. */
-export function DatacenterSelect({ label, value, onChange, none, description, disabled = false }: Props) {
+export function DatacenterSelect({
+  label,
+  value,
+  onChange,
+  none,
+  except,
+  description,
+  disabled = false,
+}: Props) {
   const datacenters = useQuery(datacentersQuery).data?.datacenters ?? [];
   const id = useId();
   const anchor = useRef<HTMLButtonElement>(null);
@@ -43,11 +53,13 @@ export function DatacenterSelect({ label, value, onChange, none, description, di
   const chosen = datacenters.find((dc) => keyOf(dc) === chosenKey);
   const options: ListOption[] = [
     ...(none === undefined ? [] : [{ value: "", label: none }]),
-    ...datacenters.map((dc) => ({
-      value: keyOf(dc),
-      label: datacenterLabel(dc),
-      hint: <LeaderText one={dc} />,
-    })),
+    ...datacenters
+      .filter((dc) => except === undefined || keyOf(dc) !== keyOf(except))
+      .map((dc) => ({
+        value: keyOf(dc),
+        label: datacenterLabel(dc),
+        hint: <LeaderText one={dc} />,
+      })),
   ];
   const popupRole = hasSearch(options) ? "dialog" : "listbox";
   const pick = (key: string) => {

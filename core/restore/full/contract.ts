@@ -227,6 +227,13 @@ export const removedRecords = z.object({
 });
 export type RemovedRecords = z.infer<typeof removedRecords>;
 
+/**
+ * The token that a copy will save for its target: the source's, one that was entered, or none. `dropped`: none, because a
+ * restart has lost what the request asked for.
+ */
+const tokenPlan = z.enum(["source", "entered", "none", "dropped"]);
+export type TokenPlan = z.infer<typeof tokenPlan>;
+
 export const restoreDetail = restoreRow.extend({
   steps: z.array(restoreStepView),
   /** The latest 200 lines, oldest first. */
@@ -258,6 +265,10 @@ export const restoreDetail = restoreRow.extend({
     })
     .nullable(),
   accepted: z.array(z.enum(preflightNames)),
+  /** The warnings that the console has folded into the warning of a copy. */
+  folded: z.array(z.enum(preflightNames)),
+  /** Only for a copy that waits for approval, and that removes the target's token. */
+  tokenPlan: tokenPlan.nullable(),
   /** Warnings of the preflight that a caller without `strict` didn't have to accept. */
   unaccepted: z.array(z.object({ name: z.enum(preflightNames), title: z.string() })),
   /** The `source` of a repair as the preflight found it. null: it found no node with a new ID. */

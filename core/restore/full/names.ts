@@ -128,6 +128,9 @@ export function newRestoreHref(
   return `/restores/new?${query}`;
 }
 
+/** The same form for a copy, which starts without a target. */
+export const newCopyHref = (snapshotId: string): string => `${newRestoreHref(snapshotId)}&copy=true`;
+
 export const removedUnknownText = "It is unknown which records were removed.";
 
 export const uncheckedRepairsText =

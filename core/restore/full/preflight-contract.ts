@@ -22,6 +22,8 @@ export const preflightLine = z.object({
   isExpected: z.boolean().optional(),
   /** The warning follows from a copy of another datacenter or its rollback, so the console leaves it out. `accepted` still needs it. */
   isFolded: z.boolean().optional(),
+  /** For `token`: the current token stops working, and `repair` can save the token that took the snapshot instead. */
+  hasPreviousToken: z.boolean().optional(),
 });
 export type PreflightLine = z.infer<typeof preflightLine>;
 
@@ -41,6 +43,8 @@ export const impact = z.object({
   readAt: z.string(),
   /** The target only has what Consul itself writes on new servers. */
   isTargetEmpty: z.boolean().optional(),
+  /** The size of an archive of the live state. */
+  archiveBytes: z.number().nullish(),
   total: z.object(counts),
   /** How many of these belong to the primary datacenter, which sends them again. */
   replicated: z.number().default(0),

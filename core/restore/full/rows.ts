@@ -75,6 +75,7 @@ export type DetailParts = RowParts & {
   /** For a rollback, those of the restore that it undoes. The same tokens, certificates and locks change again. */
   undoneLines: readonly CheckResult[] | null;
   copyRole: CopyRole;
+  tokenPlan: RestoreDetail["tokenPlan"];
   openRepairs: RestoreDetail["openRepairs"];
   nowMs: number;
 };
@@ -101,6 +102,8 @@ export function toDetail(
     withoutSafety: parts.withoutSafety,
     approval: toApproval(row, viewer),
     accepted: acceptedOf(row),
+    folded: parts.lines.filter(({ isFolded }) => isFolded).map(({ name }) => name),
+    tokenPlan: parts.tokenPlan,
     unaccepted: unacceptedWarnings(parts.lines, acceptedOf(row)).map(({ name, title }) => ({ name, title })),
     nodeSource: nodeSourceOf(parts.lines),
     openRepairs: parts.isRolledBack ? null : parts.openRepairs,

@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import type { Tx } from "#core/engine/db/index.ts";
-import { conflict, noSuch, nullIfExpected } from "#core/kernel/errors.ts";
+import { conflict, noSuch, nullIfExpected, nullIfNotFound } from "#core/kernel/errors.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
@@ -11,6 +11,7 @@ import { createRestoreApprovals } from "./approvals.ts";
 import { createKeptMethods } from "./auth-methods/kept.ts";
 import type { RestoreDetail, RestorePage, restoreListInput, WrittenAuthMethods } from "./contract.ts";
 import { copyRoleOf } from "./copy/role.ts";
+import { tokenPlanOf } from "./copy/token-plan.ts";
 import { resumeInterrupted } from "./interrupted.ts";
 import { createRestoreJobs } from "./jobs.ts";
 import { createNewRows, type NewRowDeps, secretsFrom } from "./new-row.ts";
@@ -94,6 +95,12 @@ export function createRestoreService(deps: RestoreServiceDeps) {
 
     async get(id: string, viewer: Caller, reach: Reach = null): Promise<RestoreDetail> {
       const restore = await row(id);
+      const lines = await store.linesToShow(restore);
+      const copyRole = await copyRoleOf(store, restore);
+      const isWaitingCopy = restore.state === "waiting" && copyRole === "copy";
+      const cluster = isWaitingCopy
+        ? await clusters.get(restore.clusterId ?? "").catch(nullIfNotFound)
+        : null;
       const parts = {
         reach,
         isRolledBack: (await store.rolledBack([id])).has(id),
@@ -106,9 +113,10 @@ export function createRestoreService(deps: RestoreServiceDeps) {
         isOtherConsul: await isOtherConsul(clusters, restore),
         withoutSafety: await maySkipSafety(deps, restore, []),
         authMethods: await authMethods.of(restore),
-        lines: await store.linesToShow(restore),
+        lines,
         undoneLines: restore.returnOf === null ? null : await store.linesToShow(await firstOf(restore)),
-        copyRole: await copyRoleOf(store, restore),
+        copyRole,
+        tokenPlan: cluster && tokenPlanOf({ cluster, lines, secrets: jobs.typedSecrets.get(id) }),
         openRepairs: await repairs.openOf(restore),
         nowMs: clock.nowMs(),
       };

@@ -17,9 +17,10 @@ import { timeLeft } from "#app/_ui/restores/job-words.ts";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { pointInTime } from "#app/_ui/restores/restore-words.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { Time, useNow, useTimes } from "#app/_ui/text/time.tsx";
-import type { RestoreDetail } from "#core/restore/full/contract.ts";
+import type { RestoreDetail, TokenPlan } from "#core/restore/full/contract.ts";
 import { preflightHref } from "../_lib/url.ts";
 import { approveRestore } from "../actions.ts";
 
@@ -34,6 +35,17 @@ const badges = {
   declined: { state: "declined", word: "Declined" },
   expired: { state: "expired", word: "Expired" },
 } as const;
+
+const tokenPlanTexts: Record<TokenPlan, (cluster: string) => string> = {
+  source: (cluster) =>
+    `The copy also saves the source's ACL token as the token of ${cluster}, so that its backups go on.`,
+  entered: (cluster) =>
+    `The copy also saves the ACL token that was entered for it as the token of ${cluster}.`,
+  none: (cluster) =>
+    `The copy saves no ACL token for ${cluster}. Its snapshots may fail until someone replaces the token.`,
+  dropped: (cluster) =>
+    `Snapkeep was restarted, which dropped any choice to save the source's ACL token for ${cluster}. Its snapshots may fail until an administrator saves that token on this page.`,
+};
 
 /** The approver's buttons and decision, with the details of the request. */
 export function ApprovalPanel({ row }: { row: RestoreDetail }) {
@@ -73,6 +85,11 @@ function Waiting({ row, approval }: { row: RestoreDetail; approval: Approval }) 
         {withDataFrom(row.origin)}. It starts as soon as someone else approves it
         {left === "" ? "" : ` (${left})`}.
       </p>
+      {row.tokenPlan !== null && (
+        <Note tone={row.tokenPlan === "source" || row.tokenPlan === "entered" ? "idle" : "warn"}>
+          {tokenPlanTexts[row.tokenPlan](row.clusterName)}
+        </Note>
+      )}
       {row.preflightId !== null && (
         <Link className="link fs12" href={preflightHref(row, row.preflightId)}>
           Review preflight and impact

@@ -2,7 +2,7 @@
 
 import { IconUsers } from "@tabler/icons-react";
 import { useRouter } from "next/navigation";
-import { type Ref, useState } from "react";
+import { lazy, type Ref, Suspense, useState } from "react";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
@@ -19,16 +19,22 @@ import {
   decisionsOf,
   includesRepairs,
   missingInDraft,
+  needsSourceToken,
   toStartInput,
   unconfirmed,
 } from "../_lib/confirm-draft.ts";
-import { hasBlocker, hasTokenBlocker } from "../_lib/preflight-words.ts";
+import { hasBlocker, hasTokenBlocker, safetyBytesOf } from "../_lib/preflight-words.ts";
 import { requestRestore, startRestore } from "../actions.ts";
 import { ActFields, SafetyField } from "./act-fields.tsx";
 import { RestoreButtons } from "./restore-buttons.tsx";
 import classes from "./restores.module.css";
 import { SaveToken } from "./save-token.tsx";
 import type { ReviewState } from "./use-review.ts";
+import { useTokenCluster } from "./use-token-cluster.ts";
+
+const SourceToken = lazy(() =>
+  import("./source-token.tsx").then((module) => ({ default: module.SourceToken })),
+);
 
 type Props = {
   review: ReviewState;
@@ -47,6 +53,9 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
   const start = useStart(asks);
   const missing = useMissing(review, draft, confirmedId, name);
   const isBlocked = hasBlocker(preflight);
+  const { whyNot: whyNoToken } = useTokenCluster(review.target?.clusterId ?? null);
+  const losesToken = preflight !== undefined && needsSourceToken(preflight, draft);
+  const hasTokenChoice = losesToken && whyNoToken === null;
   return (
     <Panel aria-label="Confirm" className={layout.rail}>
       <PanelHeader title="Confirm" />
@@ -55,7 +64,7 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
           draft={draft}
           onChange={onChange}
           name={name === "" ? "the datacenter" : name}
-          lastBytes={preflight?.target.lastSnapshotBytes ?? null}
+          lastBytes={safetyBytesOf(preflight)}
           lastMs={preflight?.target.lastSnapshotMs ?? null}
           without={preflight?.target.withoutSafety}
         />
@@ -70,6 +79,16 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
               onChange={(savesToken) => onChange({ ...draft, savesToken })}
             />
           </div>
+        )}
+        {losesToken && (
+          <Suspense>
+            <SourceToken
+              preflight={preflight}
+              whyNot={whyNoToken}
+              isOn={draft.savesSourceToken}
+              onChange={(savesSourceToken) => onChange({ ...draft, savesSourceToken })}
+            />
+          </Suspense>
         )}
         <ActFields
           draft={draft}
@@ -105,12 +124,14 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
           missing={missing}
           pending={start.isPending}
           takesFocus={!review.hasNewServers}
-          onRestore={() => preflight !== undefined && start.mutate(toStartInput(preflight, draft))}
+          onRestore={() =>
+            preflight !== undefined && start.mutate(toStartInput(preflight, draft, hasTokenChoice))
+          }
         />
-        {preflight !== undefined && includesRepairs(preflight) && (
+        {preflight !== undefined && includesRepairs(preflight) && !hasTokenChoice && (
           <p className="fs12 t3">
             After the restore, Snapkeep
-            {review.snapshot?.mode === "file" || preflight.isWithoutAcls
+            {review.snapshot?.mode === "file" || preflight.isWithoutAcls || losesToken
               ? ""
               : ` switches ${preflight.isCopy ? "to the ACL token that took the snapshot" : "back to its previous ACL token"},`}{" "}
             repairs the nodes and takes a snapshot, where needed and permitted. It doesn't end any sessions.

@@ -82,6 +82,7 @@ function To({ review, onTarget }: Props) {
           <DatacenterSelect
             label="Target"
             value={target}
+            except={target === null && review.isCopy ? review.snapshot : undefined}
             onChange={(to) => {
               setChanging(false);
               if (to !== null) onTarget(to);

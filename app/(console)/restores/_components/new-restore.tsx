@@ -12,7 +12,8 @@ const Review = lazy(() => import("./review.tsx").then((module) => ({ default: mo
 
 /** A restore before it starts. The URL contains snapshot and preflight, so the approver sees the same. */
 export function NewRestore() {
-  const [{ snapshot, preflight, cluster, datacenter, servers }, setParams] = useUrlState(newRestoreParams);
+  const [{ snapshot, preflight, cluster, datacenter, servers, copy }, setParams] =
+    useUrlState(newRestoreParams);
   const onPreflight = useCallback(
     (snapshotId: string, preflightId: string | null, target?: Datacenter) =>
       setParams({
@@ -31,6 +32,7 @@ export function NewRestore() {
           preflightId={preflight}
           linkedTarget={datacenter === null ? undefined : { clusterId: cluster, datacenter }}
           hasNewServers={servers === "new"}
+          isCopy={copy}
           onPreflight={onPreflight}
         />
       </LazyContent>

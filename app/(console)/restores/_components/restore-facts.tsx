@@ -30,6 +30,14 @@ export function RestoreFacts({ row }: { row: RestoreDetail }) {
           },
         ]),
     { label: "Accepted warnings", value: acceptedWords(row.accepted) },
+    ...(row.folded.length === 0
+      ? []
+      : [
+          {
+            label: "Folded warnings",
+            value: `${acceptedWords(row.folded)}. The form doesn't list these for a copy.`,
+          },
+        ]),
     ...(row.unaccepted.length === 0
       ? []
       : [{ label: "Other warnings", value: acceptedWords(row.unaccepted.map(({ name }) => name)) }]),

@@ -15,12 +15,13 @@ import { allOf, countOf } from "#core/kernel/words.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { newRestoreHref } from "#core/restore/full/names.ts";
 import { type ActDraft, emptyDraft, missingInDraft, toReturnInput } from "../_lib/confirm-draft.ts";
-import { hasTokenBlocker, isStanding } from "../_lib/preflight-words.ts";
+import { hasTokenBlocker, isStanding, safetyBytesOf } from "../_lib/preflight-words.ts";
 import { returnToSafety } from "../actions.ts";
 import { ActFields, SafetyField } from "./act-fields.tsx";
 import { ImpactPanel } from "./impact-panel.tsx";
 import { RejectedTokenNote } from "./rejected-token-note.tsx";
 import { type RollbackCheck, useRollbackCheck } from "./use-rollback-check.ts";
+import { useTokenCluster } from "./use-token-cluster.ts";
 
 type Props = {
   row: RestoreDetail;
@@ -85,7 +86,7 @@ export function ReturnDialog({ row, snapshotId, takenAt, reason = "", ...common 
         draft={draft}
         onChange={setDraft}
         name={name}
-        lastBytes={row.safetySnapshot?.archiveBytes ?? null}
+        lastBytes={safetyBytesOf(check.preflight)}
         lastMs={null}
         without={row.withoutSafety}
       />
@@ -98,9 +99,7 @@ export function ReturnDialog({ row, snapshotId, takenAt, reason = "", ...common 
         checkAgain={checkAgain}
       />
       {check.preflight?.lines.some((line) => line.name === "token" && line.result === "warning") && (
-        <p className="fs12 t3">
-          After the rollback, Snapkeep switches back to its previous ACL token, where needed and permitted.
-        </p>
+        <TokenAfterRollback row={row} isSavedToken={draft.token.trim() === ""} />
       )}
       {blockers.length === 0 && <Impact {...check} name={name} />}
       {act.isError && check.preflight?.target.needsApproval && (
@@ -109,6 +108,23 @@ export function ReturnDialog({ row, snapshotId, takenAt, reason = "", ...common 
         </Link>
       )}
     </ActionDialog>
+  );
+}
+
+/** @param isSavedToken the token that stops working is the cluster's, and not one that was entered for the rollback */
+function TokenAfterRollback({ row, isSavedToken }: { row: RestoreDetail; isSavedToken: boolean }) {
+  const { whyNot } = useTokenCluster(row.clusterId);
+  if (whyNot === null)
+    return (
+      <p className="fs12 t3">
+        After the rollback, Snapkeep switches back to its previous ACL token, where needed.
+      </p>
+    );
+  if (!isSavedToken) return null;
+  return (
+    <Note tone="warn" title="This rollback can't switch Snapkeep's ACL token back.">
+      Snapshots of {datacenterLabel(row)} may fail until the token is replaced. {whyNot}
+    </Note>
   );
 }
 

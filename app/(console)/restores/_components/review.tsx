@@ -39,11 +39,12 @@ export function Review(params: ReviewParams) {
   const facts = review.preflight?.snapshot ?? review.snapshot;
   if (review.error !== null) return <Unreadable error={review.error} params={params} />;
   if (facts === undefined || (review.target === null && review.isLoading)) return <RestoreWaiting />;
-  const name = review.target === null ? "a datacenter" : datacenterLabel(review.target);
+  const unchosenName = review.isCopy ? "another cluster" : "a datacenter";
+  const name = review.target === null ? unchosenName : datacenterLabel(review.target);
   return (
     <>
       <PageHead
-        title={`Restore ${name}`}
+        title={review.isCopy ? `Copy into ${name}` : `Restore ${name}`}
         actions={
           <Stepper steps={restoreStages} active={review.target === null ? stageOfTarget : stageOfReview} />
         }
@@ -83,7 +84,9 @@ function Body({ review, facts, name }: BodyProps) {
             {review.can.reason}.
           </Note>
         )}
-        <LossNote review={review} snapshot={facts} name={name} />
+        {!(review.isCopy && review.target === null) && (
+          <LossNote review={review} snapshot={facts} name={name} />
+        )}
         {clusterId && datacenter && (
           <WhichSnapshot
             dc={{ clusterId, datacenter }}
@@ -117,7 +120,7 @@ function Body({ review, facts, name }: BodyProps) {
         )}
         {review.target === null && (
           <Note tone="warn" title="Select a target first.">
-            The preflight starts once you select the datacenter to restore.
+            The preflight starts once you select the datacenter whose data you want to replace.
           </Note>
         )}
         {(preflight !== undefined || review.starting) && (

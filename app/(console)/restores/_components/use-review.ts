@@ -24,6 +24,8 @@ export type ReviewParams = {
   linkedTarget?: Scope | undefined;
   /** The user has chosen to restore onto new servers, so the preflight waits for their token and addresses. */
   hasNewServers?: boolean;
+  /** The user has chosen to copy into another cluster, so the target isn't preselected. */
+  isCopy?: boolean;
   /** Puts both IDs and the target into the URL. null as preflight starts a new one. */
   onPreflight: (snapshotId: string, preflightId: string | null, target?: DatacenterChoice) => void;
 };
@@ -35,6 +37,8 @@ export type ReviewState = {
   /** The state of the target as Snapkeep sees it with the saved token. */
   health: DatacenterHealth | undefined;
   hasNewServers: boolean;
+  /** What the user has chosen, until the preflight knows. */
+  isCopy: boolean;
   /** A missing target may still be on its way. */
   isLoading: boolean;
   /** Whether the viewer may restore this snapshot into this target. */
@@ -53,6 +57,7 @@ export function useReview({
   preflightId,
   linkedTarget,
   hasNewServers = false,
+  isCopy = false,
   onPreflight,
 }: ReviewParams): ReviewState {
   const [chosen, setChosen] = useState<DatacenterChoice | null>(null);
@@ -68,7 +73,9 @@ export function useReview({
   const target =
     preflight?.target ??
     chosen ??
-    defaultTarget(linkedTarget, detail.data, datacenters.data?.datacenters ?? []);
+    (isCopy && linkedTarget === undefined
+      ? null
+      : defaultTarget(linkedTarget, detail.data, datacenters.data?.datacenters ?? []));
   // Needs the role on both sides, because a restore can copy secrets from one datacenter to another.
   const can = useCanAll("restore.run", scopesOf(detail.data, target));
   const isStarting = useRef(false);
@@ -106,6 +113,7 @@ export function useReview({
     target,
     health,
     hasNewServers,
+    isCopy: preflight?.origin ? preflight.isCopy : isCopy,
     isLoading: datacenters.isPending || (preflightId !== null && preflight === undefined),
     can,
     error: preflightId === null ? errorOf(detail) : errorOf(read),

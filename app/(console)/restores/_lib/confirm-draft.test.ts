@@ -65,6 +65,11 @@ describe("confirming a restore", () => {
     expect(unconfirmed(rebuilt, null)).toBeNull();
     expect(toStartInput(rebuilt, typed)).toMatchObject({ accepted: ["node_ids"], repair: true });
   });
+  it("leaves the repairs of a copy to its checkbox, if there is one", () => {
+    const sameNodes = { ...preflight, lines: [line("node_ids", "warning")] };
+    expect(toStartInput(preflight, typed, true).repair).toBe(true);
+    expect(toStartInput(sameNodes, { ...typed, savesSourceToken: false }, true).repair).toBe(false);
+  });
   it("sends valid input, and no empty token", () => {
     const input = toStartInput(preflight, typed);
     expect(startRestoreInput.parse(input)).toEqual({

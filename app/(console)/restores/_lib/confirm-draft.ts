@@ -12,6 +12,8 @@ export type ActDraft = {
   tokenAfter: string;
   /** Whether `tokenAfter` becomes the cluster's token. */
   savesToken: boolean;
+  /** Whether a copy saves the source's token for the target, if the form offers that. */
+  savesSourceToken: boolean;
 };
 export const emptyDraft: ActDraft = {
   safety: true,
@@ -21,6 +23,7 @@ export const emptyDraft: ActDraft = {
   token: "",
   tokenAfter: "",
   savesToken: false,
+  savesSourceToken: true,
 };
 
 /** The first missing input; null if it is complete. */
@@ -57,8 +60,23 @@ export function unconfirmed(preflight: Preflight, confirmedId: string | null): s
 export const includesRepairs = (preflight: Preflight): boolean =>
   isTargetEmpty(preflight) || preflight.lines.some(({ name }) => name === "node_ids");
 
-/** Contains both names: the target, and the name typed by the user. */
-export function toStartInput(preflight: Preflight, draft: ActDraft): StartRestoreInput {
+/** Whether a copy removes the target's token, and only the source's token would replace it. */
+export const needsSourceToken = (preflight: Preflight, draft: ActDraft): boolean =>
+  preflight.isCopy &&
+  preflight.lines.some(({ hasPreviousToken }) => hasPreviousToken) &&
+  !savesEnteredToken(draft);
+
+const savesEnteredToken = (draft: ActDraft): boolean => draft.savesToken && draft.tokenAfter.trim() !== "";
+
+/**
+ * Contains both names: the target, and the name typed by the user.
+ * @param hasTokenChoice the form shows the checkbox for the source's token, which then decides about the repairs
+ */
+export function toStartInput(
+  preflight: Preflight,
+  draft: ActDraft,
+  hasTokenChoice = false,
+): StartRestoreInput {
   const { snapshot, target } = preflight;
   return {
     snapshotId: snapshot.id,
@@ -67,8 +85,8 @@ export function toStartInput(preflight: Preflight, draft: ActDraft): StartRestor
     preflightId: preflight.id,
     accepted: warningsOf(preflight).map(({ name }) => name),
     strict: true,
-    repair: includesRepairs(preflight),
-    ...(draft.savesToken && draft.tokenAfter.trim() !== "" && { saveTokenAfter: true }),
+    repair: hasTokenChoice ? draft.savesSourceToken : includesRepairs(preflight),
+    ...(savesEnteredToken(draft) && { saveTokenAfter: true }),
     ...typedFields(draft),
   };
 }

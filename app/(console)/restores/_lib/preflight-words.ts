@@ -26,6 +26,10 @@ export const hasTokenBlocker = (preflight: Preflight | undefined): boolean =>
 export const isTargetEmpty = (preflight: Preflight | undefined): boolean =>
   preflight?.impact?.isTargetEmpty === true;
 
+/** The estimated size of the safety snapshot. After a copy, the target's earlier snapshots say nothing about it. */
+export const safetyBytesOf = (preflight: Preflight | undefined): number | null =>
+  preflight?.impact?.archiveBytes ?? preflight?.target.lastSnapshotBytes ?? null;
+
 /** `4 passed, 2 warnings, no blockers` */
 export function preflightSummary(lines: readonly PreflightLine[]): string {
   const count = (result: PreflightLine["result"]) =>

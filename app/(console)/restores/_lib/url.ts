@@ -1,10 +1,10 @@
-import { textParam } from "#app/_client/url-params.ts";
+import { offParam, textParam } from "#app/_client/url-params.ts";
 import type { RestoreRow } from "#core/restore/full/contract.ts";
 import { newRestoreHref } from "#core/restore/full/names.ts";
 
 /**
  * `cluster` and `datacenter` name the target. Without a snapshot, one of the target's is still to be chosen. With
- * `servers=new`, the form asks how to reach the servers before it starts a preflight.
+ * `servers=new`, the form asks how to reach the servers before it starts a preflight. With `copy`, it asks for the target.
  */
 export const newRestoreParams = {
   snapshot: textParam,
@@ -12,6 +12,7 @@ export const newRestoreParams = {
   datacenter: textParam,
   preflight: textParam,
   servers: textParam,
+  copy: offParam,
 };
 
 /** The form with the preflight of a restore. */

@@ -64,12 +64,18 @@ export async function contentLines(
  */
 export async function aclLines(
   fit: Fit,
-  access: { hasToken: boolean; primary: Primary | null; fingerprintOf: Fingerprinter },
+  access: {
+    hasToken: boolean;
+    hasPreviousToken?: boolean;
+    primary: Primary | null;
+    fingerprintOf: Fingerprinter;
+  },
 ): Promise<CheckResult[]> {
   const inUse = await readTokenInUse(fit.client, fit.datacenter, fit.token);
   const lines = tokenLines(inUse, await accessorIn(fit.index, inUse, access.fingerprintOf), {
     ...fit.facts,
     hasToken: access.hasToken,
+    hasPreviousToken: access.hasPreviousToken ?? false,
     targetVersion: fit.targetVersion,
     primary: access.primary,
   });

@@ -129,7 +129,8 @@ export function createPreflightChecks(deps: PreflightDeps) {
     ]);
     // Checked last, because the copy of the live state is on the disk now.
     lines.push(await checkDiskSpace(target, liveBytes, current.state === "ok"));
-    const { impact, liveIndex } = findings;
+    const { liveIndex } = findings;
+    const impact = findings.impact && { ...findings.impact, archiveBytes: liveBytes };
     if (primary !== null)
       lines.push(primaryLine(target.datacenter, primary, impact === null ? null : impact.replicated));
     const changes = impact?.total ?? null;
@@ -155,7 +156,13 @@ export function createPreflightChecks(deps: PreflightDeps) {
       hasOwnToken: (await snapshots.openArchive(snapshot.id).catch(nullIfExpected))?.tokenAccessorId != null,
     });
     // The snapshot of the live data names its servers even if the token can't list them.
-    return { ...findings, servers: findings.servers ?? servers, liveIndex: index, lines: inOrder(allLines) };
+    return {
+      ...findings,
+      impact,
+      servers: findings.servers ?? servers,
+      liveIndex: index,
+      lines: inOrder(allLines),
+    };
   }
 
   return {

@@ -60,6 +60,18 @@ export async function hasToken(index: ContentsIndex, accessorId: string): Promis
   return false;
 }
 
+/** Whether a token is in the snapshot, and hasn't expired since. */
+export async function hasValidToken(
+  index: ContentsIndex,
+  accessorId: string,
+  nowMs: number,
+): Promise<boolean> {
+  for await (const { fields } of recordsOf(index, "acl-token")) {
+    if (text(fields.AccessorID) === accessorId) return !hasExpired(fields, nowMs);
+  }
+  return false;
+}
+
 export async function findAdministrators(index: ContentsIndex, nowMs: number): Promise<AdministratorToken[]> {
   const hasManagementLink = await readManagementLinks(index);
   const administrators: AdministratorToken[] = [];

@@ -1,10 +1,11 @@
 import { createFingerprinter } from "#core/engine/archive/thread/index.ts";
 import type { Primary } from "#core/engine/consul/index.ts";
+import { nullIfExpected } from "#core/kernel/errors.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { TokenCheck } from "../contract.ts";
 import type { PreflightDeps, PreflightTarget } from "./deps.ts";
 import { aclLines } from "./fit-lines.ts";
-import { findTokenBySecret, readSnapshotFacts, type SnapshotFacts } from "./snapshot-facts.ts";
+import { findTokenBySecret, hasValidToken, readSnapshotFacts, type SnapshotFacts } from "./snapshot-facts.ts";
 import { versionOf } from "./snapshot-version.ts";
 
 /** Checks the token that sends the restore, and whether a token still works afterwards. */
@@ -22,9 +23,11 @@ export function createTokenChecks(deps: PreflightDeps) {
     const index = await contents.indexOf(await snapshots.stored(snapshotId));
     const snapshotVersion = versionOf(await snapshots.get(snapshotId), facts);
     const hasToken = token !== undefined || (await clusters.get(clusterId)).hasToken;
+    const accessorId = (await snapshots.openArchive(snapshotId).catch(nullIfExpected))?.tokenAccessorId;
+    const hasPreviousToken = accessorId != null && (await hasValidToken(index, accessorId, clock.nowMs()));
     return aclLines(
       { client, datacenter, token, index, facts, snapshotVersion, targetVersion: facts.consulVersion },
-      { hasToken, primary: facts.primary, fingerprintOf },
+      { hasToken, hasPreviousToken, primary: facts.primary, fingerprintOf },
     );
   }
 

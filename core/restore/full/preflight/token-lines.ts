@@ -69,6 +69,8 @@ type Tokens = Pick<SnapshotFacts, "tokens" | "administrators"> & {
   targetVersion: string | null;
   /** Whether the cluster or the user has given a token. Without one, Consul uses its anonymous token. */
   hasToken: boolean;
+  /** The token that took the snapshot works again after the restore, and Snapkeep can use it. */
+  hasPreviousToken: boolean;
   /** The datacenter that owns the ACLs of the target, if that is a secondary. */
   primary: Primary | null;
 };
@@ -97,17 +99,15 @@ export function tokenLines(token: TokenInUse, survivor: string | null, facts: To
         todo: "Set a management token for the cluster, or enter one for this restore.",
       }),
     ];
-  return [
-    tokenLine(token, survivor, facts.primary?.isReplicating ? facts.primary : null),
-    administratorsLine(facts),
-  ];
+  return [tokenLine(token, survivor, facts), administratorsLine(facts)];
 }
 
 function tokenLine(
   { accessorId, mayRestore, problem, isLocal }: TokenInUse,
   survivor: string | null,
-  primary: Primary | null,
+  { hasPreviousToken, ...facts }: Tokens,
 ): CheckResult {
+  const primary = facts.primary?.isReplicating ? facts.primary : null;
   if (accessorId === null || mayRestore === null)
     return warning("token", "Token permissions unknown", {
       reason: "unknown",
@@ -137,12 +137,15 @@ function tokenLine(
       todo: "To compare right after the restore, enter a token that is in the snapshot.",
       accept: "The token may be rejected for a few minutes after the restore",
     });
-  return warning("token", "The current token stops working after the restore", {
+  const line = warning("token", "The current token stops working after the restore", {
     reason: "gone",
     detail: `Accessor ${short(accessorId)} isn't in the snapshot. After the restore, Consul rejects it with "ACL not found".`,
-    todo: "Have a token ready that is in the snapshot.",
+    todo: hasPreviousToken
+      ? "Snapkeep verifies the result with the token that took the snapshot. Further snapshots need a token from the snapshot, too."
+      : "Have a token ready that is in the snapshot.",
     accept: "I can still sign in to Consul with a token that is in this snapshot",
   });
+  return hasPreviousToken ? { ...line, hasPreviousToken } : line;
 }
 
 function administratorsLine({ administrators, tokens, targetVersion, primary }: Tokens): CheckResult {

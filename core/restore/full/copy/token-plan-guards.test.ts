@@ -1,0 +1,34 @@
+import { expect, it } from "vitest";
+import type { AuditSubject } from "#core/platform/audit/index.ts";
+import { userWith } from "#testing/runtime.ts";
+import { pass, warning } from "../preflight/line.ts";
+import { tokenPlanOf } from "./token-plan.ts";
+
+const by = (role: "administrator" | "restorer", datacenter: string | null = null) =>
+  ({ caller: userWith(role, { clusterId: "c-1", datacenter }) }) as AuditSubject;
+const gone = warning("token", "", { reason: "gone", detail: "", todo: "", accept: "" });
+const secrets = { token: undefined, tokenAfter: undefined, repairFor: by("administrator") };
+const cluster = { id: "c-1", source: "console" };
+const request = { cluster, lines: [{ ...gone, hasPreviousToken: true }], secrets };
+
+it.each<[string, Partial<Parameters<typeof tokenPlanOf>[0]>, string | null]>([
+  ["an administrator has asked for the repair", {}, "source"],
+  ["nobody has", { secrets: { ...secrets, repairFor: undefined } }, "none"],
+  ["a restorer has", { secrets: { ...secrets, repairFor: by("restorer") } }, "none"],
+  [
+    "an administrator of one datacenter has",
+    { secrets: { ...secrets, repairFor: by("administrator", "dc1") } },
+    "none",
+  ],
+  ["the settings file has the token", { cluster: { ...cluster, fixed: "It is in the file." } }, "none"],
+  ["the source's token is unknown", { lines: [gone] }, "none"],
+  [
+    "a token was entered",
+    { secrets: { ...secrets, tokenAfter: "t", saveTokenFor: by("administrator") } },
+    "entered",
+  ],
+  ["Snapkeep was restarted", { secrets: undefined }, "dropped"],
+  ["the current token keeps working", { lines: [pass("token", "")] }, null],
+])("what an approver is told about the token if %s", (_, change, plan) => {
+  expect(tokenPlanOf({ ...request, ...change })).toBe(plan);
+});
