@@ -37,7 +37,7 @@ export type Situation = {
 
 /** The part that the steps of an outage depend on. */
 export type OutageSituation = Pick<Situation, "quorum" | "outage" | "newerStale" | "nowMs"> & {
-  health: Pick<DatacenterHealth, "clusterId" | "consulVersion" | "isListed" | "problem" | "state">;
+  health: Pick<DatacenterHealth, "clusterId" | "consulVersion" | "isListed" | "problem" | "since" | "state">;
 };
 
 /** The loss that the verdict is about. A notice never is. */

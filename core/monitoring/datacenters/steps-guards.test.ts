@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import type { ServerAnswer } from "#core/platform/clusters/contract.ts";
+import type { RaftSnapshot } from "./outages/standing.ts";
 import { peersOf, type RaftServer, serversOf, votersOf } from "./quorum.ts";
 import type { OutageSituation } from "./situation.ts";
 import { stepsOf } from "./steps.ts";
@@ -9,6 +10,7 @@ const health = {
   consulVersion: "1.21.3",
   isListed: true,
   problem: null,
+  since: "2026-07-23T03:00:00Z",
   state: "no_leader",
 } as const;
 const raft = (count: number): RaftServer[] =>
@@ -184,6 +186,21 @@ it.each([
 ])("advises on a server that is behind if the others aren't in gossip, and %s", (_, others, advice) => {
   const quorum = quorumOf(raft(3), [atIndex(1, 99), ...others], gossip(true));
   expect(stepsIn({ quorum, outage: { good, stale: [], survivors: [] } })[2]?.text).toContain(advice);
+});
+
+const saved = { ...good, takenAt: "2026-07-23T03:01:00Z", takenFrom: asked(1, true).httpAddress };
+
+it.each<[string, ServerAnswer[], RaftSnapshot, boolean]>([
+  ["is from the only survivor", [atIndex(1, 101)], saved, false],
+  ["is from an earlier outage", [atIndex(1, 101)], { ...saved, takenAt: "2026-07-23T02:59:00Z" }, true],
+  ["has the index of a second survivor", [atIndex(1, 100), atIndex(2, 100)], saved, false],
+  ["is behind a second survivor", [atIndex(1, 100), atIndex(2, 101)], saved, true],
+  ["may be behind a second survivor", [atIndex(1, 100), atIndex(2, null)], saved, true],
+  ["can't be compared with any server", [], saved, true],
+])("decides whether to ask for another stale snapshot if one %s", (_, answers, stale, asks) => {
+  const quorum = quorumOf(raft(5), answers, []);
+  const [step] = stepsIn({ quorum, outage: { good, stale: [stale], survivors: [] } });
+  expect([step?.name, step?.action !== null]).toEqual(["stale", asks]);
 });
 
 it("never advises restoring from the stale snapshot of a server that is behind", () => {

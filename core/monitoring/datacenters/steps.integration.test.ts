@@ -113,6 +113,7 @@ describe("a datacenter that loses two of its three servers", { timeout: 240_000 
     });
     expect(taken).toMatchObject({ state: "stale", knownLeader: false });
     staleId = taken.id;
+    await open("the step to be done", ({ steps }) => steps[0]?.title === "A stale snapshot is saved");
   });
 
   it("step 2 gets a leader with one more server, and loses nothing", async () => {

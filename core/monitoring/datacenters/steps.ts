@@ -1,5 +1,6 @@
 import { describesExpiry } from "#core/kernel/tls-faults.ts";
 import { allOf, anyOf, countOf } from "#core/kernel/words.ts";
+import type { ServerAnswer } from "#core/platform/clusters/contract.ts";
 import { environmentClusterId } from "#core/platform/clusters/names.ts";
 import type { DatacenterAction, OutageStep } from "./contract.ts";
 import { peersStep } from "./peers-step.ts";
@@ -7,6 +8,7 @@ import { sentences } from "./phrase.ts";
 import { hasOnlyRestarted, namesOf, votersOf } from "./quorum.ts";
 import { newerStaleText } from "./rebuilt.ts";
 import type { OutageSituation } from "./situation.ts";
+import { time } from "./verdict-rule.ts";
 
 type Voters = ReturnType<typeof votersOf>;
 
@@ -30,7 +32,7 @@ export function stepsOf(situation: OutageSituation, restore: DatacenterAction | 
   if (health.state === "unreachable" && health.isListed) return [...first, startAny, last];
   if (health.state !== "no_leader") return [];
   const voters = votersOf(quorum ?? { peers: [] });
-  const save = hasOnlyRestarted(quorum) ? copyFolders : staleStep(voters);
+  const save = hasOnlyRestarted(quorum) ? copyFolders : staleStep(voters, situation);
   const repairs =
     voters.responding.length >= voters.needed
       ? [waitStep(voters)]
@@ -65,7 +67,27 @@ const startAny: OutageStep = {
   action: null,
 };
 
-function staleStep({ responding }: Voters): OutageStep {
+/** A stale snapshot that makes another one pointless: without a leader, a server's data doesn't change. */
+function savedStale({ health, quorum, outage }: OutageSituation): { takenAt: string } | undefined {
+  const sources = quorum?.answers.filter(({ answers, isRestarted }) => answers && !isRestarted) ?? [];
+  const stale = outage?.stale.filter(({ takenAt }) => health.since !== null && takenAt >= health.since) ?? [];
+  const isSaved = ({ httpAddress, index }: ServerAnswer): boolean =>
+    stale.some(
+      ({ takenFrom, raftIndex }) =>
+        (takenFrom !== null && takenFrom === httpAddress) || (index !== null && raftIndex >= index),
+    );
+  return sources.length > 0 && sources.every(isSaved) ? stale[0] : undefined;
+}
+
+function staleStep({ responding }: Voters, situation: OutageSituation): OutageStep {
+  const saved = savedStale(situation);
+  if (saved !== undefined)
+    return {
+      ...plain,
+      name: "stale",
+      title: "A stale snapshot is saved",
+      text: `The ${time(saved.takenAt, situation)} snapshot was taken during this outage, so go on with the next step.`,
+    };
   const sources = responding.filter(({ isRestarted }) => !isRestarted);
   const who = sources.length === 0 ? "a server" : anyOf(namesOf(sources));
   const text = `Take a stale snapshot first, to save the current data of ${who}. After a restart, a server gives no snapshot until there is a leader.`;
