@@ -72,10 +72,10 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
     const unlisted = (changed?.changed ?? 0) - listed;
     const isLive = back.comparedWith === "live";
     const note = sentences(
-      isLive ? "" : "Keys deleted since the latest snapshot aren't listed yet.",
+      !isLive && changed !== null ? "Compared with the latest snapshot." : "",
       isLive && back.count === 0 ? "Nothing from this snapshot is missing in Consul." : "",
       unlisted > 0 ? `Keys have changed in more than ${foldersMax} folders.` : "",
-      "To see changed values, use Compare with now.",
+      `To see ${isLive ? "changed values" : "all that differs from Consul"}, use Compare with now.`,
     );
     return { comesBack: missingGroups(back, routineAmong(history, takenAt, nowMs), rowId), changed, note };
   }
