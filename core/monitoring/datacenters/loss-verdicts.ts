@@ -3,11 +3,10 @@ import type { LargeLoss } from "#core/inspect/changes/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { ageWords } from "#core/kernel/time-words.ts";
 import { countOf } from "#core/kernel/words.ts";
-import type { DatacenterVerdict } from "./contract.ts";
 import { agentAdvice, intendedAction, lossPhrase, restoreActions, restoreAll } from "./loss-words.ts";
-import { say, sentences } from "./phrase.ts";
+import { say } from "./phrase.ts";
 import { leadingLoss, recentLosses, type Situation } from "./situation.ts";
-import { type Rule, type RuleResult, time, withSentences } from "./verdict-rule.ts";
+import { type Rule, type RuleResult, time } from "./verdict-rule.ts";
 
 function lossFound(loss: Loss, all: Situation): Omit<RuleResult, "tone"> {
   const what = lossWords(loss.parts);
@@ -20,16 +19,16 @@ function lossFound(loss: Loss, all: Situation): Omit<RuleResult, "tone"> {
   return {
     label: `Lost ${what}`,
     headline: say(`${all.name} lost `, lossPhrase(loss)),
-    sentence: sentences(
-      `Detected ${seenMs < minuteMs ? "less than a minute" : ageWords(seenMs)} ago.`,
+    statements: [
+      agentAdvice(loss),
       loss.isRestorable
         ? `${subject} in the ${time(loss.snapshot.takenAt, all)} snapshot.`
         : "The last snapshot with these records was deleted or is damaged.",
-      agentAdvice(loss),
-      others.some(({ leads }) => leads)
-        ? `There ${others.length === 1 ? "is" : "are"} ${countOf(others.length, "more loss", "more losses")}.`
-        : "",
-    ),
+      `Detected ${seenMs < minuteMs ? "less than a minute" : ageWords(seenMs)} ago.`,
+    ],
+    otherProblems: others.some(({ leads }) => leads)
+      ? [`there ${others.length === 1 ? "is" : "are"} ${countOf(others.length, "more loss", "more losses")}`]
+      : [],
     actions: actions.length > 0 ? actions : [intendedAction(loss)],
   };
 }
@@ -39,10 +38,11 @@ function countsFound(large: LargeLoss, all: Situation): Omit<RuleResult, "tone">
   return {
     label: `Lost ${large.words}`,
     headline: say(`${all.name} lost ${large.words}`),
-    sentence:
+    statements: [
       snapshot === null
         ? "No remaining snapshot has these records."
         : `The ${time(snapshot.takenAt, all)} snapshot is the last one with these records.`,
+    ],
     actions: [...(snapshot === null ? [] : [restoreAll(snapshot.snapshotId)]), intendedAction(large)],
   };
 }
@@ -65,16 +65,17 @@ export const otherLoss: Rule = (all) => {
 };
 
 /** A notice changes neither the tone nor the headline, and stays out of a verdict about a loss or worse. */
-export function withNotice(found: DatacenterVerdict, all: Situation): DatacenterVerdict {
+export function withNotice(found: RuleResult, all: Situation): RuleResult {
   const notice = all.live.losses.find(({ leads }) => leads);
   if (notice?.severity !== "notice" || found.tone === "bad") return found;
   const text = say(
     `At ${time(notice.firstSeenAt, all)}, Snapkeep detected the deletion of `,
     lossPhrase(notice),
-    ".",
+    agentAdvice(notice) === "" ? "." : ", but a restore won't help for what agents have registered.",
   );
   return {
-    ...withSentences(found, text, agentAdvice(notice)),
+    ...found,
+    statements: found.statements.toSpliced(1, 0, text),
     actions: [...found.actions, ...restoreActions(notice).slice(0, 1)],
   };
 }

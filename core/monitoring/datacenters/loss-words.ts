@@ -40,7 +40,7 @@ export const restoreAll = (snapshotId: string): DatacenterAction => ({
 export function agentAdvice({ parts }: Loss): string {
   const theirs = parts.filter(({ isOfAgents }) => isOfAgents);
   if (theirs.length === 0) return "";
-  return `Register the ${lossWords(theirs)} again through their agents. A restore won't help, because Consul would remove them again.`;
+  return `Register the ${lossWords(theirs)} again through their agents, because a restore won't help.`;
 }
 
 /** The smallest restore that helps comes first. Only a full one writes the nodes and services that have no agent. */

@@ -1,16 +1,14 @@
-import { sentence } from "#core/kernel/sentence.ts";
 import { utcShort } from "#core/kernel/time-words.ts";
-import type { DatacenterVerdict, Phrase } from "./contract.ts";
 import { intendedAction } from "./loss-words.ts";
-import { say, sentences } from "./phrase.ts";
+import { say } from "./phrase.ts";
 import { connectAndRestore, newerStaleText, rebuildOf, restoreOntoLabel } from "./rebuilt.ts";
 import type { Situation } from "./situation.ts";
 import { deniedText, replaceToken } from "./token-words.ts";
-
-type VerdictWords = Pick<DatacenterVerdict, "tone" | "label" | "sentence" | "actions"> & { headline: Phrase };
+import type { RuleResult } from "./verdict-rule.ts";
+import { splitSentences } from "./verdict-text.ts";
 
 /** What the page says about a rebuilt datacenter, or null for any other. */
-export function rebuiltVerdict(all: Situation): VerdictWords | null {
+export function rebuiltVerdict(all: Situation): RuleResult | null {
   const rebuild = rebuildOf(all);
   const restore = connectAndRestore(all);
   if (rebuild === null || restore === null) return null;
@@ -24,24 +22,21 @@ export function rebuiltVerdict(all: Situation): VerdictWords | null {
       tone: "bad",
       label: "ACL token rejected",
       headline: say(`Snapkeep can't read ${name}: ${deniedText(health)}`),
-      sentence: sentences(
-        sentence(health.tokenProblem ?? ""),
-        `If the servers were rebuilt, restore ${mustChoose ? "a snapshot" : `the ${snapshot}`} onto them. Otherwise, replace the token.`,
-        reason,
+      error: health.tokenProblem ?? null,
+      statements: [
+        `If the servers were rebuilt, restore ${mustChoose ? "a snapshot" : `the ${snapshot}`} onto them, and otherwise replace the token.`,
         newerStaleText(all),
-      ),
+        ...splitSentences(reason),
+      ],
       actions: [restore, replaceToken],
     };
   return {
     tone: "bad",
     label: "New servers",
     headline: say(`${name} has new servers that are missing ${rebuild.lacking.words}`),
-    sentence: all.newerStale?.isComplete
-      ? newerStaleText(all)
-      : sentences(
-          mustChoose ? reason : `The ${snapshot} has the data of the old servers.`,
-          newerStaleText(all),
-        ),
+    statements: all.newerStale?.isComplete
+      ? [newerStaleText(all)]
+      : [mustChoose ? reason : `The ${snapshot} has the data of the old servers.`, newerStaleText(all)],
     actions: [
       { kind: "restoreAll", label: restoreOntoLabel, snapshotId },
       intendedAction(rebuild.lacking.loss),

@@ -1,15 +1,13 @@
 import { newRestoreHref } from "#core/restore/full/names.ts";
-import type { DatacenterAction, DatacenterRow } from "./contract.ts";
+import type { DatacenterAction } from "./contract.ts";
 import type { Situation } from "./situation.ts";
-import { time, withSentences } from "./verdict-rule.ts";
-
-type Verdict = DatacenterRow["verdict"];
+import { type Draft, time } from "./verdict-rule.ts";
 
 /**
  * A loss knows the last snapshot with its own records, which may lack those of an earlier accident. So if the latest
  * snapshot is depleted, a verdict's full restore uses the complete one, or asks.
  */
-export function withSnapshotToRestore(verdict: Verdict, all: Situation): Verdict {
+export function withSnapshotToRestore(verdict: Draft, all: Situation): Draft {
   const { toRestore, health } = all;
   const full = verdict.actions.find((action) => action.kind === "restoreAll");
   if (full === undefined || !toRestore?.complete || full.snapshotId === all.newerStale?.id) return verdict;
@@ -21,8 +19,10 @@ export function withSnapshotToRestore(verdict: Verdict, all: Situation): Verdict
     };
   const { id, takenAt } = toRestore.complete;
   if (id === full.snapshotId) return verdict;
+  const text = `A full restore uses the last complete snapshot (${time(takenAt, all)}).`;
   return {
-    ...withSentences(verdict, `A full restore uses the last complete snapshot (${time(takenAt, all)}).`),
+    ...verdict,
+    statements: verdict.statements.filter(({ length }) => length > 0).toSpliced(1, 0, text),
     actions: replaced({ ...full, snapshotId: id }),
   };
 }

@@ -2,12 +2,13 @@ import { isFoundCopy } from "#core/backup/snapshots/index.ts";
 import { type Loss, lossWords } from "#core/inspect/changes/contract.ts";
 import { withLabel } from "#core/kernel/datacenter-label.ts";
 import { parseRestoreNote } from "#core/kernel/restore-note.ts";
+import { sentence } from "#core/kernel/sentence.ts";
 import { utcShort } from "#core/kernel/time-words.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
 import { parseFacts, parseSelections, selectionNames } from "#core/restore/partial/index.ts";
 import type { TimelineRow } from "./contract.ts";
-import { intendedAction, lossPhrase, removedByMs } from "./loss-words.ts";
-import { named, say, withoutStop } from "./phrase.ts";
+import { agentAdvice, intendedAction, lossPhrase, removedByMs } from "./loss-words.ts";
+import { named, say, sentences, withoutStop } from "./phrase.ts";
 import type { AlertEntry, DrillEntry, PartialRestoreEntry, RestoreEntry, SnapshotEntry } from "./store.ts";
 
 type Given = Pick<TimelineRow, "id" | "kind" | "title"> &
@@ -43,13 +44,18 @@ function noteWords(note: string): string {
   return restore === null ? `“${note}”` : `${restore.when} the restore`;
 }
 
-export function snapshotRow(one: SnapshotEntry, keys: number | null, isLatest: boolean): TimelineRow {
+/** The snapshot that the status goes by. `hasNewer`: a stale or uploaded one stands above it. */
+export type Latest = { id: string; hasNewer: boolean };
+
+export function snapshotRow(one: SnapshotEntry, keys: number | null, latest: Latest | null): TimelineRow {
+  const isLatest = one.id === latest?.id;
   const { id, state, mode, leader, knownLeader, maxStaleMs, source } = one;
   const common = { id, at: one.takenAt, href: `/snapshots/${id}` };
   if (state === "failed" || state === "corrupt") {
     const title = say(state === "failed" ? "Snapshot failed" : "Snapshot is damaged or missing");
     return row({ ...common, kind: "failed", title, detail: one.failureText ?? "" });
   }
+  const good = latest?.hasNewer && !isFoundCopy(one) ? "good " : "";
   const by = source === "manual" && `taken by ${one.byName}`;
   const lastContactMs = one.lastContactMs === null ? null : Number(one.lastContactMs);
   const behindIndex = one.behindIndex === null ? null : Number(one.behindIndex);
@@ -57,7 +63,7 @@ export function snapshotRow(one: SnapshotEntry, keys: number | null, isLatest: b
     ...common,
     kind: "snapshot",
     snapshotId: state === "taking" ? null : id,
-    title: say(isLatest ? `Latest ${titleOf(one).toLowerCase()}` : titleOf(one)),
+    title: say(isLatest ? `Latest ${good}${titleOf(one).toLowerCase()}` : titleOf(one)),
     detail: listed(
       state === "taking" && "in progress",
       isFoundCopy(one) && "may be stale",
@@ -82,6 +88,11 @@ function isSingular(loss: Loss): boolean {
 }
 
 export function lossRow(loss: Loss): TimelineRow {
+  const size = listed(
+    sizeWords(loss),
+    loss.original !== undefined && `${lossWords(loss.parts)} still missing`,
+  );
+  const advice = agentAdvice(loss);
   return row({
     id: loss.id,
     kind: "loss",
@@ -95,7 +106,7 @@ export function lossRow(loss: Loss): TimelineRow {
         : loss.leads && loss.severity === "warning"
           ? "warning"
           : "neutral",
-    detail: listed(sizeWords(loss), loss.original !== undefined && `${lossWords(loss.parts)} still missing`),
+    detail: advice === "" ? size : sentences(sentence(size), advice, "Consul would remove them again."),
   });
 }
 

@@ -21,6 +21,7 @@ import {
   alertRow,
   drillRow,
   endedLossRow,
+  type Latest,
   lossRow,
   partialRestoreRow,
   restoreRow,
@@ -128,18 +129,21 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
     return findings.map((outage) => lostWritesRow(outage, keptIds));
   }
 
+  const hasNewer = async (dc: Datacenter, takenAt: string): Promise<boolean> =>
+    (await store.countSnapshots(dc, { from: new Date(Date.parse(takenAt) + 1), until: null })) > 0;
+
   async function rowsAt(
     dc: Datacenter,
     at: Position,
     limit: number,
-    now: { latestId?: string | undefined; losses: Loss[]; zone: Zone; label: string },
+    now: { latest: Latest | null; losses: Loss[]; zone: Zone; label: string },
   ) {
     const wanted = { from: new Date(at.fromMs), until: at.untilMs === null ? null : new Date(at.untilMs) };
     const { period, snapshots, changes, next, uncompared } = await scan(dc, wanted);
     const keys = new Map(
       changes.map((one) => [one.snapshotId, one.kinds.find(({ kind }) => kind === "kv")?.after ?? 0]),
     );
-    const own = snapshots.map((one) => snapshotRow(one, keys.get(one.id) ?? null, one.id === now.latestId));
+    const own = snapshots.map((one) => snapshotRow(one, keys.get(one.id) ?? null, now.latest));
     if (at.isUnfolded) return { period, all: fold(own, () => false, clock.nowMs(), now.zone) };
 
     const newest = at.untilMs === null ? undefined : new Date(next[0]?.takenAt ?? at.untilMs);
@@ -150,7 +154,7 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
     const lostWrites = await lostWritesRows(dc);
     const shown = new Set([
       ...lostWrites.map(({ snapshotId }) => snapshotId),
-      now.latestId,
+      now.latest?.id,
       ...now.losses.flatMap((one) => [one.snapshot.snapshotId, one.missingIn?.snapshotId]),
       ...uncompared.flatMap(({ id, beforeId }) => [id, beforeId]),
     ]);
@@ -205,7 +209,7 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
     const at = readCursor(cursor) ?? { fromMs, untilMs: null, isUnfolded: false };
     const zone = createZone(usableZone(input.timeZone));
     const { period, all } = await rowsAt(input, at, limit, {
-      latestId: latest?.id,
+      latest: latest && { id: latest.id, hasNewer: await hasNewer(input, latest.takenAt) },
       losses: open,
       zone,
       label,

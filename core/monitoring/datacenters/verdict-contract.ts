@@ -38,6 +38,7 @@ export const verdict = z.object({
   headline: z.string(),
   /** The same text as `headline`. */
   headlineParts: phrase,
+  /** At most two sentences, after an error that it may quote. */
   sentence: z.string(),
   /** The same text as `sentence`. */
   sentenceParts: phrase,

@@ -1,24 +1,17 @@
 import { utcShort } from "#core/kernel/time-words.ts";
-import type { DatacenterAction, DatacenterVerdict, Phrase, Tone } from "./contract.ts";
-import { saySentences, textOf } from "./phrase.ts";
+import type { DatacenterAction, Phrase, Tone, VerdictKind } from "./contract.ts";
 import type { Situation } from "./situation.ts";
+import type { StatusText } from "./verdict-text.ts";
 
-export type RuleResult = {
+export type RuleResult = StatusText & {
   tone: Tone;
   label: string;
   headline: Phrase;
-  sentence: string;
   actions: DatacenterAction[];
 };
 /** Returns null if it doesn't apply. */
 export type Rule = (situation: Situation) => RuleResult | null;
+/** A verdict before its sentences are chosen. */
+export type Draft = RuleResult & { kind: VerdictKind };
 
 export const time = (at: string, { nowMs }: Pick<Situation, "nowMs">): string => `${utcShort(at, nowMs)} UTC`;
-
-export function withSentences(
-  verdict: DatacenterVerdict,
-  ...more: readonly (string | Phrase)[]
-): DatacenterVerdict {
-  const sentenceParts = saySentences(verdict.sentenceParts, ...more);
-  return { ...verdict, sentence: textOf(sentenceParts), sentenceParts };
-}

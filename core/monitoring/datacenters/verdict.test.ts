@@ -6,95 +6,27 @@ import { fleetOf } from "./fleet.ts";
 import { verdictKinds } from "./names.ts";
 import { nowOf } from "./now.ts";
 import type { Situation } from "./situation.ts";
-import { withSnapshotToRestore } from "./snapshot-to-restore.ts";
+import {
+  alert,
+  at,
+  checked,
+  denied,
+  fine,
+  folder,
+  keys,
+  large,
+  live,
+  lossOf,
+  policy,
+  rejected,
+  replaced,
+  snapshot,
+  wentBack,
+  withAlerts,
+  withHealth,
+} from "./situations-for-tests.ts";
 import { countTones, summaryOf } from "./summary.ts";
 import { verdictOf } from "./verdict.ts";
-
-const at = (time: string) => `2026-07-23T${time}:00.000Z`;
-const snapshot = { snapshotId: "s-1", takenAt: at("02:32") };
-const fine: Situation = {
-  name: "dc1",
-  health: {
-    clusterId: "c-1",
-    clusterName: "prod",
-    datacenter: "dc1",
-    state: "ok",
-    leader: "10.0.0.1:8300",
-    problem: null,
-    serversTotal: 3,
-    serversHealthy: 3,
-    consulVersion: "1.21.3",
-    raftIndex: 9,
-    checkedAt: at("03:14"),
-    since: at("02:19"),
-    objectiveMinutes: 120,
-    isListed: true,
-    removal: null,
-  },
-  lastGood: { id: "s-1", takenAt: at("02:32") },
-  toRestore: onlyLatest({ id: "s-1", takenAt: at("02:32") }),
-  denial: null,
-  live: {
-    check: { state: "checked", checkedAt: at("03:14"), keys: 4_812, problem: null, notChecked: [] },
-    losses: [],
-    large: null,
-  },
-  alerts: [],
-  facts: [{ name: "drill", state: "not_needed", at: null }],
-  quorum: null,
-  nowMs: Date.parse(at("03:14")),
-};
-
-const folder = { keyId: "", text: "payments/routes/", isUtf8: true, isFolder: true };
-const keys: MissingPart = {
-  kind: "kv",
-  place: folder,
-  count: 30,
-  of: 30,
-  names: [],
-  selections: [{ prefix: folder.text, onlyMissing: true }],
-};
-const policy: MissingPart = {
-  ...keys,
-  kind: "acl-policy",
-  place: null,
-  count: 1,
-  selections: [{ kind: "acl-policy", onlyMissing: true }],
-};
-const lossOf = (...parts: MissingPart[]): Loss => ({
-  id: "l-1",
-  clusterId: "c-1",
-  datacenter: "dc1",
-  parts,
-  folder: folder.text,
-  snapshot,
-  firstSeenAt: at("03:11"),
-  count: parts.reduce((sum, { count }) => sum + count, 0),
-  selections: parts.flatMap((part) => part.selections),
-  missingIn: null,
-  leads: true,
-  removalId: null,
-  severity: "warning",
-  isRestorable: true,
-});
-const large = { id: "m-1", words: "180 of 180 keys", snapshot };
-const alert = (condition: string, severity: string, title: string) =>
-  ({
-    clusterName: "prod",
-    datacenter: "dc1",
-    condition,
-    severity,
-    title,
-    detail: "",
-    action: null,
-  }) as AlertView;
-const live = (change: Partial<Situation["live"]>, all = fine): Situation => ({
-  ...all,
-  live: { ...all.live, ...change },
-});
-const denied = { ...fine, denial: "ACL not found" };
-const checked = (state: Situation["live"]["check"]["state"]) =>
-  live({ check: { ...fine.live.check, state } });
 
 it("the status shows the most serious problem, and is only green without any", () => {
   const worse: ((all: Situation) => Situation)[] = [
@@ -162,7 +94,7 @@ const old = { ...small, firstSeenAt: "2026-07-20T03:13:00.000Z" };
 
 it("counts the other losses of the last three days", () => {
   const all = live({ losses: [lossOf(keys), lossOf(policy), small, old] });
-  expect(verdictOf(all).sentence).toContain("There are 2 more losses.");
+  expect(verdictOf(all).sentence).toContain("Also, there are 2 more losses.");
   expect(nowOf(all).detail).toBe("Deleted: payments/routes/. There are 2 more losses.");
 });
 
@@ -242,7 +174,7 @@ it("names a rejected ACL token, and is never green with one", () => {
 
 it('shows the RPO as "24 h", like the form', () => {
   const { sentence } = verdictOf({ ...fine, health: { ...fine.health, objectiveMinutes: 24 * 60 } });
-  expect(sentence).toContain("RPO: 24 h.");
+  expect(sentence).toContain("(RPO: 24 h)");
 });
 
 it("sums up several datacenters by the worst of them", () => {
@@ -261,26 +193,6 @@ it("sums up several datacenters by the worst of them", () => {
   expect(sum([good], typo)).toBe("bad | Snapkeep has never connected to typo | 1 datacenter is protected.");
 });
 
-const withHealth = (change: Partial<Situation["health"]>, all = fine): Situation => ({
-  ...all,
-  health: { ...all.health, ...change },
-});
-const replaced = withHealth({ newServersSince: at("03:10") });
-const rejected = withHealth({ tokenProblem: "ACL not found" }, { ...fine, denial: "ACL not found" });
-const wentBack = (laterIndex: number, keyCount: number): Situation => {
-  const proof = {
-    snapshotId: "s-1",
-    raftIndex: 80,
-    laterIndex,
-    foundAt: at("03:10"),
-    followsOutage: true,
-    isRecurring: false,
-  };
-  return {
-    ...live({ large, check: { ...fine.live.check, keys: keyCount } }),
-    offer: { kind: "behind", ...snapshot, proof },
-  };
-};
 const fewKeys = { losses: [{ ...lossOf(keys), leads: false }] };
 
 it.each<[string, Situation, boolean]>([
@@ -347,7 +259,6 @@ it("offers empty new servers the latest snapshot of the old ones, not that of an
 
 const failedDrill = alert("drill", "warning", "A drill failed.");
 const failing = alert("failing", "critical", "Snapshots fail.");
-const withAlerts = (all: Situation, ...alerts: AlertView[]): Situation => ({ ...all, alerts });
 
 it.each<[string, string, string, Situation]>([
   ["a warning", "warning", "A drill failed", withAlerts(fine, failedDrill)],
@@ -384,7 +295,7 @@ it.each([
 ] as const)('"Restore everything…" for a loss uses the recommended snapshot: %s', (pick, action) => {
   const complete = pick === "latest" ? null : offered("s-0");
   const all = { ...live({ large }), toRestore: { pick, latest: offered("s-3"), complete, reason: "" } };
-  const { actions, sentence } = withSnapshotToRestore(verdictOf(all), all);
+  const { actions, sentence } = verdictOf(all);
   expect(actions[0]).toMatchObject({ label: "Restore everything…", ...action });
   expect(sentence.includes("last complete snapshot")).toBe(pick === "complete");
 });

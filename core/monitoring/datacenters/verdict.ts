@@ -1,7 +1,6 @@
 import { lossWords } from "#core/inspect/changes/contract.ts";
 import { withLabel } from "#core/kernel/datacenter-label.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
-import { sentence } from "#core/kernel/sentence.ts";
 import { ageWords, objectiveWords } from "#core/kernel/time-words.ts";
 import { allOf, countOf } from "#core/kernel/words.ts";
 import type { ConditionName } from "#core/monitoring/alerts/contract.ts";
@@ -12,7 +11,7 @@ import type { DatacenterAction, DatacenterVerdict, VerdictKind } from "./contrac
 import { largeLoss, otherLoss, withNotice } from "./loss-verdicts.ts";
 import { restoreActions } from "./loss-words.ts";
 import { withOffer } from "./offer-verdict.ts";
-import { say, sentences, textOf, withoutStop } from "./phrase.ts";
+import { say, textOf, withoutStop } from "./phrase.ts";
 import { hasOnlyRestarted, namesOf, votersOf } from "./quorum.ts";
 import { connectAndRestore } from "./rebuilt.ts";
 import { rebuiltVerdict } from "./rebuilt-verdict.ts";
@@ -20,14 +19,15 @@ import { leadingLoss, type Situation } from "./situation.ts";
 import { withSnapshotToRestore } from "./snapshot-to-restore.ts";
 import { takeStale } from "./steps.ts";
 import { deniedText, replaceToken } from "./token-words.ts";
-import { type Rule, type RuleResult, time } from "./verdict-rule.ts";
+import { type Draft, type Rule, type RuleResult, time } from "./verdict-rule.ts";
+import { splitSentences, textBelowHeadline } from "./verdict-text.ts";
 
 const take: DatacenterAction = { kind: "take", label: "Take snapshot", mode: "consistent" };
 export const checkCluster = { kind: "link", label: "Check cluster…", href: "/clusters" } as const;
 
 function unsavedText(all: Situation): string {
   if (all.laterCopy !== undefined)
-    return `The latest snapshot is a copy from ${time(all.laterCopy.takenAt, all)}. Snapkeep doesn't know whether it is consistent.`;
+    return `The latest snapshot is a copy from ${time(all.laterCopy.takenAt, all)}, and Snapkeep doesn't know whether it is consistent.`;
   if (all.lastGood === null) return "Snapkeep hasn't taken a good snapshot of it.";
   return `The latest good snapshot is from ${time(all.lastGood.takenAt, all)}.`;
 }
@@ -36,7 +36,7 @@ function ageText(all: Situation): string {
   const takenAt = all.lastGood?.takenAt ?? "";
   const ageMs = all.nowMs - Date.parse(takenAt);
   const age = ageMs < minuteMs ? "less than a minute" : ageWords(ageMs);
-  return `The latest good snapshot is from ${time(takenAt, all)}, ${age} ago. RPO: ${objectiveWords(all.health.objectiveMinutes)}.`;
+  return `The latest good snapshot is from ${time(takenAt, all)}, ${age} ago (RPO: ${objectiveWords(all.health.objectiveMinutes)}).`;
 }
 
 const unreachable: Rule = (all) => {
@@ -46,7 +46,8 @@ const unreachable: Rule = (all) => {
     tone: "bad",
     label: "Unreachable",
     headline: say(`${name} is unreachable`),
-    sentence: sentences(sentence(health.problem ?? ""), unsavedText(all)),
+    error: health.problem,
+    statements: [unsavedText(all)],
     actions: [checkCluster],
   };
 };
@@ -64,7 +65,7 @@ const noLeader: Rule = (all) => {
     tone: "bad",
     label: "No leader",
     headline: say(`${name} has no leader${why}`),
-    sentence: sentences(since, unsavedText(all)),
+    statements: [since, unsavedText(all)],
     // A very slow server can look like a restarted one, and an attempt does no harm.
     actions: hasOnlyRestarted(quorum) ? [checkCluster, takeStale] : [takeStale],
   };
@@ -77,7 +78,7 @@ function withDenial(found: RuleResult, { denial, health }: Situation): RuleResul
     ...found,
     label: "ACL token rejected",
     headline: say(found.headline, found.tone === "bad" ? ": " : ", but ", deniedText(health)),
-    sentence: sentences(sentence(denial), found.sentence),
+    error: denial,
     actions: [replaceToken, ...found.actions],
   };
 }
@@ -89,7 +90,7 @@ const none: Rule = (all) => {
     label: "No good snapshot",
     actions: [take],
     headline: say(`Snapkeep hasn't taken a good snapshot of ${all.name}`),
-    sentence: "For now, you can only restore from an uploaded or imported snapshot.",
+    statements: ["For now, you can only restore from an uploaded or imported snapshot."],
   };
   return withDenial(found, all);
 };
@@ -103,7 +104,8 @@ const overdue: Rule = (all) => {
     label: "Overdue",
     actions: [take, ...(loss === undefined ? [] : restoreActions(loss))],
     headline: say(`${name} has had no good snapshot since ${time(lastGood.takenAt, all)}`),
-    sentence: sentences(ageText(all), loss === undefined ? "" : `It also lost ${lossWords(loss.parts)}.`),
+    statements: [ageText(all)],
+    otherProblems: loss === undefined ? [] : [`it lost ${lossWords(loss.parts)}`],
   };
   return withDenial(found, all);
 };
@@ -128,7 +130,7 @@ const warning: Rule = (all) => {
     // Servers that don't know the token at all may have lost everything else, too.
     const tone = health.tokenProblem === undefined ? "warning" : "bad";
     const headline = say(tone === "bad" ? `Snapkeep can't read ${name}` : backedUp(all));
-    return withDenial({ tone, label: "", headline, sentence: ageText(all), actions: [take] }, all);
+    return withDenial({ tone, label: "", headline, statements: [ageText(all)], actions: [take] }, all);
   }
   if (worst === undefined) return null;
   const title = withLabel(withoutStop(worst.title), worst, name);
@@ -137,12 +139,13 @@ const warning: Rule = (all) => {
   // The servers can be rebuilt while an earlier restore still has its alert.
   const other = health.tokenProblem === undefined ? take : (connectAndRestore(all) ?? take);
   const more =
-    open.length === 1 ? "" : `${countOf(open.length - 1, "more alert is", "more alerts are")} open.`;
+    open.length === 1 ? [] : [`${countOf(open.length - 1, "more alert is", "more alerts are")} open`];
   return {
     tone: worst.severity === "critical" ? "bad" : "warning",
     headline: say(title),
     label: kindOf(worst.condition).label,
-    sentence: sentences(sentence(worst.detail), more),
+    statements: splitSentences(worst.detail),
+    otherProblems: more,
     actions: action === null ? [other] : [action, ...(action.kind === "take" ? [] : [other])],
   };
 };
@@ -168,20 +171,20 @@ const gap: Rule = (all) => {
     tone: "warning",
     label: "Not fully protected",
     headline: say(`${backedUp(all)}, but ${problem}`),
-    sentence: ageText(all),
+    statements: [ageText(all)],
     actions: [take],
   };
 };
 
 const unknown: Rule = (all) => {
   const { name, health, live } = all;
-  const common = { sentence: ageText(all), actions: [take] };
+  const common = { statements: [ageText(all)], actions: [take] };
   if (health.state === "unknown")
     return {
       ...common,
       tone: health.problem === null ? "neutral" : "warning",
       label: "Waiting for Consul",
-      sentence: sentences(sentence(health.problem ?? ""), common.sentence),
+      error: health.problem,
       headline: say(`The state of ${name} is unknown`),
     };
   const { state, problem } = live.check;
@@ -196,7 +199,8 @@ const unknown: Rule = (all) => {
     tone: state === "waiting" ? "neutral" : "warning",
     label: `Not ${how}`,
     headline: say(`${backedUp(all)}, but hasn't been ${how}`),
-    sentence: sentences(problem ?? "", common.sentence),
+    // The timeline's first row has the whole problem.
+    statements: [splitSentences(problem ?? "")[0] ?? "", ageText(all)],
   };
 };
 
@@ -212,50 +216,53 @@ const rules = {
   unknown,
 } satisfies Record<Exclude<VerdictKind, "protected">, Rule>;
 
-function toVerdict(kind: VerdictKind, { headline, ...rest }: RuleResult): DatacenterVerdict {
+/** Decides the verdict of a datacenter for pages, the API and metrics. */
+export function verdictOf(all: Situation): DatacenterVerdict {
+  const draft = draftOf(all);
+  const { kind, tone, label, headline, actions } = draft;
+  const sentenceParts = textBelowHeadline(draft);
   return {
     kind,
-    ...rest,
-    isInTrouble: rest.tone === "bad",
+    tone,
+    label,
+    isInTrouble: tone === "bad",
     headline: textOf(headline),
     headlineParts: headline,
-    sentenceParts: say(rest.sentence),
+    sentence: textOf(sentenceParts),
+    sentenceParts,
+    actions,
   };
 }
 
-/** Decides the verdict of a datacenter for pages, the API and metrics. */
-export function verdictOf(all: Situation): DatacenterVerdict {
-  const verdict = byFirstRule(all);
+function draftOf(all: Situation): Draft {
+  const draft = byFirstRule(all);
   const { state, movedAddress } = all.health;
-  if (state !== "ok" || movedAddress === undefined)
-    return withOffer(withSnapshotToRestore(verdict, all), all);
+  if (state !== "ok" || movedAddress === undefined) return withOffer(withSnapshotToRestore(draft, all), all);
   // Another datacenter's servers lack this one's data, and a suggested restore would overwrite theirs.
-  return toVerdict(verdict.isInTrouble ? verdict.kind : "warning", {
+  return {
+    kind: draft.tone === "bad" ? draft.kind : "warning",
     tone: "bad",
     label: kindOf("address").label,
     headline: say(`An address of ${all.name} leads to other servers`),
-    sentence: movedText(movedAddress),
+    statements: splitSentences(movedText(movedAddress)),
     actions: [{ kind: "link", label: "Check address…", href: "/clusters#addresses" }],
-  });
+  };
 }
 
-function byFirstRule(all: Situation): DatacenterVerdict {
+function byFirstRule(all: Situation): Draft {
   // Programs know a rebuilt datacenter by the kind of its symptom, so only the words and the tone change.
   const rebuilt = rebuiltVerdict(all);
   for (const [kind, rule] of Object.entries(rules)) {
     const found = rule(all);
-    if (found === null) continue;
-    const verdict = toVerdict(kind as VerdictKind, rebuilt ?? found);
-    return rebuilt === null ? withNotice(verdict, all) : verdict;
+    if (found !== null) return { kind: kind as VerdictKind, ...(rebuilt ?? withNotice(found, all)) };
   }
-  if (rebuilt !== null) return toVerdict("loss", rebuilt);
-  const headline = say(`${all.name} is protected`);
+  if (rebuilt !== null) return { kind: "loss", ...rebuilt };
   const fine: RuleResult = {
     tone: "good",
     label: "Protected",
-    headline,
-    sentence: ageText(all),
+    headline: say(`${all.name} is protected`),
+    statements: [ageText(all)],
     actions: [take],
   };
-  return withNotice(toVerdict("protected", fine), all);
+  return { kind: "protected", ...withNotice(fine, all) };
 }

@@ -1,0 +1,30 @@
+import { sentence } from "#core/kernel/sentence.ts";
+import type { Phrase } from "./contract.ts";
+import { say, saySentences, textOf } from "./phrase.ts";
+
+/** What a status could say below its headline. */
+export type StatusText = {
+  /** An error of Consul or of the connection, which is never shortened. */
+  error?: string | null;
+  /** Single sentences, the most important one first. Empty ones are skipped. */
+  statements: readonly (string | Phrase)[];
+  /** Other open problems, as clauses: "there are 2 more losses". */
+  otherProblems?: readonly (string | Phrase)[];
+};
+
+const wordsMax = 45;
+
+/** For a text that was written for an alert or a form, which show all of it. */
+export const splitSentences = (text: string): string[] => sentence(text).split(/(?<=\.) (?=[A-Z])/);
+
+/**
+ * At most two sentences after the error. Other problems get the second one, so that a detail never hides them.
+ * Otherwise, it is the next statement, if that fits.
+ */
+export function textBelowHeadline({ error, statements, otherProblems = [] }: StatusText): Phrase {
+  const [first = "", next = ""] = statements.filter((statement) => statement.length > 0);
+  const fits = textOf(saySentences(first, next)).split(" ").length <= wordsMax;
+  const clauses = otherProblems.flatMap((clause, at) => say(at === 0 ? "Also, " : ", and ", clause));
+  const second = clauses.length > 0 ? say(clauses, ".") : fits ? next : "";
+  return saySentences(sentence(error ?? ""), first, second);
+}
