@@ -3,6 +3,7 @@ import type { AddressInfo } from "node:net";
 import type { ChannelList } from "#core/monitoring/alerts/contract.ts";
 import { everyWidth, expectGoodLooks } from "./support/accessible.ts";
 import { send, stored } from "./support/acts.ts";
+import { partsOf } from "./support/datacenter-page.ts";
 import { expect, test } from "./support/fixtures.ts";
 
 test("a channel is added, tested, shown with its error, and removed", async ({ page }) => {
@@ -119,7 +120,7 @@ test("a datacenter is silenced from its page, and the silence is ended on the al
   page,
 }) => {
   await page.goto("/datacenters/c-environment/dc1");
-  await page.getByRole("button", { name: "Silence…" }).click();
+  await partsOf(page).choose("Silence…");
   const dialog = page.getByRole("dialog");
   const silence = dialog.getByRole("button", { name: "Silence", exact: true });
   await expect(silence).toBeDisabled();

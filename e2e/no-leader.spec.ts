@@ -1,7 +1,7 @@
 import type { Page } from "@playwright/test";
 import type { SnapshotPage } from "#core/backup/snapshots/contract.ts";
 import { startConsulCluster } from "#testing/consul-cluster.ts";
-import { expectGoodLooks } from "./support/accessible.ts";
+import { expectGoodLooks, phone } from "./support/accessible.ts";
 import { openTake, press, stored, tabTo, take } from "./support/acts.ts";
 import { partsOf } from "./support/datacenter-page.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
@@ -15,6 +15,8 @@ async function expectStepsForLeader(page: Page, staleId: string): Promise<void> 
   await expect(now.getByRole("list", { name: "Servers" }).getByRole("listitem")).toHaveCount(3);
   await expect(steps).toContainText("peers.json");
   await expectGoodLooks(page, "a datacenter without a leader");
+  await page.setViewportSize(phone);
+  await expect(steps.getByRole("heading", { name: /^Start / })).toBeInViewport({ ratio: 1 });
 
   await tabTo(timeline.getByRole("radio", { name: /stale|no known leader/ }));
   await page.keyboard.press("Space");

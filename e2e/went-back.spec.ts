@@ -30,6 +30,7 @@ test("a restore from the command line is noticed, and its lost writes come back 
     });
     const lastWeek = await fetchArchive(target);
     for (const key of keys) await writeKey(target, key, "rotated");
+    for (let n = 0; n < 12; n += 1) await writeKey(target, `shop/flag-${n}`, "on");
     await callConsul(target, "DELETE", `/v1/acl/token/${AccessorID}`);
     await takeCompared(page, "after the rotation");
     await callConsul(target, "PUT", "/v1/snapshot", lastWeek);
@@ -41,27 +42,37 @@ test("a restore from the command line is noticed, and its lost writes come back 
     await page.goto("/audit");
     await expect(page.getByRole("main")).toContainText(/found that .*dc1.* went back in time/);
     await page.goto("/");
-    const { headline, timeline } = partsOf(page);
-    await expect(headline).toContainText("dc1 may be missing writes");
+    const { headline, timeline, verdict, choose } = partsOf(page);
+    await expect(headline).toHaveText("dc1 went back in time");
+    await expect(verdict.getByRole("link").or(verdict.getByRole("button"))).toHaveCount(2);
+    await expect(timeline).toContainText("Possible causes");
+
+    await expect(verdict).toContainText("Also, dc1 lost 12 keys");
+    await expect(timeline).toContainText(/12 keys.* were deleted/);
+    await expect(timeline.getByRole("button", { name: "Mark as intended…" })).toBeHidden();
     await expectGoodLooks(page, "the offer");
     await page.getByRole("link", { name: "Review lost writes…" }).click();
     const list = page.getByRole("region", { name: "Lost writes", exact: true });
     await expect(list).toContainText("Nothing is preselected");
     await expect(list.getByRole("list", { name: /^Written again/ })).toContainText("web/");
-    await expect(list.getByRole("list", { name: /^May have been changed/ })).toContainText("password");
+    await expect(list.getByRole("list", { name: /^May have been changed/ })).toContainText(
+      /password, flag-\d+, .* more/,
+    );
     await expect(list).toContainText(`consul acl token delete -id ${AccessorID}`);
     await expect(list).toContainText("1 Vault key: vault/logical/shop");
     await expect(list).not.toContainText("orders/");
     await expectGoodLooks(page, "the lost writes");
     await list.getByRole("checkbox", { name: /^May have been changed/ }).check();
-    await list.getByRole("button", { name: "Review 1 change" }).click();
+    for (const box of await list.getByRole("checkbox", { name: "Lost, but not preselected" }).all())
+      await box.check();
+    await list.getByRole("button", { name: "Review 13 changes" }).click();
     await page.getByLabel("Reason").fill("the wrong file was restored");
-    await page.getByRole("button", { name: "Restore 1 key in dc1" }).click();
-    await expect(page.getByRole("heading", { name: "1 key restored in dc1" })).toBeVisible();
+    await page.getByRole("button", { name: "Restore 13 keys in dc1" }).click();
+    await expect(page.getByRole("heading", { name: "13 keys restored in dc1" })).toBeVisible();
     expect(await Promise.all(keys.map((key) => readKey(target, key)))).toEqual(["rotated", "hotfix", "old"]);
 
     await page.goto("/");
-    await page.getByRole("button", { name: "Dismiss…" }).click();
+    await choose("Dismiss…");
     await expect(page.getByRole("dialog")).toContainText("retention can delete the snapshot");
     await page.getByRole("dialog").getByRole("button", { name: "Dismiss", exact: true }).click();
     await expect(headline).toContainText("dc1 is backed up");

@@ -28,10 +28,18 @@ export function useViewer(): Viewer {
  * @param scope if unset, one allowed scope is enough
  */
 export function useCan(permission: Permission, scope?: Scope): AccessDecision {
-  const right = useValue().rights[permission];
-  if (right === undefined) return { allowed: false, reason: "Not allowed" };
-  if (mayIn(right, scope)) return { allowed: true };
-  return { allowed: false, reason: `${right.reason}${whereWords(right, scope)}` };
+  return useDecide()(permission, scope);
+}
+
+/** The same as a function, for a list of actions. */
+export function useDecide(): (permission: Permission, scope?: Scope) => AccessDecision {
+  const { rights } = useValue();
+  return (permission, scope) => {
+    const right = rights[permission];
+    if (right === undefined) return { allowed: false, reason: "Not allowed" };
+    if (mayIn(right, scope)) return { allowed: true };
+    return { allowed: false, reason: `${right.reason}${whereWords(right, scope)}` };
+  };
 }
 
 /** The same as a function, for many scopes. */

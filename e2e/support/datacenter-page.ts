@@ -12,6 +12,11 @@ export function partsOf(page: Page) {
     headline: verdict.getByRole("heading", { level: 1 }),
     /** Its `data-tone` is the color of the verdict. */
     glyph: verdict.locator("[data-tone]").first(),
+    /** Selects an action in the status's menu. */
+    async choose(name: string): Promise<void> {
+      await verdict.getByRole("button", { name: "More actions" }).click();
+      await verdict.getByRole("menuitem", { name }).click();
+    },
     facts: region("Protection"),
     timeline,
     now: timeline.getByRole("listitem").first(),

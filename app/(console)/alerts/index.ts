@@ -1,5 +1,5 @@
 export { ConditionAct } from "./_components/condition-act.tsx";
-export { ChannelDialog } from "./_components/later.ts";
+export { ChannelDialog, SilenceDialog } from "./_components/later.ts";
 export { SilenceButton } from "./_components/silence-button.tsx";
 export { SilenceNotes } from "./_components/silence-notes.tsx";
 export { silencesQuery } from "./queries.ts";

@@ -1,21 +1,17 @@
 "use client";
 import { Button } from "@mantine/core";
 import { IconBellOff } from "@tabler/icons-react";
-import { lazy } from "react";
 import { useCanAll } from "#app/_client/use-can-all.ts";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
+import { SilenceDialog } from "./later.ts";
 import type { SilenceSubject } from "./silence-dialog.tsx";
 
-const SilenceDialog = lazy(() =>
-  import("./silence-dialog.tsx").then((all) => ({ default: all.SilenceDialog })),
-);
-
 /** Small beside alerts, and of the usual size in the head of a page. Only for users with the permission. */
-export function SilenceButton(subject: SilenceSubject) {
-  const { alerts, scope } = subject;
+export function SilenceButton(subject: Pick<SilenceSubject, "alerts">) {
+  const { alerts } = subject;
   const dialog = useDialog<SilenceSubject>();
-  if (!useCanAll("alert.silence", alerts ?? (scope && [scope])).allowed) return null;
+  if (!useCanAll("alert.silence", alerts).allowed) return null;
   const look = alerts ? { size: "xs" } : { leftSection: <IconBellOff size={16} aria-hidden /> };
   return (
     <>

@@ -6,18 +6,19 @@ import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { WrittenAt } from "#app/_ui/text/local-times.tsx";
-import { SilenceButton, SilenceNotes } from "#app/(console)/alerts/index.ts";
+import { SilenceNotes } from "#app/(console)/alerts/index.ts";
 import { ObjectiveNotes } from "#app/(console)/clusters/index.ts";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import { isIncident } from "../_lib/incident.ts";
 import { LeftOutTokensProvider } from "../_lib/left-out-tokens.tsx";
 import { useChecks } from "../_lib/use-checks.ts";
-import { ActionButton } from "./action-button.tsx";
 import { Approvals } from "./approvals.tsx";
 import { FiveFacts } from "./five-facts.tsx";
 import { LateTryIt } from "./late-try-it.tsx";
 import { NotLoaded } from "./not-loaded.tsx";
 import { PhraseText } from "./phrase-text.tsx";
+import { StatusActions } from "./status-actions.tsx";
 import { TimelineAndPick } from "./timeline-and-pick.tsx";
 import { VerdictHead } from "./verdict-head.tsx";
 
@@ -37,23 +38,13 @@ export function DatacenterView({ dc, demo }: { dc: Datacenter; demo: string | nu
           headline={<PhraseText phrase={verdict.headlineParts} />}
           sentence={verdict.sentenceParts}
         >
-          {verdict.actions.map((action, at) => (
-            <ActionButton
-              key={`${action.kind} ${action.kind === "link" ? action.href : ""}`}
-              action={action}
-              dc={dc}
-              look={
-                at === 0 && verdict.kind !== "protected" && verdict.kind !== "gap" ? "primary" : "default"
-              }
-            />
-          ))}
-          <SilenceButton scope={{ ...dc, clusterName: page.clusterName }} />
+          <StatusActions page={page} dc={dc} />
         </VerdictHead>
         <LateTryIt demo={demo} datacenters={[dc]} />
         <Approvals />
         <SilenceNotes scope={dc} />
         <ObjectiveNotes dc={dc} />
-        <FiveFacts row={page} />
+        <FiveFacts row={page} isFolded={isIncident(page)} />
         <TimelineAndPick page={page} dc={dc} />
         <TakeHost />
       </LeftOutTokensProvider>

@@ -14,15 +14,15 @@ export function DismissDialog({ snapshotId, dc, ...common }: Props) {
   return (
     <ActionDialog
       {...common}
-      title="Dismiss this snapshot"
+      title="Dismiss the offer"
       act={dismiss}
       verb="Dismiss"
-      failed="Could not dismiss the snapshot."
+      failed="Could not dismiss the offer."
       onAct={() => dismiss.mutate({ clusterId: dc.clusterId, datacenter: dc.datacenter, snapshotId })}
     >
       <p className="t2">
-        Confirm that {datacenterLabel(dc)} needs nothing more from this snapshot, and that no revoked ACL
-        token has come back. Snapkeep then stops offering it, and{" "}
+        Review the lost writes first. Confirm that {datacenterLabel(dc)} needs nothing more from the snapshot,
+        and that no revoked ACL token has come back. Snapkeep then stops offering it, and{" "}
         <strong>retention can delete the snapshot</strong>. To keep it, pin it first. Nothing changes in
         Consul.
       </p>

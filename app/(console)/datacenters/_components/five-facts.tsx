@@ -9,6 +9,7 @@ import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
+import { Fold } from "#app/_ui/layout/fold.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
@@ -18,8 +19,9 @@ import { type Datacenter, everywhere } from "#core/kernel/permission.ts";
 import type { DatacenterRow, Fact } from "#core/monitoring/datacenters/contract.ts";
 import { stateOfFact } from "../_lib/tones.ts";
 import { markNeeded, runDrill, testDestination } from "../actions.ts";
-import { failing, looks } from "./action-button.tsx";
+import { looks } from "./action-button.tsx";
 import type { FormRequest } from "./fact-form.tsx";
+import { failing } from "./use-actions.tsx";
 import css from "./verdict.module.css";
 
 const NotNeededDialog = lazy(() =>
@@ -30,42 +32,62 @@ const FactForm = lazy(() => import("./fact-form.tsx").then((module) => ({ defaul
 type OpenForm = (request: FormRequest) => void;
 
 /** The five facts about protection. A gap shows its action, and an administrator can mark it as not needed. */
-export function FiveFacts({ row }: { row: DatacenterRow }) {
+export function FiveFacts({ row, isFolded }: { row: DatacenterRow; isFolded: boolean }) {
   const { clusterId, datacenter } = row;
   const mayMark = useCan("cluster.manage", { clusterId, datacenter: null }).allowed;
   const dialog = useDialog<Fact>();
   const forms = useDialog<FormRequest>();
   const test = useAction(testDestination);
   const unmark = useAction(markNeeded);
+  const gaps = row.facts.filter(({ state }) => state === "gap").map(({ title }) => title);
+  const list = (
+    <ul className={css.facts}>
+      {row.facts.map((fact) => (
+        <li key={fact.name} data-state={fact.state}>
+          <StateIcon state={stateOfFact[fact.state]} />
+          <b className="med">
+            <Title fact={fact} onOpen={forms.open} />
+          </b>
+          <div className={css.more}>
+            <Detail fact={fact} />
+            {fact.state === "gap" && fact.action !== null && (
+              <GapButton action={fact.action} dc={{ clusterId, datacenter }} onOpen={forms.open} />
+            )}
+            {mayMark && fact.state !== "ok" && (
+              <Button
+                {...looks.link}
+                data-quiet
+                onClick={() =>
+                  fact.state === "gap" ? dialog.open(fact) : unmark.mutate({ clusterId, fact: fact.name })
+                }
+              >
+                {fact.state === "gap" ? "Not needed…" : "Require this safeguard"}
+              </Button>
+            )}
+          </div>
+        </li>
+      ))}
+    </ul>
+  );
   return (
     <Panel className={css.factsPanel} aria-label="Protection">
-      <ul className={css.facts}>
-        {row.facts.map((fact) => (
-          <li key={fact.name} data-state={fact.state}>
-            <StateIcon state={stateOfFact[fact.state]} />
-            <b className="med">
-              <Title fact={fact} onOpen={forms.open} />
-            </b>
-            <div className={css.more}>
-              <Detail fact={fact} />
-              {fact.state === "gap" && fact.action !== null && (
-                <GapButton action={fact.action} dc={{ clusterId, datacenter }} onOpen={forms.open} />
-              )}
-              {mayMark && fact.state !== "ok" && (
-                <Button
-                  {...looks.link}
-                  data-quiet
-                  onClick={() =>
-                    fact.state === "gap" ? dialog.open(fact) : unmark.mutate({ clusterId, fact: fact.name })
-                  }
-                >
-                  {fact.state === "gap" ? "Not needed…" : "Require this safeguard"}
-                </Button>
-              )}
-            </div>
-          </li>
-        ))}
-      </ul>
+      {isFolded ? (
+        <Fold
+          look="foot"
+          title="Safeguards"
+          sub={
+            gaps.length === 0 ? (
+              "None is missing or failing"
+            ) : (
+              <span className="c-warn">{gaps.join(" · ")}</span>
+            )
+          }
+        >
+          {list}
+        </Fold>
+      ) : (
+        list
+      )}
       {unmark.isError && <ErrorNote title="Could not require the safeguard again." error={unmark.error} />}
       {test.isError && (
         <ErrorNote title="The destination was saved, but its test failed." error={test.error} />

@@ -8,6 +8,7 @@ import { BothSnapshots } from "#app/_ui/restores/both-snapshots.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
+import { isIncident } from "../_lib/incident.ts";
 import { focusOf } from "../_lib/picked-focus.ts";
 import { pickedIdOf } from "../_lib/picked-id.ts";
 import { timelineQuery } from "../queries.ts";
@@ -26,7 +27,6 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
   const hasSteps = page.steps.length > 0;
   const { toRestore } = page;
   const mustChoose = toRestore?.pick === "none" && url.key === "";
-  const isUrgent = hasSteps || page.verdict.kind === "loss" || page.verdict.kind === "removal";
   const pick = (snapshot: string, isPointer: boolean, row: string | null = null) => {
     setUrl({ snapshot, row });
     // On a phone, the picked snapshot isn't beside the timeline. With the keyboard, the focus has to stay visible.
@@ -34,8 +34,13 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
   };
   return (
     <div className={css.split}>
-      <Timeline page={page} list={list} view={{ dc, url, pickedId, onPick: pick }} onUrl={setUrl} />
-      <div className={css.side} data-first={(isUrgent && url.key === "") || undefined}>
+      <Timeline
+        page={page}
+        list={list}
+        view={{ dc, url, pickedId, offeredId: page.offer?.snapshotId, onPick: pick }}
+        onUrl={setUrl}
+      />
+      <div className={css.side} data-first={(isIncident(page) && url.key === "") || undefined}>
         <div ref={side} className={css.sticky}>
           {pickedId !== null && (
             <Picked

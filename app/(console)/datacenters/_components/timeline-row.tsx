@@ -34,6 +34,7 @@ export type TimelineView = {
   dc: Datacenter;
   url: DatacenterUrl;
   pickedId: string | null;
+  offeredId: string | undefined;
   /** @param isPointer false for the keyboard */
   onPick: (snapshotId: string, isPointer: boolean, rowId?: string | null) => void;
 };
@@ -89,7 +90,9 @@ export function Row({ row, view }: Props) {
 
 /** A change, an alert, a drill or a restore. A click on a change picks the snapshot before it. */
 function EventRow({ row, view }: Props) {
-  const { snapshotId, href, action } = row;
+  const { snapshotId, href } = row;
+  // A loss of the offered snapshot is part of the lost writes, and the status has the buttons for those.
+  const action = row.kind === "loss" && snapshotId === view.offeredId ? null : row.action;
   const Picture = icons[row.kind] ?? IconX;
   const phrase = markUtcIn(row.title);
   const title = <PhraseText phrase={phrase} />;

@@ -1,0 +1,48 @@
+"use client";
+
+import { Loader } from "@mantine/core";
+import { lazy } from "react";
+import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
+import { MenuButton } from "#app/_ui/popups/menu-button.tsx";
+import { SilenceDialog } from "#app/(console)/alerts/index.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
+import { ActionButton } from "./action-button.tsx";
+import { useActions } from "./use-actions.tsx";
+
+const StatusMenu = lazy(() => import("./status-menu.tsx").then((module) => ({ default: module.StatusMenu })));
+
+/** Whether the main action is only on offer: nothing is wrong, or the steps no longer ask for it. */
+const isOptional = ({ verdict: { kind, actions }, steps }: DatacenterPage): boolean =>
+  kind === "protected" ||
+  kind === "gap" ||
+  (actions[0]?.kind === "take" && steps.some(({ name, action }) => name === "stale" && action === null));
+
+/** The status's one button, and a menu with its other actions. */
+export function StatusActions({ page, dc }: { page: DatacenterPage; dc: Datacenter }) {
+  const [main] = page.verdict.actions;
+  const { effectOf, isPlanning, dialogs } = useActions(dc);
+  const silence = useDialog<null>();
+  return (
+    <>
+      {main !== undefined && (
+        <ActionButton key={main.kind} action={main} dc={dc} look={isOptional(page) ? "default" : "primary"} />
+      )}
+      <MenuButton
+        label="More actions"
+        size="sm"
+        variant="default"
+        icon={isPlanning ? <Loader size={14} /> : undefined}
+      >
+        {(close) => (
+          <StatusMenu page={page} effectOf={effectOf} onSilence={() => silence.open(null)} close={close} />
+        )}
+      </MenuButton>
+      {dialogs}
+      <DialogSlot dialog={silence}>
+        {(common) => <SilenceDialog {...common} scope={{ ...dc, clusterName: page.clusterName }} />}
+      </DialogSlot>
+    </>
+  );
+}

@@ -1,0 +1,36 @@
+"use client";
+
+import { useDecide } from "#app/_client/viewer.tsx";
+import { ActionItems, type MenuAction } from "#app/_ui/popups/action-menu.tsx";
+import type { DatacenterAction, DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
+import type { Effect } from "./use-actions.tsx";
+
+type Props = {
+  page: DatacenterPage;
+  effectOf: (action: DatacenterAction) => Effect;
+  onSilence: () => void;
+  close: () => void;
+};
+
+/** The status's actions after the main one, and the ways to its alerts. */
+export function StatusMenu({ page, effectOf, onSilence, close }: Props) {
+  const decide = useDecide();
+  const toItem = (label: string, { permission, run }: Effect): MenuAction => {
+    const decision = decide(permission, page);
+    return {
+      label,
+      ...("href" in run ? run : { onSelect: run.onClick }),
+      disabledReason: decision.allowed ? null : decision.reason,
+    };
+  };
+  // The list of lost writes covers a loss of the offered snapshot, and its changed values, too.
+  const others = page.verdict.actions
+    .slice(1)
+    .filter((action) => action.kind !== "restorePart" || action.snapshotId !== page.offer?.snapshotId);
+  const items = [
+    ...others.map((action) => toItem(action.label, effectOf(action))),
+    { label: "Show alerts", href: "/alerts", rule: others.length > 0 },
+    toItem("Silence…", { permission: "alert.silence", run: { onClick: onSilence } }),
+  ];
+  return <ActionItems actions={items} close={close} />;
+}

@@ -1,0 +1,81 @@
+"use client";
+
+import { type Icon, IconArrowBackUp, IconCamera, IconRestore } from "@tabler/icons-react";
+import { lazy } from "react";
+import type { Permission } from "#app/_client/use-viewer.ts";
+import { withoutTokens } from "#app/_client/without-tokens.ts";
+import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
+import { sayFailed } from "#app/_ui/status/say-failed.ts";
+import { openTake } from "#app/(console)/snapshots/index.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts";
+import { useLeftOutTokens } from "../_lib/left-out-tokens.tsx";
+import { usePlan } from "../_lib/use-plan.ts";
+
+const IntendedDialog = lazy(() =>
+  import("./intended-dialog.tsx").then((module) => ({ default: module.IntendedDialog })),
+);
+const DismissDialog = lazy(() =>
+  import("./dismiss-dialog.tsx").then((module) => ({ default: module.DismissDialog })),
+);
+
+/** What an action needs and does, as a button or in a menu. */
+export type Effect = {
+  permission: Permission;
+  icon?: Icon;
+  run: { href: string } | { onClick: () => void };
+};
+
+export const failing = (title: string) => ({ onError: sayFailed(title) });
+
+/** Runs the actions that the server offers. The caller renders `dialogs`, and its page needs a `TakeHost`. */
+export function useActions(dc: Datacenter) {
+  const plan = usePlan();
+  const leftOutTokens = useLeftOutTokens().accessorIds;
+  // The dialog keeps the losses or the snapshot that the user saw, even if the next check finds others.
+  const dialog = useDialog<Extract<DatacenterAction, { kind: "intended" | "dismiss" }>>();
+
+  function effectOf(action: DatacenterAction): Effect {
+    switch (action.kind) {
+      case "link":
+        return { permission: "snapshot.read", run: { href: action.href } };
+      case "take": {
+        const onClick = () => openTake({ ...dc, mode: action.mode });
+        return { permission: "snapshot.take", icon: IconCamera, run: { onClick } };
+      }
+      case "restoreAll": {
+        const href = `/restores/new?snapshot=${encodeURIComponent(action.snapshotId)}`;
+        return { permission: "restore.run", icon: IconRestore, run: { href } };
+      }
+      case "restorePart": {
+        const selections = withoutTokens(action.selections, leftOutTokens);
+        const onClick = () =>
+          plan.mutate(
+            { ...dc, snapshotId: action.snapshotId, selections },
+            failing("Could not create the plan"),
+          );
+        return { permission: "restore.run", icon: IconArrowBackUp, run: { onClick } };
+      }
+      case "intended":
+        return { permission: "schedule.manage", run: { onClick: () => dialog.open(action) } };
+      case "dismiss":
+        return { permission: "restore.run", run: { onClick: () => dialog.open(action) } };
+      default:
+        return action satisfies never;
+    }
+  }
+
+  const dialogs = (
+    <DialogSlot dialog={dialog}>
+      {(common, seen) =>
+        seen.kind === "dismiss" ? (
+          <DismissDialog {...common} snapshotId={seen.snapshotId} dc={dc} />
+        ) : (
+          <IntendedDialog {...common} action={seen} dc={dc} />
+        )
+      }
+    </DialogSlot>
+  );
+  return { effectOf, isPlanning: plan.isPending, dialogs };
+}
