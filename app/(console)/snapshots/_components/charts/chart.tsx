@@ -22,14 +22,13 @@ const usualWidth = 800;
 const tickWidth = 100;
 /** The least height of something to click, by WCAG. */
 const targetHeight = 24;
-const compactHeight = 72;
 
 /** One lane for each datacenter, with its own scale, above a shared time axis. */
 export function Chart({ lanes, measure, untilMs, isExpanded }: Props) {
   const times = useTimes();
   const axis = useRef<HTMLDivElement>(null);
   const width = useWidth(axis) || usualWidth;
-  const height = isExpanded ? 48 + 132 / lanes.length : Math.max(targetHeight, compactHeight / lanes.length);
+  const height = isExpanded ? 48 + 132 / lanes.length : Math.max(targetHeight, 48 / lanes.length);
   const span = extent([
     untilMs - 2 * minuteMs,
     untilMs,
