@@ -55,16 +55,16 @@ test("a restore from the command line is noticed, and its lost writes come back 
     const list = page.getByRole("region", { name: "Lost writes", exact: true });
     await expect(list).toContainText("Nothing is preselected");
     await expect(list.getByRole("list", { name: /^Written again/ })).toContainText("web/");
-    await expect(list.getByRole("list", { name: /^May have been changed/ })).toContainText(
-      /password, flag-\d+, .* more/,
+    await expect(list.getByRole("list", { name: /^May have been changed/ })).toContainText("password");
+    await expect(list.getByRole("list", { name: "Lost, but not preselected" })).toContainText(
+      "flag-0, flag-1, flag-10, flag-11, flag-2 and 7 more",
     );
     await expect(list).toContainText(`consul acl token delete -id ${AccessorID}`);
     await expect(list).toContainText("1 Vault key: vault/logical/shop");
     await expect(list).not.toContainText("orders/");
     await expectGoodLooks(page, "the lost writes");
     await list.getByRole("checkbox", { name: /^May have been changed/ }).check();
-    for (const box of await list.getByRole("checkbox", { name: "Lost, but not preselected" }).all())
-      await box.check();
+    await list.getByRole("checkbox", { name: "Lost, but not preselected" }).check();
     await list.getByRole("button", { name: "Review 13 changes" }).click();
     await page.getByLabel("Reason").fill("the wrong file was restored");
     await page.getByRole("button", { name: "Restore 13 keys in dc1" }).click();
