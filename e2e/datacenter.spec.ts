@@ -91,7 +91,7 @@ test("a folder deleted after the latest snapshot is in the headline, and one key
   await expect(parts.picked.getByRole("checkbox", { checked: true })).toHaveAccessibleName(
     "payments/routes/",
   );
-  await expect(parts.facts).toContainText("None is missing or failing");
+  await expect(parts.facts).toContainText("All required ones are in place");
   await expect(parts.facts.getByRole("list")).toBeHidden();
   await expectGoodLooks(page, "a datacenter with a loss", everyWidth);
   await parts.now.getByRole("link", { name: "Show all losses" }).click();

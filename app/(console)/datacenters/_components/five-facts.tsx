@@ -77,7 +77,7 @@ export function FiveFacts({ row, isFolded }: { row: DatacenterRow; isFolded: boo
           title="Safeguards"
           sub={
             gaps.length === 0 ? (
-              "None is missing or failing"
+              "All required ones are in place"
             ) : (
               <span className="c-warn">{gaps.join(" · ")}</span>
             )

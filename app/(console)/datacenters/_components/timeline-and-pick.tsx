@@ -1,10 +1,10 @@
 "use client";
 
 import { useInfiniteQuery } from "@tanstack/react-query";
-import { useRef } from "react";
+import { lazy, useRef } from "react";
 import { datacenterParams, timelineHref } from "#app/_client/datacenter-url.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
-import { BothSnapshots } from "#app/_ui/restores/both-snapshots.tsx";
+import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
@@ -12,10 +12,14 @@ import { isIncident } from "../_lib/incident.ts";
 import { focusOf } from "../_lib/picked-focus.ts";
 import { pickedIdOf } from "../_lib/picked-id.ts";
 import { timelineQuery } from "../queries.ts";
-import { NextSteps } from "./next-steps.tsx";
 import { Picked } from "./picked.tsx";
 import css from "./split.module.css";
 import { Timeline } from "./timeline.tsx";
+
+const NextSteps = lazy(() => import("./next-steps.tsx").then((module) => ({ default: module.NextSteps })));
+const BothSnapshots = lazy(() =>
+  import("#app/_ui/restores/both-snapshots.tsx").then((module) => ({ default: module.BothSnapshots })),
+);
 
 /** The timeline, and beside it the picked snapshot or the steps for a lost leader. The address has their state. */
 export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datacenter }) {
@@ -55,16 +59,22 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
           {pickedId === toRestore?.complete?.id && (
             <p className={css.note}>This is the last complete snapshot. {toRestore.reason}</p>
           )}
-          {pickedId === null && hasSteps && <NextSteps steps={page.steps} dc={dc} />}
+          {pickedId === null && hasSteps && (
+            <LazyContent>
+              <NextSteps steps={page.steps} dc={dc} />
+            </LazyContent>
+          )}
           {pickedId === null && !hasSteps && mustChoose && (
             <section aria-label="Choose a snapshot">
               <header className={css.tools}>
                 <h2>Choose a snapshot</h2>
               </header>
-              <BothSnapshots
-                choice={toRestore}
-                hrefOf={(snapshot) => timelineHref(dc, { ...url, snapshot })}
-              />
+              <LazyContent>
+                <BothSnapshots
+                  choice={toRestore}
+                  hrefOf={(snapshot) => timelineHref(dc, { ...url, snapshot })}
+                />
+              </LazyContent>
             </section>
           )}
           {pickedId === null && !hasSteps && !mustChoose && (
