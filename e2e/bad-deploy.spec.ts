@@ -65,7 +65,9 @@ test("a bad deploy is undone with five clicks and a reason, and other writes sta
     /web.config.1 changed/,
     /orders.1 added/,
   ]);
-  await expect(parts.picked.getByRole("list", { name: /^Written again/ })).toContainText(/web.config.1 changed/);
+  await expect(parts.picked.getByRole("list", { name: /^Written again/ })).toContainText(
+    /web.config.1 changed/,
+  );
   await expect(parts.picked).toContainText("excludes locks, Vault's storage, the catalog and issued tokens");
   await expectGoodLooks(page, "the list of what differs");
   await parts.picked.getByRole("button", { name: "Review 279 changes" }).click();

@@ -42,7 +42,9 @@ const live = (checkedAt: string, losses: object[] = [], large: object | null = n
 });
 const unclear = { health: { unclearAnswer: "Something new", serversHealthy: null, since: ago(0.6) } };
 const outageIsOpen = asked("alerts", {
-  openAlerts: gives(["no-leader", "unreachable"].map((form) => ({ key: `c-1/dc1/${form}`, since: new Date(0) }))),
+  openAlerts: gives(
+    ["no-leader", "unreachable"].map((form) => ({ key: `c-1/dc1/${form}`, since: new Date(0) })),
+  ),
 });
 const wipe = [{ severity: "critical", firstSeenAt: ago(0) }];
 const unclearEnds: Row["ends"] = {
