@@ -65,6 +65,7 @@ const noLeader: Rule = (all) => {
     tone: "bad",
     label: "No leader",
     headline: say(`${name} has no leader${why}`),
+    error: health.hasAsideAddresses ? health.problem : null,
     statements: [since, unsavedText(all)],
     // A very slow server can look like a restarted one, and an attempt does no harm.
     actions: hasOnlyRestarted(quorum) ? [checkCluster, takeStale] : [takeStale],

@@ -165,6 +165,8 @@ export const datacenterHealth = z.object({
   tokenProblem: z.string().optional(),
   /** There is a leader, but the next request failed with this error, which doesn't say whether Consul knows the token. */
   unclearAnswer: z.string().optional(),
+  /** It has no leader at the addresses in use, and `problem` names those that are set aside. */
+  hasAsideAddresses: z.boolean().optional(),
   /** It is unreachable, because this address answers with the servers of its agent's own datacenter. */
   misroutedAddress: z.string().optional(),
   /** All its servers have changed to those of another connected datacenter at this address. */

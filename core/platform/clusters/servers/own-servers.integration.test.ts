@@ -80,6 +80,7 @@ it("another cluster's address stays aside through an outage, a save and a restar
   const namesAside = expect.stringContaining(`has set aside ${addressOf(other)}`);
   await proxy.use({ kind: "answer-at-once", status: 200, text: '""' }, { path: "/v1/status/leader" });
   await expect.poll(() => check(dc)).toMatchObject({ state: "no_leader", problem: namesAside });
+  expect((await snapkeep.execute("datacenters.get", dc)).verdict.sentence).toEqual(namesAside);
   await proxy.clear();
   expect(await snapkeep.take({ ...dc, mode: "stale", address: addressOf(other) })).toMatchObject({
     state: "failed",
@@ -214,18 +215,19 @@ it("a health round neither waits for a silent address nor accepts unexpected ser
 });
 
 it("without the WAN link, each datacenter is checked, saved and restored at its own address", async () => {
-  const west = await startConsulServer({ dev: true, datacenter: "dc2" });
+  const west = await startConsulServer({ datacenter: "dc2" });
   onTestFinished(() => west.stop());
   const second = await startFaultProxy({ target: addressOf(own.secondary) });
   onTestFinished(second.stop);
   const dc1 = await connect("shop", proxy.address, second.address);
   const dc2 = { ...dc1, datacenter: "dc2" };
-  const { id: snapshotId } = await snapkeep.take(dc2);
+  await snapkeep.take(dc2);
   // Neither of these servers knows the other datacenter.
   proxy.retarget(addressOf(other));
   second.retarget(addressOf(west));
   const leader = west.server.serverAddress;
   await expect.poll(() => afterRound(dc2)).toMatchObject({ state: "ok", isListed: true, leader });
+  const { id: snapshotId } = await snapkeep.take(dc2);
   expect(await snapkeep.take(dc1)).toMatchObject({ state: "verified", answeredBy: proxy.address });
   expect(await restoreWords(() => snapkeep, snapshotId).restore(dc2)).toMatchObject({ state: "succeeded" });
   expect(proxy.requests.filter(({ method }) => method === "PUT")).toEqual([]);

@@ -42,6 +42,8 @@ export function createOwnServers(
       }
       return async (datacenter: string): Promise<HealthReading | null> => {
         const reading = await readHealth(client, datacenter);
+        if (reading.state === "no_leader" && cluster.asideAddresses)
+          return { ...reading, hasAsideAddresses: true };
         if (!reading.leader) return reading;
         const servers = reading.raftServers ?? [{ id: "", address: reading.leader }];
         const routing = routingAt(lastAddressOf(client, datacenter));
