@@ -166,6 +166,7 @@ export function inputsFor(world: ClusterWorld, userId = "u-nobody"): Inputs {
     "contents.exportFolder": { ...snapshot, path: "a/", reason },
     "changes.get": snapshot,
     "changes.list": {},
+    "changes.findEmptyFolders": { clusterId, folders: "config/" },
     "changes.suggestFolders": { clusterId },
     "changes.findKeys": { q: "a" },
     "removals.list": {},

@@ -158,6 +158,7 @@ export const operationTable: Record<OperationName, Line> = {
   "contents.exportFolder": ["long-act", "secret.reveal", restorer, "target", "transfer"],
   "changes.get": ["none", "snapshot.changes", all, "target"],
   "changes.list": ["none", "snapshot.changes", all, "somewhere", "contents"],
+  "changes.findEmptyFolders": ["none", "snapshot.changes", all, "somewhere", "contents"],
   "changes.suggestFolders": ["none", "snapshot.changes", all, "somewhere", "contents"],
   "changes.findKeys": ["none", "snapshot.changes", all, "somewhere", "contents"],
   "removals.list": ["none", "removal.list", all, "somewhere"],

@@ -16,6 +16,7 @@ import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { isMislabelled } from "#core/restore/origin/index.ts";
+import { watchedPrefixes } from "./names.ts";
 import { toKindsJson, totalsOf } from "./rows.ts";
 import { learnedMs } from "./rule/ages.ts";
 import { usualPeriod } from "./rule/counts.ts";
@@ -106,7 +107,7 @@ export function createSummaries(deps: SummariesDeps) {
     const { kinds, mostlyIn, removedFrom } = isCompared ? await summarizeChanges(before, after) : unknown;
     const { mode, state, archiveBytes } = await snapshots.get(snapshot.id);
     const cluster = await clusters.get(snapshot.clusterId).catch(() => null);
-    const counts = await countRecords(after, cluster?.watchedFolders);
+    const counts = await countRecords(after, watchedPrefixes(cluster?.watchedFolders ?? []));
     const isTaken = mode !== "file" && state === "verified";
     const isLatest = isTaken && (await store.isLatestTaken(snapshot, new Date(clock.nowMs())));
     const isNew = isTaken && (await store.find(snapshot.id)) === null;
@@ -144,7 +145,7 @@ export function createSummaries(deps: SummariesDeps) {
   async function countWatched(): Promise<void> {
     const { since } = usualPeriod(new Date(clock.nowMs()));
     for (const { id, watchedFolders } of await clusters.list())
-      if (watchedFolders.length > 0) await store.countAlso(id, watchedFolders.map(folderName), since);
+      if (watchedFolders.length > 0) await store.countAlso(id, watchedPrefixes(watchedFolders).map(folderName), since);
   }
 
   async function compareAll(): Promise<void> {
