@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { AppError, nullIfExpected } from "#core/kernel/errors.ts";
-import { unknownAclsHelp } from "./consul-refusals.ts";
-import { consulSays } from "./consul-texts.ts";
+import { type AppError, nullIfExpected } from "#core/kernel/errors.ts";
+import { fromAnswer } from "./errors.ts";
+import type { ConsulAnswer } from "./gateway-answers.ts";
 import type { AskAddress } from "./server-status.ts";
 
 /** `/v1/acl/replication`, which needs no token. */
@@ -18,13 +18,18 @@ export const primaryIn = ({ Enabled, SourceDatacenter }: z.infer<typeof replicat
   Enabled && SourceDatacenter !== "" ? SourceDatacenter : null;
 
 /**
- * Only the primary datacenter is ever bootstrapped. So a secondary asks for a bootstrap whenever it doesn't know a token,
- * and following that advice is never right.
+ * Turns a refusal into an error. Only the primary datacenter is ever bootstrapped. So a secondary asks for a
+ * bootstrap whenever it doesn't know a token, and following that advice is never right.
  * @param path that of the refused request.
  */
-export async function explainSecondary(failure: AppError, ask: AskAddress, path: string): Promise<AppError> {
+export async function explainRefusal(
+  refusal: ConsulAnswer,
+  ask: AskAddress,
+  path: string,
+): Promise<AppError> {
   const endpoint = "/v1/acl/replication";
-  if (!consulSays("notBootstrapped", failure) || path.startsWith(endpoint)) return failure;
+  const failure = fromAnswer(refusal);
+  if (failure.reason !== "not_bootstrapped" || path.startsWith(endpoint)) return failure;
   const datacenter = /[?&]dc=([^&]*)/.exec(path)?.[1] ?? "";
   const answer = await ask(`${endpoint}?dc=${datacenter}`).catch(nullIfExpected);
   const replication = replicationSchema.safeParse(answer?.json).data;
@@ -33,8 +38,5 @@ export async function explainSecondary(failure: AppError, ask: AskAddress, path:
     primary === null
       ? "These servers have no ACL tokens yet, so they may be new and empty. Run consul acl bootstrap, and use that token."
       : `This secondary datacenter doesn't know the token, and needs no bootstrap. Use a global token from ${primary}, and check the ACL replication.`;
-  return new AppError({
-    code: failure.code,
-    userMessage: failure.userMessage.replace(unknownAclsHelp, () => help),
-  });
+  return fromAnswer(refusal, help);
 }

@@ -1,7 +1,7 @@
 import { AppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { isNeverConnected } from "#core/kernel/network-faults.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
-import { explainSecondary } from "./acl-replication.ts";
+import { explainRefusal } from "./acl-replication.ts";
 import type { ConsulAddress } from "./address.ts";
 import { createAddressOrder, datacenterIn, isSilence, noAddress, readFromFirst } from "./address-order.ts";
 import {
@@ -14,8 +14,8 @@ import {
 } from "./answer-bodies.ts";
 import type { ChangeRequest, FreshAnswer, ItemsOptions, QueryOptions } from "./client-types.ts";
 import type { ConsulConnection } from "./connection.ts";
-import { consulSays } from "./consul-texts.ts";
 import { fromAnswer } from "./errors.ts";
+import type { ConsulAnswer } from "./gateway-answers.ts";
 import { freshnessOf, headerOf, pairsOf } from "./headers.ts";
 import { jsonItems } from "./json-items.ts";
 import { type Patience, waitOutRateLimit } from "./rate-limit.ts";
@@ -109,7 +109,7 @@ export function createConsulClient(
     });
     const { statusCode: status } = answer;
     if (status !== 200 && !options.acceptStatuses?.includes(status))
-      throw await explainUnloadedAcls(fromAnswer(await refusalIn(answer, options.token)), address, path);
+      throw await explainUnloadedAcls(await refusalIn(answer, options.token), address, path);
     const { json, text } = await readJson(bodyOf(answer), jsonBytesMax, options.keepOfItem);
     if (json !== undefined) {
       const headers = pairsOf(answer);
@@ -127,14 +127,15 @@ export function createConsulClient(
 
   /** A restarted server asks for an ACL bootstrap, as a new one does, until a leader makes it load its tokens. */
   async function explainUnloadedAcls(
-    failure: AppError,
+    refusal: ConsulAnswer,
     address: ConsulAddress,
     path: string,
   ): Promise<AppError> {
-    if (!consulSays("notBootstrapped", failure) || path.startsWith("/v1/status/")) return failure;
+    const failure = fromAnswer(refusal);
+    if (failure.reason !== "not_bootstrapped" || path.startsWith("/v1/status/")) return failure;
     const status = await readRaftStatus(askAt(address), "").catch(nullIfExpected);
     if (status === null || status.hasLeader || status.peers.length === 0)
-      return explainSecondary(failure, askAt(address), path);
+      return explainRefusal(refusal, askAt(address), path);
     return new AppError({ code: "consul_no_leader", userMessage: restartedText, retryable: true });
   }
 
@@ -154,7 +155,7 @@ export function createConsulClient(
         signal: request.signal,
       });
       if (answer.statusCode === 200 || answer.statusCode === 404) return answer;
-      throw await explainSecondary(fromAnswer(await refusalIn(answer, request.token)), askAt(address), path);
+      throw await explainRefusal(await refusalIn(answer, request.token), askAt(address), path);
     }).catch(failAtAll);
 
   return {

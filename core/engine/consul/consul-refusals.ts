@@ -1,19 +1,22 @@
-import type { ErrorCode } from "#core/kernel/errors.ts";
+import type { ErrorCode, ErrorReason } from "#core/kernel/errors.ts";
 import { withoutForwarding } from "./consul-texts.ts";
 
 /** The advice for every token without the permission for snapshots, whatever Consul's words were. */
 export const tokenHelp =
   'Snapshots and restores require an ACL token with acl = "write" (a management token).';
 
-/** Consul's words are the same in both cases. `explainSecondary` asks which one it is. */
-export const unknownAclsHelp =
-  "These servers may be new and empty, or a secondary datacenter that needs a global token.";
-
 /** The meaning of one of Consul's own texts, and how to fix it. */
-export type Refusal = { code: ErrorCode; help: string; retryable: boolean };
+export type Refusal = { code: ErrorCode; help: string; retryable: boolean; reason?: ErrorReason };
 
 /** `snapshotHelp`: what to do if the refused request was one for a snapshot or a restore. */
-type Row = { pattern: RegExp; code: ErrorCode; help: string; snapshotHelp?: string; retryable?: true };
+type Row = {
+  pattern: RegExp;
+  code: ErrorCode;
+  help: string;
+  snapshotHelp?: string;
+  retryable?: true;
+  reason?: ErrorReason;
+};
 
 /** What Consul's texts from 1.8 to 2.1 mean for users. The first match counts. */
 const rows: readonly Row[] = [
@@ -64,7 +67,9 @@ const rows: readonly Row[] = [
   {
     pattern: /acl system must be bootstrapped/i,
     code: "consul_denied",
-    help: unknownAclsHelp,
+    // Consul's words are the same in both cases. `explainRefusal` asks which one it is.
+    help: "These servers may be new and empty, or a secondary datacenter that needs a global token.",
+    reason: "not_bootstrapped",
   },
   {
     pattern: /acl not found|cannot resolve root acl/i,
@@ -128,5 +133,10 @@ export function toRefusal(consulText: string, isSnapshot: boolean): Refusal | nu
   const row = rows.find((candidate) => candidate.pattern.test(withoutForwarding(consulText)));
   if (row === undefined) return null;
   const help = isSnapshot ? (row.snapshotHelp ?? row.help) : row.help;
-  return { code: row.code, help, retryable: row.retryable ?? false };
+  return {
+    code: row.code,
+    help,
+    retryable: row.retryable ?? false,
+    ...(row.reason && { reason: row.reason }),
+  };
 }

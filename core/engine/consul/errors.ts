@@ -1,5 +1,5 @@
 import { cleanText } from "#core/kernel/clean-text.ts";
-import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { AppError, type ErrorReason, isAppError } from "#core/kernel/errors.ts";
 import { faultWords, innermostFault, type NetworkFault } from "#core/kernel/network-faults.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { toRefusal } from "./consul-refusals.ts";
@@ -11,22 +11,27 @@ import { closedAfterHandshake, tlsWords } from "./tls-faults.ts";
 export const tooLargeHelp =
   "The request is too large for Consul or a gateway in front of it. Increase the limit (Consul Enterprise: limits.http_max_request_body_size, nginx: client_max_body_size).";
 
-/** Turns a status other than 200 into an error: who responded, with which words, and how to fix it. */
-export function fromAnswer(answer: ConsulAnswer): AppError {
+/**
+ * Turns a status other than 200 into an error: who responded, with which words, and how to fix it.
+ * @param betterHelp replaces the usual advice for one of Consul's refusals.
+ */
+export function fromAnswer(answer: ConsulAnswer, betterHelp?: string): AppError {
   const { status, text } = answer;
   const consulText = cleanText(text);
   const response = { status, hasText: consulText !== "" };
-  const fail = (code: AppError["code"], words: string, retryable = false) =>
+  const fail = (code: AppError["code"], words: string, retryable = false, reason?: ErrorReason) =>
     isRateLimited(answer)
       ? new RateLimitError(words)
-      : new AppError({ code, userMessage: words, retryable, response });
+      : new AppError({ code, userMessage: words, retryable, response, ...(reason && { reason }) });
 
   if (consulSays("needsHttps", consulText)) {
     return fail("consul_tls", "This address uses HTTPS. Add https:// to it.");
   }
   const refusal = foreignWords(text) === null ? toRefusal(consulText, answer.isSnapshot ?? false) : null;
-  if (refusal !== null)
-    return fail(refusal.code, sentences(withoutForwarding(consulText), refusal.help), refusal.retryable);
+  if (refusal !== null) {
+    const words = sentences(withoutForwarding(consulText), betterHelp ?? refusal.help);
+    return fail(refusal.code, words, refusal.retryable, refusal.reason);
+  }
   const isBusy = status === 429 || status === 503;
   const gateway = gatewayWords(answer);
   if (gateway !== null) return fail("consul_error", gateway, isBusy || status === 502 || status === 504);

@@ -1,10 +1,9 @@
 import type { AppError } from "#core/kernel/errors.ts";
-import { explainSecondary } from "./acl-replication.ts";
+import { explainRefusal } from "./acl-replication.ts";
 import type { ConsulAddress } from "./address.ts";
 import { type createAddressOrder, moreTelling, noAddress } from "./address-order.ts";
 import { bodyBufferBytes, createRefusalReader } from "./answer-bodies.ts";
 import type { RestoreRequest, SnapshotAnswer, SnapshotRequest } from "./client-types.ts";
-import { fromAnswer } from "./errors.ts";
 import type { ConsulAnswer } from "./gateway-answers.ts";
 import { freshnessOf, type HeaderPair, pairsOf } from "./headers.ts";
 import { isBeforeWork, isNeverSent } from "./no-work.ts";
@@ -54,7 +53,7 @@ export function createSnapshotEndpoint(deps: {
 
   async function toSnapshotFailure(refusal: ConsulAnswer, address: ConsulAddress, request: SnapshotRequest) {
     const ask = askAt(address, request.token);
-    const failure = await explainSecondary(fromAnswer(refusal), ask, pathOf(request));
+    const failure = await explainRefusal(refusal, ask, pathOf(request));
     const mayTryNext = isBeforeWork(refusal) || isAboutOneServer(failure, request.stale);
     if (!mayTryNext || !request.stale || failure instanceof RateLimitError) return { failure, mayTryNext };
     return {
