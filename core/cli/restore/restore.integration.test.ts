@@ -304,6 +304,10 @@ describe("nothing is sent", () => {
     expect(errors).toMatch(
       /no token is set\. Set CONSUL_HTTP_TOKEN .* consul acl bootstrap\. Nothing was sent/,
     );
+    await proxy.use({ kind: "answer-at-once", status: 500, text: "EOF" }, { path: "/v1/acl/replication" });
+    expect((await restore([], { CONSUL_HTTP_TOKEN: "" })).errors).toMatch(
+      /needs a global token\. Nothing was sent/,
+    );
     expect(putRequests()).toEqual([]);
   });
 

@@ -179,7 +179,7 @@ async function sendAndReport(run: Run): Promise<ExitCode> {
             {
               hasAclTokens: facts.hasAclTokens,
               hasSessions: facts.report.records.byType.some(({ name }) => name === "Session"),
-              isSecondary: target.primary !== null,
+              isSecondary: target.primary != null,
               ...(await readLateImpactFromFile(before, isSent ? safetyFile : null)),
               hasOtherCa: before.lines.some(({ reason }) => reason === otherTrustDomain),
               nodeSteps: [...joining, ...(nodeCheck?.steps ?? [])],

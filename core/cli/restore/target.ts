@@ -2,11 +2,11 @@ import {
   type ConsulClient,
   createConsulClient,
   firstTokenHelp,
-  type Primary,
+  type ReportedPrimary,
   readAgentSelf,
   readAuthorized,
   readLeader,
-  readPrimary,
+  readReportedPrimary,
   renewedConnectionFromEnv,
   tokenHelp,
 } from "#core/engine/consul/index.ts";
@@ -33,8 +33,8 @@ export type RestoreTarget = {
   readonly version: string;
   /** Whether that agent is a server of this datacenter. */
   readonly isServer: boolean;
-  /** The datacenter that replicates ACLs and config entries to it. null: none or unknown. */
-  readonly primary: Primary | null;
+  /** The datacenter that replicates ACLs and config entries to it. */
+  readonly primary: ReportedPrimary;
   /** The raft index of that agent, if it is a server of this datacenter. */
   readonly appliedIndex: number | null;
   readonly timeouts: { readonly firstByteMs: number; readonly idleMs: number; readonly settleMs: number };
@@ -68,7 +68,7 @@ export async function openTarget(dcName: string | null, { isRestoring = true } =
     leader,
     version: agent.version,
     isServer,
-    primary: await readPrimary(client, datacenter).catch(nullIfExpected),
+    primary: await readReportedPrimary(client, datacenter),
     appliedIndex: isServer ? agent.appliedIndex : null,
     timeouts: {
       firstByteMs: env.SNAPKEEP_FIRST_BYTE_TIMEOUT_MS,
@@ -102,7 +102,7 @@ async function explainDenial(error: unknown, client: ConsulClient, hasToken: boo
   if (!isAppError(error) || error.code !== "consul_denied") return error;
   const help = hasToken
     ? `${tokenHelp} It also needs agent:read.`
-    : `ACLs are enabled, but no token is set. Set CONSUL_HTTP_TOKEN to a management token. ${sentence(firstTokenHelp(await readPrimary(client, "").catch(nullIfExpected)))}`;
+    : `ACLs are enabled, but no token is set. Set CONSUL_HTTP_TOKEN to a management token. ${sentence(firstTokenHelp(await readReportedPrimary(client, "")))}`;
   const userMessage = `${sentence(error.userMessage)} ${help}`;
   return new AppError({ code: error.code, userMessage, cause: error });
 }

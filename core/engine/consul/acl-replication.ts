@@ -33,7 +33,8 @@ export async function explainRefusal(
   const datacenter = /[?&]dc=([^&]*)/.exec(path)?.[1] ?? "";
   const answer = await ask(`${endpoint}?dc=${datacenter}`).catch(nullIfExpected);
   const replication = replicationSchema.safeParse(answer?.json).data;
-  const primary = replication === undefined ? null : primaryIn(replication);
+  if (replication === undefined) return failure;
+  const primary = primaryIn(replication);
   const help =
     primary === null
       ? "These servers have no ACL tokens yet, so they may be new and empty. Run consul acl bootstrap, and use that token."

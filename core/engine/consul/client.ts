@@ -134,8 +134,8 @@ export function createConsulClient(
     const failure = fromAnswer(refusal);
     if (failure.reason !== "not_bootstrapped" || path.startsWith("/v1/status/")) return failure;
     const status = await readRaftStatus(askAt(address), "").catch(nullIfExpected);
-    if (status === null || status.hasLeader || status.peers.length === 0)
-      return explainRefusal(refusal, askAt(address), path);
+    if (status === null) return failure;
+    if (status.hasLeader || status.peers.length === 0) return explainRefusal(refusal, askAt(address), path);
     return new AppError({ code: "consul_no_leader", userMessage: restartedText, retryable: true });
   }
 

@@ -35,7 +35,15 @@ export { readJsonTexts } from "./json-texts.ts";
 export { type CheckCounts, countChecks, readAgentNodes, readChecksIndex, readList } from "./lists.ts";
 export { type GossipMember, readGossipMembers } from "./members.ts";
 export { isBeforeWork } from "./no-work.ts";
-export { firstTokenHelp, type Primary, readPrimary, readWriteTarget, type WriteTarget } from "./primary.ts";
+export {
+  firstTokenHelp,
+  type Primary,
+  type ReportedPrimary,
+  readPrimary,
+  readReportedPrimary,
+  readWriteTarget,
+  type WriteTarget,
+} from "./primary.ts";
 export { isRateLimited, RateLimitError, waitOutRateLimit } from "./rate-limit.ts";
 export { type ListedResource, readFullyReadable } from "./readable.ts";
 export { redactAnswer } from "./redact-answer.ts";

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { nullIfExpected } from "#core/kernel/errors.ts";
 import { primaryIn, replicationSchema } from "./acl-replication.ts";
 import type { ConsulClient } from "./client.ts";
 import { consulSays } from "./consul-texts.ts";
@@ -37,6 +38,12 @@ export async function readPrimary(client: ConsulClient, datacenter: string): Pro
   return isOwner && target.datacenter !== datacenter ? target : null;
 }
 
+/** null: the datacenter owns its ACLs. undefined: Consul didn't say. */
+export type ReportedPrimary = Primary | null | undefined;
+
+export const readReportedPrimary = (client: ConsulClient, datacenter: string): Promise<ReportedPrimary> =>
+  readPrimary(client, datacenter).catch((error: unknown) => nullIfExpected(error) ?? undefined);
+
 export async function readWriteTarget(client: ConsulClient, datacenter: string): Promise<WriteTarget> {
   try {
     const path = `/v1/acl/replication?dc=${encodeURIComponent(datacenter)}`;
@@ -67,7 +74,9 @@ async function readTargetWithoutAcls(client: ConsulClient, datacenter: string): 
 }
 
 /** Where a user without a token gets one. Only a primary datacenter is ever bootstrapped. */
-export const firstTokenHelp = (primary: Primary | null): string =>
-  primary === null
+export function firstTokenHelp(primary: ReportedPrimary): string {
+  if (primary === undefined) return "A secondary datacenter needs a global token.";
+  return primary === null
     ? "In a new cluster, create the first one with: consul acl bootstrap"
     : `Use a global token from ${primary.datacenter}.`;
+}

@@ -77,12 +77,34 @@ it("a stale snapshot returns to the first saved address once that responds again
   expect(await sourceOf(true, client)).toBe(proxy.address);
 });
 
-it("only a server with a leader gets the advice to bootstrap its ACLs", async () => {
-  const readSelf = () => connect({ addresses: [proxy.address] }).getJson("/v1/agent/self");
-  await proxy.use(answer(403, "ACL system must be bootstrapped: ACL not found"), { path: "/v1/agent/self" });
-  await expect(readSelf()).rejects.toThrow("consul acl bootstrap");
-  await proxy.use(answer(200, '""'), { path: "/v1/status/leader" });
-  await expect(readSelf()).rejects.toThrow("seems to have been restarted");
+it("only a primary's server with a leader gets the advice to bootstrap its ACLs", async () => {
+  const primary = {
+    Enabled: false,
+    SourceDatacenter: "",
+    ReplicationType: "",
+    LastSuccess: "",
+    LastError: "",
+  };
+  async function adviceWith(faults: Record<string, ReturnType<typeof answer>>): Promise<string> {
+    await proxy.clear();
+    const answers = {
+      "/v1/agent/self": answer(403, "ACL system must be bootstrapped: ACL not found"),
+      "/v1/acl/replication": answer(200, JSON.stringify(primary)),
+      ...faults,
+    };
+    for (const [path, fault] of Object.entries(answers)) await proxy.use(fault, { path });
+    return connect({ addresses: [proxy.address] })
+      .getJson("/v1/agent/self")
+      .then(String, String);
+  }
+  expect(await adviceWith({})).toContain("consul acl bootstrap");
+  expect(await adviceWith({ "/v1/status/leader": answer(200, '""') })).toContain(
+    "seems to have been restarted",
+  );
+  for (const path of ["/v1/acl/replication", "/v1/status/leader"])
+    expect(await adviceWith({ [path]: answer(500, "EOF") }), path).toMatch(
+      /may be new and empty, or a secondary/,
+    );
 });
 
 it("a snapshot tries each IP address of a name", async () => {

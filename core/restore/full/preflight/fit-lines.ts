@@ -2,7 +2,7 @@ import { outlineOf } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { needsEnterprise } from "#core/engine/archive/loadable/index.ts";
 import type { Fingerprinter } from "#core/engine/archive/redaction/index.ts";
-import { isVaultActive, type Primary, readServerBuild } from "#core/engine/consul/index.ts";
+import { isVaultActive, type ReportedPrimary, readServerBuild } from "#core/engine/consul/index.ts";
 import type { Where } from "#core/restore/new-servers/index.ts";
 import type { Route } from "#core/restore/origin/index.ts";
 import { sessionsLine } from "./archive-lines.ts";
@@ -67,7 +67,7 @@ export async function aclLines(
   access: {
     hasToken: boolean;
     hasPreviousToken?: boolean;
-    primary: Primary | null;
+    primary: ReportedPrimary;
     fingerprintOf: Fingerprinter;
   },
 ): Promise<CheckResult[]> {

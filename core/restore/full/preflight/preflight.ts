@@ -2,7 +2,7 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { outlineOf } from "#core/engine/archive/changes/index.ts";
 import { needsEnterprise } from "#core/engine/archive/loadable/index.ts";
-import { type Primary, readPrimary, readServerBuild } from "#core/engine/consul/index.ts";
+import { readReportedPrimary, readServerBuild } from "#core/engine/consul/index.ts";
 import { allEnded } from "#core/kernel/all-ended.ts";
 import { labelsAmongClusters } from "#core/kernel/datacenter-label.ts";
 import { nullIfExpected, toAppError } from "#core/kernel/errors.ts";
@@ -42,7 +42,8 @@ export function createPreflightChecks(deps: PreflightDeps) {
     const { clusterId, datacenter, snapshotId } = target;
     const current = await health.check(clusterId, datacenter, token);
     const lines = healthLines(current, labelsAmongClusters(await clusters.list())(target));
-    const primary = current.state === "ok" ? await primaryOf(target) : null;
+    const primary =
+      current.state === "ok" ? await readReportedPrimary(await clusters.client(clusterId), datacenter) : null;
     if (current.state === "ok") {
       const facts = known ?? (await factsOf(snapshotId));
       lines.push(...(await checkTokenInUse(target, token, { ...facts, ...current, primary })));
@@ -55,12 +56,8 @@ export function createPreflightChecks(deps: PreflightDeps) {
         takes: await snapshots.runningIn(clusterId, datacenter),
       }),
     );
-    return { current, lines, primary };
-  }
-
-  /** Also null if Consul doesn't respond. The target then counts as the owner of all its records. */
-  async function primaryOf({ clusterId, datacenter }: PreflightTarget): Promise<Primary | null> {
-    return readPrimary(await clusters.client(clusterId), datacenter).catch(nullIfExpected);
+    // If Consul doesn't say, the target counts as the owner of all its records.
+    return { current, lines, primary: primary ?? null };
   }
 
   /**

@@ -1,5 +1,5 @@
 import { createFingerprinter } from "#core/engine/archive/thread/index.ts";
-import type { Primary } from "#core/engine/consul/index.ts";
+import type { ReportedPrimary } from "#core/engine/consul/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { TokenCheck } from "../contract.ts";
@@ -16,7 +16,7 @@ export function createTokenChecks(deps: PreflightDeps) {
   async function checkTokenInUse(
     target: PreflightTarget,
     token: string | undefined,
-    facts: SnapshotFacts & Pick<DatacenterHealth, "consulVersion"> & { primary: Primary | null },
+    facts: SnapshotFacts & Pick<DatacenterHealth, "consulVersion"> & { primary: ReportedPrimary },
   ) {
     const { datacenter, clusterId, snapshotId } = target;
     const client = await clusters.client(clusterId);

@@ -4,8 +4,8 @@ import {
   type ConsulClient,
   consulSays,
   firstTokenHelp,
-  type Primary,
   parseAs,
+  type ReportedPrimary,
   readRights,
 } from "#core/engine/consul/index.ts";
 import { isOlder, parseConsulVersion } from "#core/kernel/consul-version.ts";
@@ -72,7 +72,7 @@ type Tokens = Pick<SnapshotFacts, "tokens" | "administrators"> & {
   /** The token that took the snapshot works again after the restore, and Snapkeep can use it. */
   hasPreviousToken: boolean;
   /** The datacenter that owns the ACLs of the target, if that is a secondary. */
-  primary: Primary | null;
+  primary: ReportedPrimary;
 };
 
 /**
@@ -158,19 +158,23 @@ function administratorsLine({ administrators, tokens, targetVersion, primary }: 
       "The snapshot contains a management token",
       `${able.length} of ${countOf(tokens, "token")} ${able.length === 1 ? "is a management token" : "are management tokens"}`,
     );
-  if (primary !== null && primary.acls !== "none")
+  if (primary && primary.acls !== "none")
     return pass("administrators", `Management tokens come from ${primary.datacenter}`);
   const lapsed =
     administrators.length === 0
       ? ""
       : ` Tokens from before Consul 1.4 lost their management permissions in 1.15.`;
+  const otherwise =
+    primary === undefined
+      ? "Consul didn't report whether this is a secondary datacenter, which gets its tokens from the primary."
+      : "Otherwise you have to bootstrap ACLs again.";
   return warning("administrators", "No management token after the restore", {
     reason: "none",
     detail:
       tokens === 0
         ? "The snapshot contains no ACL tokens."
         : `None of the ${countOf(tokens, "token")} in the snapshot is a management token.${lapsed}`,
-    todo: "Servers with acl.tokens.initial_management recreate that token. Otherwise you have to bootstrap ACLs again.",
+    todo: `Servers with acl.tokens.initial_management recreate that token. ${otherwise}`,
     accept: "I know how to get a management token after the restore",
   });
 }
