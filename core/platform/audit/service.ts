@@ -4,6 +4,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { ActSubject, Caller } from "#core/kernel/operation.ts";
 import { abandoned, isAbandoned } from "#core/kernel/rounds.ts";
+import { createTurns } from "#core/kernel/turns.ts";
 import { type AnchorSettings, createAnchors } from "./anchors.ts";
 import { createSeals, type EarlierKey } from "./canonical.ts";
 import { knownClusters } from "./clusters.ts";
@@ -89,7 +90,8 @@ export function createAuditService(deps: AuditDeps) {
   let verifying: Promise<ChainReport> | null = null;
   let lastReport: ChainReport | null = null;
   let restsUntilMs = 0;
-  let archiving: Promise<unknown> = Promise.resolve();
+  /** Archiving and checking wait for each other, because the check needs all rows. */
+  const { inTurn, idle } = createTurns();
 
   /** @param detail details of the outcome; must not contain secrets */
   async function write(
@@ -111,13 +113,6 @@ export function createAuditService(deps: AuditDeps) {
     if (second !== null)
       await store.append({ at, ...row, clusterId: second.clusterId, datacenter: second.datacenter }, tx);
     return entry;
-  }
-
-  /** Archiving and checking wait for each other, because the check needs all rows. */
-  function inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const next = archiving.then(work);
-    archiving = next.catch(() => undefined);
-    return next;
   }
 
   const service = {
@@ -214,7 +209,7 @@ export function createAuditService(deps: AuditDeps) {
     /** Abandons checking and archiving, whether a round, a page or a user has started it. Entries can still be written. */
     async stopChecks(): Promise<void> {
       stopping.abort(abandoned());
-      await archiving;
+      await idle();
     },
   };
   return service;

@@ -2,6 +2,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { noteProgress } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
+import { createTurns } from "#core/kernel/turns.ts";
 import type { ClusterView } from "./contract.ts";
 import type { KnownDatacenters } from "./known-datacenters.ts";
 import { type Listings, readListings } from "./listings.ts";
@@ -45,7 +46,8 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
   let told = "";
   let filesProblem: string | null = null;
   let running: Promise<void> | null = null;
-  let lastTurn: Promise<unknown> = Promise.resolve();
+  /** One round at a time, so that a result for old settings can't replace a newer one. */
+  const turns = createTurns();
   /** The IDs of the clusters that have changed since their last check. */
   const changed = new Set<string>();
 
@@ -144,22 +146,17 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
     await seen.write(known.toSeen());
   }
 
-  /** One round at a time, so that a result for old settings can't replace a newer one. */
-  function inTurn(work: () => Promise<void>): Promise<void> {
-    const turn = lastTurn.then(work);
-    lastTurn = turn.catch(() => undefined);
-    return turn;
-  }
-
   async function checkChanged(): Promise<void> {
     // The command line changes clusters, too, and sends no requests.
     if (changed.size > 0 && rounds.isStarted()) await round([...changed]);
   }
 
   function refresh(): Promise<void> {
-    running ??= inTurn(() => round()).finally(() => {
-      running = null;
-    });
+    running ??= turns
+      .inTurn(() => round())
+      .finally(() => {
+        running = null;
+      });
     return running;
   }
 
@@ -169,7 +166,7 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
   /** A changed cluster shows at once. The others aren't asked, because a script can add hundreds in a row. */
   function refreshAfterChange(clusterId: string): void {
     changed.add(clusterId);
-    inTurn(checkChanged).catch(warn);
+    turns.inTurn(checkChanged).catch(warn);
   }
 
   async function refreshIfDue(): Promise<void> {
@@ -200,7 +197,7 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
     async stop(): Promise<void> {
       stopping.abort();
       await rounds.stop();
-      await lastTurn;
+      await turns.idle();
     },
   };
 }

@@ -4,6 +4,7 @@ import type { Driver } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { createTurns } from "#core/kernel/turns.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
 import { isOutdated, nextMove, rivalOf } from "./claims.ts";
 import { type Wrong, whyWrong } from "./location.ts";
@@ -41,7 +42,7 @@ export function createOwnership(deps: {
   /** The last look at each destination, if it found the right location. */
   const lastRead = new Map<string, { sealedConfig: string; atMs: number; isWritten: boolean }>();
   /** Two looks at once would each write a number of their own. */
-  const looking = new Map<string, Promise<unknown>>();
+  const { inTurn } = createTurns();
 
   async function write(
     destination: DestinationRecord,
@@ -141,18 +142,13 @@ export function createOwnership(deps: {
     return move === "yield" || (hasYielded && move !== "own") ? inUse : null;
   }
 
-  function inTurn({ id, sealedConfig }: DestinationRecord, driver: Driver): Promise<string | null> {
-    const turn = (looking.get(id) ?? Promise.resolve()).then(async () => {
+  function lookInTurn({ id, sealedConfig }: DestinationRecord, driver: Driver): Promise<string | null> {
+    return inTurn(async () => {
       const now = await store.findDestination(id);
       return now?.sealedConfig === sealedConfig
         ? look(now, driver)
         : "The destination has just been changed.";
-    });
-    looking.set(
-      id,
-      turn.catch(() => undefined),
-    );
-    return turn;
+    }, id);
   }
 
   /** Whether the marker was read recently and was correct. */
@@ -170,7 +166,7 @@ export function createOwnership(deps: {
     isFresh,
     /** @returns why the destination can't be used; null: copies can be written and count. */
     async whyHeld(destination: DestinationRecord, driver: Driver, { atOnce }: { atOnce: boolean }) {
-      return !atOnce && isFresh(destination) ? null : inTurn(destination, driver);
+      return !atOnce && isFresh(destination) ? null : lookInTurn(destination, driver);
     },
     /** Whether the last look found the right location. It can then be listed and read, even if it can't be written. */
     isRight: ({ id, sealedConfig }: DestinationRecord): boolean =>

@@ -1,6 +1,7 @@
 import { ContentsIndexError } from "#core/engine/archive/contents-index/index.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { createTurns } from "#core/kernel/turns.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { type Lists, openIndex } from "../losses/inventory.ts";
 import { isLater } from "../losses/loss.ts";
@@ -33,14 +34,9 @@ export function createSearch(deps: SearchDeps) {
   const observer = createObserver(deps, stopping.signal);
   const downloads = createBaseDownloads(deps, stopping.signal, catchUp);
   const judging = { ...deps, cleanups: new Map() };
-  const turns = new Map<string, Promise<unknown>>();
-
+  const turns = createTurns();
   /** One observation at a time for each datacenter, because each builds on the one before. */
-  function inTurn<T>(dc: Datacenter, work: () => Promise<T>): Promise<T> {
-    const turn = (turns.get(keyOf(dc)) ?? Promise.resolve()).then(work, work);
-    turns.set(keyOf(dc), turn);
-    return turn;
-  }
+  const inTurn = <T>(dc: Datacenter, work: () => Promise<T>): Promise<T> => turns.inTurn(work, keyOf(dc));
 
   async function learnRestored(dc: Datacenter, last: Taken, next: OpenSnapshot) {
     const sources: OpenSnapshot[] = [];

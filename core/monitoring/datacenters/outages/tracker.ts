@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { createTurns } from "#core/kernel/turns.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { troubleOf } from "#core/platform/clusters/names.ts";
 import { endingOf } from "./ending.ts";
@@ -39,13 +40,7 @@ export function createOutageTracker(deps: TrackerDeps) {
   const doubtful = new Set<string>();
   /** While all is well, tracking needs no query. */
   let mayHaveRows = true;
-  let lastTurn: Promise<unknown> = Promise.resolve();
-
-  function inTurn(work: () => Promise<void>): Promise<void> {
-    const turn = lastTurn.then(work);
-    lastTurn = turn.catch(() => undefined);
-    return turn;
-  }
+  const { inTurn } = createTurns();
 
   /** Having been seen during the outage doesn't make a server old: new ones respond before their first election, too. */
   async function settle(outage: Outage, reading: Reading): Promise<void> {

@@ -1,6 +1,7 @@
 import { conflict, nullIfExpected } from "#core/kernel/errors.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
+import { createTurns } from "#core/kernel/turns.ts";
 import {
   areStillStranded,
   findStaleNodes,
@@ -39,7 +40,8 @@ export function createRepairs(deps: RepairsDeps) {
   const { hasWorkedSince, whyNoPreviousToken, savePreviousToken, saveToken } = createSavedToken(deps);
   const { store, clusters, snapshots, contents, clock, log } = deps;
   /** The latest running check of each restore. The next check waits for it. */
-  const checking = new Map<string, Promise<unknown>>();
+  /** One change of a restore's repairs at a time, so that an older result can't replace a newer one. */
+  const { inTurn } = createTurns();
   const rounds = createRounds(checkEachOpen, {
     name: "open repairs",
     everyMs: 30_000,
@@ -111,18 +113,8 @@ export function createRepairs(deps: RepairsDeps) {
     if (openRepairsJson !== row.openRepairsJson) await store.update(id, { openRepairsJson });
   }
 
-  /** One change of a restore's repairs at a time, so that an older result can't replace a newer one. */
-  function inTurn(id: string, work: () => Promise<void>): Promise<void> {
-    const done = (checking.get(id) ?? Promise.resolve()).then(work);
-    const ended: Promise<unknown> = done
-      .catch(() => undefined)
-      .then(() => checking.get(id) === ended && checking.delete(id));
-    checking.set(id, ended);
-    return done;
-  }
-
   /** Saves the repairs that this restore still needs. */
-  const check = (id: string, token?: string): Promise<void> => inTurn(id, () => checkNow(id, token));
+  const check = (id: string, token?: string): Promise<void> => inTurn(() => checkNow(id, token), id);
 
   async function dismissNow(id: string): Promise<void> {
     const row = await store.find(id);
@@ -165,7 +157,7 @@ export function createRepairs(deps: RepairsDeps) {
 
   return {
     check,
-    dismiss: (id: string): Promise<void> => inTurn(id, () => dismissNow(id)),
+    dismiss: (id: string): Promise<void> => inTurn(() => dismissNow(id), id),
     /** For the running restore. These skip `assertRepairable`, which would refuse because of that very restore. */
     withinRun: { findOpen, savePreviousToken, saveToken, writeNodes },
 
