@@ -8,7 +8,7 @@ import { readEnv } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import type { Caller, RequestContext, UserCaller } from "#core/kernel/operation.ts";
-import { everywhere, type Scope } from "#core/kernel/permission.ts";
+import { everywhere, type Scope } from "#core/kernel/scope.ts";
 import type { AuditEntry } from "#core/platform/audit/contract.ts";
 import { buildRuntime, type Operations, type RuntimeOptions } from "#core/runtime/index.ts";
 import { keepLog, noteSecret } from "./evidence.ts";

@@ -1,4 +1,4 @@
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 import { fieldParam, oneOf, textParam } from "./url-params.ts";
 import { withQuery } from "./with-query.ts";

@@ -1,4 +1,4 @@
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { withQuery } from "./with-query.ts";
 
 /** Compares a snapshot with a datacenter, by default its own, and lists what can be restored from it. */

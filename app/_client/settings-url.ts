@@ -1,4 +1,4 @@
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { oneOf, textParam } from "./url-params.ts";
 
 /** The parts of the form for a datacenter's schedule, retention and drills. */

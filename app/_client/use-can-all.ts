@@ -1,5 +1,5 @@
 "use client";
-import type { Scope } from "#core/kernel/permission.ts";
+import type { Scope } from "#core/kernel/scope.ts";
 import type { AccessDecision } from "#core/platform/access/contract.ts";
 import { type Permission, useCan, useCanIn } from "./viewer.tsx";
 

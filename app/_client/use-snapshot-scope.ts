@@ -1,7 +1,7 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import type { Scope } from "#core/kernel/permission.ts";
+import type { Scope } from "#core/kernel/scope.ts";
 import { snapshotDetailQuery } from "./snapshot-queries.ts";
 
 /** The datacenter of a snapshot, if the page has already loaded it. Sends no request. */

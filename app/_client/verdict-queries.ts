@@ -1,4 +1,4 @@
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import type { DatacenterPage, VerdictList } from "#core/monitoring/datacenters/contract.ts";
 import { troubleListed } from "#core/monitoring/datacenters/names.ts";
 import { apiPath, apiQuery } from "./api-query.ts";

@@ -1,6 +1,7 @@
 "use client";
 import { createContext, type ReactNode, useCallback, useContext } from "react";
-import { covers, type Scope } from "#core/kernel/permission.ts";
+import { covers } from "#core/kernel/permission.ts";
+import type { Scope } from "#core/kernel/scope.ts";
 import type { AccessDecision, evaluate, Viewer } from "#core/platform/access/contract.ts";
 
 export type Permission = NonNullable<Parameters<typeof evaluate>[1]>;

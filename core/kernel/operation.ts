@@ -2,7 +2,8 @@ import type { z } from "zod";
 import type { Changes } from "./audit-changes.ts";
 import { AppError } from "./errors.ts";
 import type { Load } from "./limits.ts";
-import type { Grant, Permission, Scope } from "./permission.ts";
+import type { Grant, Permission } from "./permission.ts";
+import type { Scope } from "./scope.ts";
 
 /**
  * A caller's roles. `within` has the current roles of an API token's creator. The token only has the

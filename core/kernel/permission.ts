@@ -1,3 +1,5 @@
+import type { Scope } from "./scope.ts";
+
 /** All permissions. `core/platform/access/contract.ts` assigns them to roles. Unknown permissions are refused. */
 export const permissions = [
   "cluster.read",
@@ -50,18 +52,6 @@ export type Grant = {
   /** null: every datacenter of the cluster. */
   datacenter: string | null;
 };
-
-/** A datacenter of a cluster. */
-export type Datacenter = { clusterId: string; datacenter: string };
-
-/** A datacenter, a whole cluster (`datacenter` null), or the whole installation (both null). */
-export type Scope = { clusterId: string | null; datacenter: string | null };
-
-/** The text for a scope in sets and maps. It never changes, because settings in the database contain it. */
-export const keyOf = ({ clusterId, datacenter }: Scope): string => `${clusterId}/${datacenter}`;
-
-/** For objects without a cluster, such as users, and for those that concern all clusters. */
-export const everywhere: Scope = { clusterId: null, datacenter: null };
 
 /** Whether a role applies in a scope. A role for one datacenter doesn't apply to the whole cluster. */
 export function covers(grant: Pick<Grant, "clusterId" | "datacenter">, scope: Scope): boolean {

@@ -2,7 +2,9 @@ import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { mustFail } from "./points.ts";
 
-const byPath = "access link lstat mkdir open readdir readFile rename rm stat statfs unlink writeFile".split(" ");
+const byPath = "access link lstat mkdir open readdir readFile rename rm stat statfs unlink writeFile".split(
+  " ",
+);
 const byHandle = "datasync read stat sync write writeFile writev".split(" ");
 /** The data folder and the destination. */
 const ownFolder = /^.*snapkeep-(data|copies)-\w+/;

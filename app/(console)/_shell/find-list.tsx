@@ -18,7 +18,7 @@ import { useTimes } from "#app/_ui/text/time.tsx";
 import { usersQuery } from "#app/(console)/access/index.ts";
 import { openTake } from "#app/(console)/snapshots/index.ts";
 import { leave } from "#app/sign-in/index.ts";
-import { everywhere } from "#core/kernel/permission.ts";
+import { everywhere } from "#core/kernel/scope.ts";
 import css from "./find.module.css";
 import type { Find } from "./find.ts";
 import { findsOf } from "./finds.ts";

@@ -9,7 +9,7 @@ import type { Times } from "#app/_ui/text/times.ts";
 import { createTimes } from "#app/_ui/text/times.ts";
 import { keyWords } from "#app/_ui/values/key-name.tsx";
 import type { FoundKey } from "#core/inspect/changes/contract.ts";
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";

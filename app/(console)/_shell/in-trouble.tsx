@@ -4,7 +4,7 @@ import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
 import { troubleListed } from "#core/monitoring/datacenters/names.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";

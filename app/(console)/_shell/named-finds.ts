@@ -1,7 +1,7 @@
 import type { Permission } from "#app/_client/use-viewer.ts";
 import { withQuery } from "#app/_client/with-query.ts";
 import { plainText } from "#app/_ui/table/arrange.ts";
-import { everywhere, type Scope } from "#core/kernel/permission.ts";
+import { everywhere, type Scope } from "#core/kernel/scope.ts";
 import { areas, settings } from "./areas.ts";
 import type { Find, FindActions } from "./find.ts";
 import { schemes } from "./schemes.ts";

@@ -5,7 +5,7 @@ import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { FoundKeys } from "#core/inspect/changes/contract.ts";
 import { bestKeysFirst } from "#core/inspect/changes/names.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { keySearchOf } from "./finds.ts";

@@ -4,7 +4,7 @@ import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
 import { prefetched, prefetchedPage } from "#app/_server/prefetch.tsx";
 import { requestZone } from "#app/_server/request.ts";
 import { silencesQuery } from "#app/(console)/alerts/index.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { pickedIdOf } from "./_lib/picked-id.ts";
 import { pickQuery, timelineQuery } from "./queries.ts";
 

@@ -3,7 +3,7 @@ import { apiListQuery, apiPagesQuery, apiPath } from "#app/_client/api-query.ts"
 import { pollInterval } from "#app/_client/changes.ts";
 import { type DatacenterUrl, periods } from "#app/_client/datacenter-url.ts";
 import { datacenterPath } from "#app/_client/verdict-queries.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import type { PickedSnapshot, Timeline } from "#core/monitoring/datacenters/contract.ts";
 
 /** @param cursor of a folded row, for its snapshots */

@@ -6,7 +6,7 @@ import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useId, useRef } from "react";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { keyOf, type Scope } from "#core/kernel/permission.ts";
+import { keyOf, type Scope } from "#core/kernel/scope.ts";
 import { Optional } from "../controls/optional.tsx";
 import { hasSearch } from "../popups/has-search.ts";
 import { type ListOption, OptionList } from "../popups/option-list.tsx";

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { effect } from "#core/backup/retention/contract.ts";
 import { operation } from "#core/engine/db/index.ts";
 import { locationWords } from "#core/engine/storage/contract.ts";
-import { everywhere } from "#core/kernel/permission.ts";
+import { everywhere } from "#core/kernel/scope.ts";
 import { readsForeignWords } from "#core/platform/access/contract.ts";
 import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
 import { startedBy } from "#core/platform/jobs/index.ts";

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { datacenterTarget, type SnapshotService, snapshotTarget } from "#core/backup/snapshots/index.ts";
 import { operation } from "#core/engine/db/index.ts";
-import { everywhere } from "#core/kernel/permission.ts";
+import { everywhere } from "#core/kernel/scope.ts";
 import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {

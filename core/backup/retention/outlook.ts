@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { z } from "zod";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import { type Reach, touches } from "#core/platform/access/contract.ts";
 import type { Outlook, outlookInput } from "./contract.ts";
 import { deletionReason } from "./deletion-reason.ts";

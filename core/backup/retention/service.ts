@@ -14,7 +14,7 @@ import { dayMs } from "#core/kernel/durations.ts";
 import { isAppError, noSuch } from "#core/kernel/errors.ts";
 import { newRetentionId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import { type Reach, touches } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { holdsFor } from "#core/platform/clusters/names.ts";

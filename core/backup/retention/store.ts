@@ -1,6 +1,6 @@
 import type { Prisma, Retention, RetentionRun } from "#core/engine/db/generated/client.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 
 export type RetentionRecord = Retention;
 export type RunRecord = RetentionRun;

@@ -1,9 +1,9 @@
 import { longAgo } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { newRequestId } from "#core/kernel/ids.ts";
-import { keyOf } from "#core/kernel/permission.ts";
 import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import { endInterrupted, type RunDeps, runOnce } from "./run.ts";
 import type { Planned, ScheduleService } from "./service.ts";
 import { dueSlot, expectedSlot, freeIds, type Missed, nextStart, type Slot } from "./slots.ts";

@@ -4,7 +4,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import type { ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { holdsFor } from "#core/platform/clusters/names.ts";

@@ -15,7 +15,7 @@ import { isAppError, noSuch } from "#core/kernel/errors.ts";
 import { newScheduleId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
 import { oncePerKey } from "#core/kernel/once-per-key.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import { type Reach, touches } from "#core/platform/access/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";

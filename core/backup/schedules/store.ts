@@ -1,6 +1,6 @@
 import type { Prisma, Schedule, ScheduleRun } from "#core/engine/db/generated/client.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
 import { type Reach, withinReach } from "#core/platform/access/contract.ts";

@@ -3,7 +3,7 @@ import type { Prisma, Snapshot } from "#core/engine/db/generated/client.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import type { Servers } from "#core/kernel/consul-servers.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { type Reach, withinReach } from "#core/platform/access/contract.ts";
 import type { StartedBy } from "#core/platform/jobs/index.ts";
 import { keptStates, type SnapshotState } from "./contract.ts";

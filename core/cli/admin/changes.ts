@@ -1,7 +1,7 @@
 import type { LiveState, Loss, MissingPath, SnapshotChange } from "#core/inspect/changes/contract.ts";
 import { lossWords, shownNames } from "#core/inspect/changes/names.ts";
 import { labelsAmongClusters } from "#core/kernel/datacenter-label.ts";
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { changes } from "../commands/records.ts";

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
 import type { Database, SqlDialect } from "#core/engine/db/index.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { parseTransientJson, storedJson } from "#core/kernel/stored-json.ts";
 import type { Counted } from "./rule/counts.ts";
 

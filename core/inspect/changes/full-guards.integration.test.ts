@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from "vitest";
 import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import { daysAgo } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { createCountStore } from "./count-store.ts";

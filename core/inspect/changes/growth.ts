@@ -1,7 +1,7 @@
 import type { ContentsIndex, KeyName, KvTotals } from "#core/engine/archive/contents-index/index.ts";
 import type { RecordKind } from "#core/engine/archive/contract.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import { foldersBelow } from "./folders.ts";
 import { type SizeChange, steadyGrowthOf } from "./growth-rule.ts";
 import type { ChangeStore } from "./store.ts";

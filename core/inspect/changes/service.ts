@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import type { Clock } from "#core/kernel/clock.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import { type Reach, touches } from "#core/platform/access/contract.ts";
 import type { ChangesPage, changesInput, SnapshotChange } from "./contract.ts";

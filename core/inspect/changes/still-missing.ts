@@ -1,5 +1,5 @@
 import { type FoundMissing, findLastHolders } from "#core/engine/archive/changes/index.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { createAnswers } from "./answers.ts";
 import type { MissingKeys } from "./contract.ts";
 import { createEarlierSnapshots, type Good, type IndexAccess, toHeldBy } from "./earlier-snapshots.ts";

@@ -1,6 +1,6 @@
 import type { Loss, Prisma, SnapshotChange } from "#core/engine/db/generated/client.ts";
 import type { Database, SqlDialect, Tx } from "#core/engine/db/index.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
 import { type Reach, withinReach } from "#core/platform/access/contract.ts";
 

@@ -2,7 +2,7 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { countRecords, type RecordCounts } from "#core/engine/archive/changes/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import type { CountedSnapshot, CountStore } from "./count-store.ts";
 import { explanationOf, isLarge, type StoredLoss, wasLargeAt } from "./losses/loss.ts";
 import type { LossStore } from "./losses/store.ts";

@@ -1,7 +1,7 @@
 import { setTimeout as after } from "node:timers/promises";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import type { Rights } from "#core/kernel/operation.ts";
-import { everywhere } from "#core/kernel/permission.ts";
+import { everywhere } from "#core/kernel/scope.ts";
 import type { Supervisor } from "#core/kernel/supervisor.ts";
 import { worstFirst } from "#core/monitoring/channels/names.ts";
 import { evaluate, touches } from "#core/platform/access/contract.ts";

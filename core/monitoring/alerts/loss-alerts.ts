@@ -9,7 +9,7 @@ import {
   type StoredLoss,
 } from "#core/inspect/changes/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 import type { AlertFinding, ConditionContext, ConditionKind, OutcomeRule } from "./condition.ts";
 import { link, nameOf, utc } from "./condition-words.ts";

@@ -2,7 +2,7 @@
 
 import { compareNames } from "#core/kernel/compare-names.ts";
 import { type LabelOf, withLabel } from "#core/kernel/datacenter-label.ts";
-import { everywhere, type Scope } from "#core/kernel/permission.ts";
+import { everywhere, type Scope } from "#core/kernel/scope.ts";
 import { type Severity, worstFirst } from "#core/monitoring/channels/names.ts";
 
 /** The page of a change that waits for approval. */

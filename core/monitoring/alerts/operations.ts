@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { operation } from "#core/engine/db/index.ts";
-import { everywhere } from "#core/kernel/permission.ts";
+import { everywhere } from "#core/kernel/scope.ts";
 import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
 import { auditFields } from "./audited.ts";
 import {

@@ -2,7 +2,7 @@ import { type ActContext, operation } from "#core/engine/db/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Caller, Rights } from "#core/kernel/operation.ts";
-import { everywhere, keyOf } from "#core/kernel/permission.ts";
+import { everywhere, keyOf } from "#core/kernel/scope.ts";
 import { inUnits } from "#core/kernel/time-words.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { evaluate } from "#core/platform/access/contract.ts";

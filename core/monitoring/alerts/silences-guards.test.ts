@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { everywhere } from "#core/kernel/permission.ts";
+import { everywhere } from "#core/kernel/scope.ts";
 import { type Silence, type SilenceScope, silenceFinder, stateOf } from "./silence.ts";
 
 const dc1 = { clusterId: "c-1", datacenter: "dc1" };

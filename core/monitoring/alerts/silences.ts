@@ -4,7 +4,7 @@ import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { AppError, conflict, noSuch } from "#core/kernel/errors.ts";
 import { newSilenceId } from "#core/kernel/ids.ts";
 import type { Rights } from "#core/kernel/operation.ts";
-import { everywhere } from "#core/kernel/permission.ts";
+import { everywhere } from "#core/kernel/scope.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { touches } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";

@@ -5,7 +5,7 @@ import { readTokenSelf } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import type { ErrorCode } from "#core/kernel/errors.ts";
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import type { ClusterView, DatacenterHealth, UnreachedCluster } from "#core/platform/clusters/contract.ts";
 import { type ClusterService, type HealthMonitor, readCertificate } from "#core/platform/clusters/index.ts";
 

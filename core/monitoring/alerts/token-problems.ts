@@ -1,4 +1,4 @@
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 import { openRepairsOf } from "#core/restore/full/index.ts";

@@ -1,5 +1,5 @@
 import { groupBy } from "#core/kernel/group-by.ts";
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { AlertView, ConditionName } from "#core/monitoring/alerts/contract.ts";

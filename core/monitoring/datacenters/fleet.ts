@@ -1,4 +1,4 @@
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { UnreachedCluster } from "#core/platform/clusters/contract.ts";
 import { conditionOf } from "#core/platform/clusters/names.ts";

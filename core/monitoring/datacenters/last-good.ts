@@ -1,7 +1,7 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { isTakenForLoss } from "#core/backup/snapshots/names.ts";
 import type { Losses, StoredLoss } from "#core/inspect/changes/index.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 
 export type LastGoodDeps = {
   snapshots: Pick<SnapshotService, "lastGood">;

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { datacenterTarget } from "#core/backup/snapshots/index.ts";
 import { operation } from "#core/engine/db/index.ts";
 import type { Caller } from "#core/kernel/operation.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { alertList } from "#core/monitoring/alerts/contract.ts";
 import type { AlertService } from "#core/monitoring/alerts/index.ts";
 import { type Reach, touches } from "#core/platform/access/contract.ts";

@@ -7,7 +7,7 @@ import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { noSuch } from "#core/kernel/errors.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import { ageWords } from "#core/kernel/time-words.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { groupNamesMax, type PickedSnapshot, type PickGroup, type pickInput } from "./contract.ts";

@@ -2,7 +2,7 @@ import { readServerBuild } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 
 /** The edition rarely changes, and the list of members that names it can be long. */

@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import type { Losses } from "#core/inspect/changes/index.ts";
 import type { Rights } from "#core/kernel/operation.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import { suggestedOf } from "#core/restore/full/choice/index.ts";
 import type { DatacenterPage, DatacenterRow, pickInput, timelineInput, VerdictKind } from "./contract.ts";
 import { fleetOf } from "./fleet.ts";

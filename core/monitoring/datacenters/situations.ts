@@ -5,7 +5,7 @@ import { labelsAmong } from "#core/kernel/datacenter-label.ts";
 import { noSuch, nullIfExpected } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { Rights } from "#core/kernel/operation.ts";
-import { type Datacenter, everywhere, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, everywhere, keyOf } from "#core/kernel/scope.ts";
 import type { AlertService } from "#core/monitoring/alerts/index.ts";
 import { onePerCause } from "#core/monitoring/alerts/names.ts";
 import type { Fact } from "#core/monitoring/protection/contract.ts";

@@ -1,5 +1,5 @@
 import type { Database } from "#core/engine/db/index.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { createRestoreStore } from "#core/restore/full/index.ts";
 
 export type DatacenterStore = ReturnType<typeof createDatacenterStore>;

@@ -9,7 +9,7 @@ import {
   type Unusual,
 } from "#core/inspect/changes/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { createZone, usableZone, type Zone } from "#core/kernel/zone.ts";
 import { changeRow } from "./change-row.ts";
 import type { Timeline, TimelineRow, timelineInput } from "./contract.ts";

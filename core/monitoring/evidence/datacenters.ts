@@ -2,7 +2,7 @@ import type { KeepRules } from "#core/backup/retention/contract.ts";
 import { objectiveOf } from "#core/backup/schedules/index.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
 import { cronWords } from "#core/kernel/cron.ts";
-import type { Datacenter as Known } from "#core/kernel/permission.ts";
+import type { Datacenter as Known } from "#core/kernel/scope.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import type { Evidence } from "./contract.ts";
 import { countPeriod, lastGoodBefore } from "./count-period.ts";

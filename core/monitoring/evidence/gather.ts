@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import type { LabelOf } from "#core/kernel/datacenter-label.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { actorKinds, type ChainReport, type Told } from "#core/platform/audit/contract.ts";
 import { editsOf, parseChanges, sentenceText } from "#core/platform/audit/index.ts";
 import { rolesActions, rulesActions } from "./actions.ts";

@@ -1,5 +1,5 @@
 import { minuteMs } from "#core/kernel/durations.ts";
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import type { Evidence } from "./contract.ts";
 import { type GoodTimes, noGoodTimes } from "./good-times.ts";
 import type { RunRow } from "./store.ts";

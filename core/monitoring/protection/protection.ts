@@ -1,6 +1,6 @@
 import type { Rules } from "#core/backup/retention/index.ts";
 import type { Timetable } from "#core/kernel/cron.ts";
-import type { Datacenter, Scope } from "#core/kernel/permission.ts";
+import type { Datacenter, Scope } from "#core/kernel/scope.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
 import { holdsFor, type MonitoringSettings } from "#core/platform/clusters/names.ts";
 

@@ -1,7 +1,7 @@
 import { type CopyStore, createLostWith, type Drivers, isOnHold } from "#core/backup/destinations/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import type { Fact, NotNeeded } from "./contract.ts";
 import { factsOf, type State } from "./facts.ts";
 import type { FactName } from "./names.ts";

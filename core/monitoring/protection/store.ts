@@ -8,7 +8,7 @@ import {
   type Tx,
   writeSetting,
 } from "#core/engine/db/index.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import { notNeeded } from "./contract.ts";
 import { factNames } from "./names.ts";

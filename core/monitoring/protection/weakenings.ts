@@ -2,7 +2,7 @@ import type { Rules } from "#core/backup/retention/index.ts";
 import { ruleNames } from "#core/backup/retention/names.ts";
 import { objectiveOf } from "#core/backup/schedules/index.ts";
 import { yearOf } from "#core/kernel/cron.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { countOf } from "#core/kernel/words.ts";
 import {
   type ChannelSettings,

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { everywhere, type Grant, type Permission, permissions } from "#core/kernel/permission.ts";
+import { type Grant, type Permission, permissions } from "#core/kernel/permission.ts";
+import { everywhere } from "#core/kernel/scope.ts";
 import {
   evaluate,
   isWithin,

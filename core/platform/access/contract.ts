@@ -1,12 +1,6 @@
 import type { Caller, Rights } from "#core/kernel/operation.ts";
-import {
-  covers,
-  everywhere,
-  type Grant,
-  type Permission,
-  permissions,
-  type Scope,
-} from "#core/kernel/permission.ts";
+import { covers, type Grant, type Permission, permissions } from "#core/kernel/permission.ts";
+import { everywhere, type Scope } from "#core/kernel/scope.ts";
 import { anyOf } from "#core/kernel/words.ts";
 import { type Role, roles } from "./names.ts";
 

@@ -1,6 +1,6 @@
 import { operation } from "#core/engine/db/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { everywhere } from "#core/kernel/permission.ts";
+import { everywhere } from "#core/kernel/scope.ts";
 import { assertCallerStaysIn, lockoutWarning } from "./policy-lockout.ts";
 import { savedSignInPolicy, setSignInPolicyInput, signInPolicy } from "./policy-shapes.ts";
 import type { AccessService } from "./service.ts";

@@ -1,5 +1,5 @@
 import { type ActContext, operation } from "#core/engine/db/index.ts";
-import { everywhere } from "#core/kernel/permission.ts";
+import { everywhere } from "#core/kernel/scope.ts";
 import {
   createUserInput,
   endedSessions,

@@ -1,4 +1,4 @@
-import { everywhere, type Scope } from "#core/kernel/permission.ts";
+import { everywhere, type Scope } from "#core/kernel/scope.ts";
 
 /** Destinations and channels belong to no cluster, whichever ones they serve. */
 const ofAllClusters: Partial<Record<string, string>> = {

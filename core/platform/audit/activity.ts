@@ -1,4 +1,4 @@
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import type { ActivityEvent, AuditEntry } from "./contract.ts";
 import { activityMax } from "./reads.ts";
 import type { AuditService } from "./service.ts";

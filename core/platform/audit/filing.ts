@@ -1,6 +1,6 @@
 import type { Tx } from "#core/engine/db/index.ts";
 import type { ActSubject } from "#core/kernel/operation.ts";
-import { keyOf, type Scope } from "#core/kernel/permission.ts";
+import { keyOf, type Scope } from "#core/kernel/scope.ts";
 import { type AuditOutcome, secretActions } from "./names.ts";
 import type { AuditStore } from "./store.ts";
 

@@ -5,7 +5,7 @@ import { labelsAmong } from "#core/kernel/datacenter-label.ts";
 import { editsOf } from "#core/kernel/edits.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { type OperationTarget, ticketOwnerId } from "#core/kernel/operation.ts";
-import { everywhere } from "#core/kernel/permission.ts";
+import { everywhere } from "#core/kernel/scope.ts";
 import { actionFiltersOf } from "./action-filters.ts";
 import { activityOf, type Rollbacks, restoredInstead } from "./activity.ts";
 import {

@@ -3,7 +3,7 @@ import type { Tx } from "#core/engine/db/index.ts";
 import { compareDatacenters } from "#core/kernel/compare-names.ts";
 import { idsOf } from "#core/kernel/consul-servers.ts";
 import { conflict, noSuch } from "#core/kernel/errors.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import type { ClusterView, DatacenterHealth, DatacenterList, RemovalFacts } from "./contract.ts";
 import { createHealthRounds, type HealthRoundDeps } from "./health-rounds.ts";
 import { createKnownDatacenters, type KnownDatacenter } from "./known-datacenters.ts";

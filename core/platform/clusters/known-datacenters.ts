@@ -1,7 +1,7 @@
 import type { Clock } from "#core/kernel/clock.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
 import { areOtherServers, idsOf, type Servers } from "#core/kernel/consul-servers.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import type { ClusterView, DatacenterHealth, UnreachedCluster } from "./contract.ts";
 import { troubleOf } from "./names.ts";
 import type { Needed } from "./needed.ts";

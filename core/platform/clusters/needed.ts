@@ -1,4 +1,4 @@
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import type { SeenDatacenters } from "./seen.ts";
 
 /** The backups that depend on a datacenter. */

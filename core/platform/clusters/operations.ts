@@ -2,7 +2,7 @@ import { z } from "zod";
 import { operation } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { haveSameServer } from "#core/kernel/consul-servers.ts";
-import { type Datacenter, everywhere } from "#core/kernel/permission.ts";
+import { type Datacenter, everywhere } from "#core/kernel/scope.ts";
 import { touches } from "#core/platform/access/contract.ts";
 import { askAgent } from "./agent-facts.ts";
 import { auditFields, toAudited } from "./audited.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import { daysAgo, dc1 } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { createDrillStore, type DrillRecord, type ScheduleRecord, slotName } from "./store.ts";

@@ -2,7 +2,7 @@ import type { Drill, DrillSchedule, Prisma } from "#core/engine/db/generated/cli
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
 import { type Reach, withinReach } from "#core/platform/access/contract.ts";
 

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { type Datacenter, everywhere } from "#core/kernel/permission.ts";
+import { type Datacenter, everywhere } from "#core/kernel/scope.ts";
 import { evidence } from "#core/monitoring/evidence/contract.ts";
 import { secretActions } from "#core/platform/audit/names.ts";
 import { alwaysRequired } from "#core/restore/full/names.ts";

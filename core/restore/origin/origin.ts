@@ -1,5 +1,5 @@
 import { idsOf, type ServerIds, type Servers } from "#core/kernel/consul-servers.ts";
-import { keyOf, type Scope } from "#core/kernel/permission.ts";
+import { keyOf, type Scope } from "#core/kernel/scope.ts";
 import type { Origin, Source } from "./contract.ts";
 
 export type SnapshotTraces = {

@@ -1,5 +1,5 @@
 import type { LabelOf } from "#core/kernel/datacenter-label.ts";
-import type { Scope } from "#core/kernel/permission.ts";
+import type { Scope } from "#core/kernel/scope.ts";
 import type { Origin, Source } from "./contract.ts";
 import { sourceName } from "./names.ts";
 

@@ -4,7 +4,7 @@ import { readAgentSelf, readDatacenters } from "#core/engine/consul/index.ts";
 import { AppError, noSuch } from "#core/kernel/errors.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
 import type { ActSubject, Caller, RequestContext, TicketOwner } from "#core/kernel/operation.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { bytesText } from "#core/kernel/words.ts";
 import { evaluate, reachOf, touches } from "#core/platform/access/contract.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";

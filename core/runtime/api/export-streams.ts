@@ -4,7 +4,7 @@ import { type ContentsService, folderLabel } from "#core/inspect/contents/index.
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { RequestContext, TicketOwner } from "#core/kernel/operation.ts";
-import { everywhere } from "#core/kernel/permission.ts";
+import { everywhere } from "#core/kernel/scope.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import { bytesText, countOf } from "#core/kernel/words.ts";
 import { exportInput } from "#core/platform/audit/contract.ts";

@@ -1,8 +1,8 @@
 import { yearOf } from "#core/kernel/cron.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { TicketOwner } from "#core/kernel/operation.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
 import { commit } from "#core/kernel/release.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import type { DatacenterStatus } from "#core/monitoring/alerts/index.ts";
 import { type DatacenterMetrics, renderMetrics } from "#core/monitoring/metrics/index.ts";
 import { reachOf, touches } from "#core/platform/access/contract.ts";

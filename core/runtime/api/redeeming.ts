@@ -9,7 +9,8 @@ import {
   type TicketOwner,
   ticketOwnerId,
 } from "#core/kernel/operation.ts";
-import type { Permission, Scope } from "#core/kernel/permission.ts";
+import type { Permission } from "#core/kernel/permission.ts";
+import type { Scope } from "#core/kernel/scope.ts";
 import { evaluate } from "#core/platform/access/contract.ts";
 import {
   type Redeemed,

@@ -4,7 +4,7 @@ import { createScheduleClock } from "#core/backup/schedules/index.ts";
 import { lossCheckName } from "#core/backup/snapshots/names.ts";
 import { createSecondLooks } from "#core/inspect/changes/index.ts";
 import type { Caller } from "#core/kernel/operation.ts";
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import { createWatch } from "#core/monitoring/alerts/index.ts";
 import { systemRequest } from "#core/platform/audit/index.ts";
 import { createDrillSchedule } from "#core/restore/drills/index.ts";

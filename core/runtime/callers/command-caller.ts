@@ -2,7 +2,7 @@ import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { parseTokenOfUser } from "#core/kernel/command-access.ts";
 import type { TicketOwner } from "#core/kernel/operation.ts";
-import { everywhere } from "#core/kernel/permission.ts";
+import { everywhere } from "#core/kernel/scope.ts";
 import { tokenPrefix } from "#core/platform/tokens/contract.ts";
 
 const hashOf = (text: string): Buffer => createHash("sha256").update(text).digest();

@@ -15,7 +15,8 @@ import {
   type RequestContext,
   sharesAs,
 } from "#core/kernel/operation.ts";
-import type { Permission, Scope } from "#core/kernel/permission.ts";
+import type { Permission } from "#core/kernel/permission.ts";
+import type { Scope } from "#core/kernel/scope.ts";
 import {
   type AccessDecision,
   evaluate,

@@ -1,6 +1,6 @@
 import { createOldDatabase, createOutlook, createRetentionService } from "#core/backup/retention/index.ts";
 import { createScheduleService } from "#core/backup/schedules/index.ts";
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import type { SnapshotServices } from "./snapshots.ts";
 
 export type RetentionServices = ReturnType<typeof wireRetention>;

@@ -2,7 +2,8 @@
 import { ActionIcon, Button, Select } from "@mantine/core";
 import { IconPlus, IconX } from "@tabler/icons-react";
 import { useId, useRef } from "react";
-import { covers, everywhere } from "#core/kernel/permission.ts";
+import { covers } from "#core/kernel/permission.ts";
+import { everywhere } from "#core/kernel/scope.ts";
 import type { Role } from "#core/platform/access/contract.ts";
 import { scopeKey, scopeOfKey, scopeWords } from "../_lib/grant-words.ts";
 import { type Grantable, roleNames, roleWords } from "../_lib/role-names.ts";

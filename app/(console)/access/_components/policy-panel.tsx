@@ -9,7 +9,7 @@ import { Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { everywhere } from "#core/kernel/permission.ts";
+import { everywhere } from "#core/kernel/scope.ts";
 import type { SignInPolicy } from "#core/platform/access/contract.ts";
 import { minutesWords, scopeWords } from "../_lib/policy-words.ts";
 import { policyQuery } from "../queries.ts";

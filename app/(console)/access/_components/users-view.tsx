@@ -13,7 +13,7 @@ import { Empty } from "#app/_ui/status/empty.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { everywhere } from "#core/kernel/permission.ts";
+import { everywhere } from "#core/kernel/scope.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { UserList, UserView } from "#core/platform/access/contract.ts";
 import { usersQuery } from "../queries.ts";

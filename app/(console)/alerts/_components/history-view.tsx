@@ -5,7 +5,7 @@ import { useCan } from "#app/_client/use-viewer.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
-import { everywhere } from "#core/kernel/permission.ts";
+import { everywhere } from "#core/kernel/scope.ts";
 import { DeliveriesPanel } from "./deliveries-panel.tsx";
 import { ResolvedPanel } from "./resolved-panel.tsx";
 

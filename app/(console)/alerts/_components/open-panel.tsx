@@ -10,7 +10,7 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
 import { topicHref } from "#core/kernel/manual.ts";
-import { everywhere } from "#core/kernel/permission.ts";
+import { everywhere } from "#core/kernel/scope.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import { onePerCause } from "#core/monitoring/alerts/names.ts";

@@ -11,7 +11,7 @@ import { ReasonField } from "#app/_ui/restores/reason-field.tsx";
 import { Time, useNow, useTimes } from "#app/_ui/text/time.tsx";
 import { parseTypedTime } from "#app/_ui/text/typed-time.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
-import { everywhere } from "#core/kernel/permission.ts";
+import { everywhere } from "#core/kernel/scope.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { silenceLimits } from "#core/monitoring/alerts/names.ts";
 import {

@@ -1,5 +1,5 @@
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { everywhere, type Scope } from "#core/kernel/permission.ts";
+import { everywhere, type Scope } from "#core/kernel/scope.ts";
 import { commonScope } from "#core/monitoring/alerts/names.ts";
 
 export type NamedScope = Scope & { clusterName: string };

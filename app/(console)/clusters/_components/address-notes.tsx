@@ -6,7 +6,7 @@ import { useAction } from "#app/_client/use-action.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { sayFailed } from "#app/_ui/status/say-failed.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import { dismissMove } from "../actions.ts";
 import css from "./address-notes.module.css";
 import { AddressSides } from "./address-sides.tsx";

@@ -12,7 +12,7 @@ import { Tip } from "#app/_ui/popups/tip.tsx";
 import { Empty } from "#app/_ui/status/empty.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { everywhere } from "#core/kernel/permission.ts";
+import { everywhere } from "#core/kernel/scope.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { PendingApprovals } from "../../schedules/index.ts";
 import { AddressNotes } from "./address-notes.tsx";

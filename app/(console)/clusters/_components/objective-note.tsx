@@ -7,7 +7,7 @@ import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { groupBy } from "#core/kernel/group-by.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import { followSchedule } from "./follow-schedule.ts";
 import { type UnmetObjective, unmetObjective } from "./unmet-objective.ts";
 

@@ -14,7 +14,7 @@ import { snapshotState, stateSpec } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { live as liveChoice } from "../_lib/params.ts";
 import { type Side, sideFacts, sideName, toSide } from "../_lib/side-words.ts";
 import { sameDatacenter } from "../queries.ts";

@@ -8,7 +8,7 @@ import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { panelError } from "#app/_client/staleness.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Comparison, StartInput } from "#core/inspect/comparisons/contract.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import { liveDatacenterOf, restoreTargetOf } from "../_lib/live-datacenter.ts";
 import { type CompareParams, live } from "../_lib/params.ts";
 import { type Side, toSide } from "../_lib/side-words.ts";

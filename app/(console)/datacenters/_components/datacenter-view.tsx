@@ -9,7 +9,7 @@ import { WrittenAt } from "#app/_ui/text/local-times.tsx";
 import { SilenceNotes } from "#app/(console)/alerts/index.ts";
 import { ObjectiveNotes } from "#app/(console)/clusters/index.ts";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { isIncident } from "../_lib/incident.ts";
 import { LeftOutTokensProvider } from "../_lib/left-out-tokens.tsx";
 import { useChecks } from "../_lib/use-checks.ts";

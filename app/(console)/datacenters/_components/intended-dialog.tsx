@@ -6,7 +6,7 @@ import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { missingReason, ReasonField } from "#app/_ui/restores/reason-field.tsx";
 import { toast } from "#app/_ui/status/toast.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts";
 import { markIntended } from "../actions.ts";
 

@@ -7,7 +7,7 @@ import { withoutTokens } from "#app/_client/without-tokens.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { OwnToken } from "#app/_ui/controls/own-token.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import type { PickedSnapshot, PickGroup } from "#core/monitoring/datacenters/contract.ts";
 import { isAclKind, selectionsMax } from "#core/restore/partial/names.ts";
 import { useLeftOutTokens } from "../_lib/left-out-tokens.tsx";

@@ -8,7 +8,7 @@ import { whyNotRestorable } from "#app/_client/snapshot-facts.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { DifferencesFromNow } from "#app/(console)/comparisons/index.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import type { PickedSnapshot } from "#core/monitoring/datacenters/contract.ts";
 import type { DifferenceFocus } from "#core/restore/differences/contract.ts";
 import { compareWithNow } from "../actions.ts";

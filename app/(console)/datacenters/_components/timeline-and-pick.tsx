@@ -6,7 +6,7 @@ import { datacenterParams, timelineHref } from "#app/_client/datacenter-url.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
 import { isIncident } from "../_lib/incident.ts";
 import { focusOf } from "../_lib/picked-focus.ts";

@@ -23,7 +23,7 @@ import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { markUtc, markUtcIn } from "#app/_ui/text/server-times.ts";
 import { Time, useTimes } from "#app/_ui/text/time.tsx";
 import { contactWords } from "#app/(console)/snapshots/index.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { TimelineRow } from "#core/monitoring/datacenters/contract.ts";
 import { ActionButton } from "./action-button.tsx";

@@ -7,7 +7,7 @@ import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { sayFailed } from "#app/_ui/status/say-failed.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import type { DatacenterAction, DatacenterVerdict } from "#core/monitoring/datacenters/contract.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 import { openUpload } from "../../snapshots/index.ts";

@@ -6,7 +6,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useStored } from "#app/_client/use-stored.ts";
 import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
 import { Panel } from "#app/_ui/layout/panel.tsx";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import css from "./try-it.module.css";
 import { lossOf, stepsToTry } from "./try-it-steps.tsx";
 

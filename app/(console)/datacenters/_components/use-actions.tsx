@@ -8,7 +8,7 @@ import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { sayFailed } from "#app/_ui/status/say-failed.ts";
 import { openTake } from "#app/(console)/snapshots/index.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts";
 import { useLeftOutTokens } from "../_lib/left-out-tokens.tsx";
 import { usePlan } from "../_lib/use-plan.ts";

@@ -8,7 +8,7 @@ import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { WrittenAt } from "#app/_ui/text/local-times.tsx";
-import { everywhere } from "#core/kernel/permission.ts";
+import { everywhere } from "#core/kernel/scope.ts";
 import { PendingApprovals } from "../../schedules/index.ts";
 import { testDestination } from "../actions.ts";
 import { coverageQuery } from "../queries.ts";

@@ -7,7 +7,7 @@ import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { unknownText } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { Coverage } from "#core/backup/destinations/contract.ts";
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { datacenterName } from "../_lib/datacenter-name.ts";
 

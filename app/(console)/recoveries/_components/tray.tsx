@@ -3,7 +3,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { lazy, Suspense } from "react";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { useChosen } from "../_lib/chosen-store.ts";
 
 const PartialRestoreTray = lazy(() =>

@@ -5,7 +5,7 @@ import { useUrlState } from "#app/_client/use-url-state.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { newRestoreParams } from "../_lib/url.ts";
 
 const Review = lazy(() => import("./review.tsx").then((module) => ({ default: module.Review })));

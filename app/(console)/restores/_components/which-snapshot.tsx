@@ -7,7 +7,7 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { pointInTime } from "#app/_ui/restores/restore-words.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import type { NewerStale } from "#core/monitoring/datacenters/contract.ts";
 import type { Preflight } from "#core/restore/full/contract.ts";
 import { newRestoreHref } from "#core/restore/full/names.ts";

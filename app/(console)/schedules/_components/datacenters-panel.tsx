@@ -20,7 +20,7 @@ import type {
   ScheduledDatacenter,
   ScheduleList,
 } from "#core/backup/schedules/contract.ts";
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { runCells, runState, scheduledName } from "../_lib/run-words.ts";
 import { recentQuery, storedQuery } from "../queries.ts";

@@ -5,7 +5,7 @@ import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { RetentionList } from "#core/backup/retention/contract.ts";
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { retentionsQuery } from "../queries.ts";
 import css from "./retention.module.css";

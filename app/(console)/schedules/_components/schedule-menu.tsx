@@ -6,7 +6,7 @@ import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
 import type { Schedule } from "#core/backup/schedules/contract.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 
 const RemoveScheduleDialog = lazy(() =>
   import("./remove-schedule-dialog.tsx").then((module) => ({ default: module.RemoveScheduleDialog })),

@@ -2,7 +2,7 @@ import { useMutation, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import type { SettingsPart } from "#app/_client/settings-url.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { applyPlan } from "./apply-plan.ts";
 import { usePlanOffers } from "./use-plan-offers.ts";

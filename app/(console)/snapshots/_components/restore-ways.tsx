@@ -16,7 +16,7 @@ import { Way, Ways } from "#app/_ui/restores/ways.tsx";
 import { LoadError } from "#app/_ui/status/load-error.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import { newCopyHref, newRestoreHref } from "#core/restore/full/names.ts";
 import { titleOf } from "../_lib/title-of.ts";
 

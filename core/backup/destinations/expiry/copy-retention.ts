@@ -7,7 +7,7 @@ import type { SeenClock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { type AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { Scope } from "#core/kernel/permission.ts";
+import type { Scope } from "#core/kernel/scope.ts";
 import type { Drivers } from "../drivers.ts";
 import type { HeldCopy } from "../queries/held-sql.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";

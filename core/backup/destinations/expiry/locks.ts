@@ -4,7 +4,7 @@ import type { SeenClock } from "#core/kernel/clock.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import type { Drivers } from "../drivers.ts";
 import { firstLock } from "../names.ts";
 import type { HeldCopy } from "../queries/held-sql.ts";

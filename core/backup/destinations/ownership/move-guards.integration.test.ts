@@ -45,7 +45,9 @@ it.each<[string, RegExp, { unreadable?: string; hangs?: string }]>([
   const open = ({ id }: { id: string }) => (id === hangs ? noResponse() : fixture.open(id));
   const [before, after] = [await fixture.destination("a"), await fixture.destination("b")];
   const check = () => assertNothingLeftBehind({ store: fixture.copies, drivers: { open } }, before, after);
-  expect(await refusal(whileUnreadable({ top: path.dirname(fixture.folder), folder }, check))).toMatch(outcome);
+  expect(await refusal(whileUnreadable({ top: path.dirname(fixture.folder), folder }, check))).toMatch(
+    outcome,
+  );
 });
 
 it.each([

@@ -1,6 +1,6 @@
 import type { Database } from "#core/engine/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { withClocks } from "../expiry/copy-rules.ts";
 import type { CopyState } from "../names.ts";
 import { atOnce, badSql } from "./copy-sql.ts";

@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { noSuch } from "#core/kernel/errors.ts";
-import { type Datacenter, keyOf, type Scope } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf, type Scope } from "#core/kernel/scope.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type {
   ChartsInput,

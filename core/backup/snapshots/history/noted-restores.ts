@@ -1,5 +1,5 @@
-import { keyOf } from "#core/kernel/permission.ts";
 import { parseRestoreNote } from "#core/kernel/restore-note.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import type { SnapshotRow } from "../contract.ts";
 import type { SnapshotStore } from "../store.ts";
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import {
   daysAgo,

@@ -1,5 +1,5 @@
 import type { Database } from "#core/engine/db/index.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import { type Reach, touches, withinReach } from "#core/platform/access/contract.ts";
 import { createLatestStore } from "./latest-store.ts";
 import { newestFirst } from "./row-filters.ts";

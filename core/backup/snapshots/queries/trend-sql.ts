@@ -1,5 +1,5 @@
 import type { SqlDialect } from "#core/engine/db/index.ts";
-import type { Scope } from "#core/kernel/permission.ts";
+import type { Scope } from "#core/kernel/scope.ts";
 import type { Measure, SnapshotState } from "../names.ts";
 import { allOf, isKeptSql, measureSql, type Sql, sql } from "./page-sql.ts";
 import { type Span, withDatacenters } from "./summary-sql.ts";

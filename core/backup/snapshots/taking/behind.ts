@@ -1,5 +1,5 @@
 import type { VerifyReport } from "#core/engine/archive/index.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import { raftIdsOf } from "../history/rows.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 

@@ -1,5 +1,5 @@
 import type { SeenClock } from "#core/kernel/clock.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import { type JobQueue, outOfTurn, type Turn } from "#core/platform/jobs/index.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 import type { TransferJob } from "../storing/transfer-progress.ts";

@@ -1,4 +1,4 @@
-import { keyOf, type Scope } from "#core/kernel/permission.ts";
+import { keyOf, type Scope } from "#core/kernel/scope.ts";
 import type { SnapshotStore } from "../store.ts";
 
 /**

@@ -1,5 +1,5 @@
 import type { Servers } from "#core/kernel/consul-servers.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import type { SnapshotStore } from "../store.ts";
 
 export type ClusterList = { list: () => Promise<readonly { id: string; name: string }[]> };

@@ -1,7 +1,7 @@
 import { findLastHolders, type KeyPath, rootFolder } from "#core/engine/archive/changes/index.ts";
 import { type ContentsIndex, keyBytesOfId } from "#core/engine/archive/contents-index/index.ts";
 import { comparedSnapshotsMax, missingWithinMs } from "#core/inspect/contents/index.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import type { FoundKey } from "../contract.ts";
 import { type Good, type IndexAccess, openIndexOf, toHeldBy } from "../earlier-snapshots.ts";
 import type { ChangeStore } from "../store.ts";

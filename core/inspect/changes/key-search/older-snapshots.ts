@@ -1,5 +1,5 @@
 import { type KeyPath, rootFolder } from "#core/engine/archive/changes/index.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import type { Good } from "../earlier-snapshots.ts";
 import { toPaths } from "../rows.ts";
 import type { ChangeStore } from "../store.ts";

@@ -1,7 +1,7 @@
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { troubleOf } from "#core/platform/clusters/names.ts";

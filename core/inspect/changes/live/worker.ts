@@ -1,8 +1,8 @@
 import { minuteMs } from "#core/kernel/durations.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { createJobQueue } from "#core/platform/jobs/index.ts";
 import type { StoredCheck } from "../losses/store.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { Database } from "#core/engine/db/index.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import { type Lesson, lessonParts, restoredMark } from "../rule/ages.ts";
 import { nameHashes } from "./missing.ts";

@@ -2,7 +2,7 @@
 import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { newLossId } from "#core/kernel/ids.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import type { MissingPart } from "../contract.ts";
 import { type LossKind, type LossLevel, lossLevels } from "../names.ts";
 import type { Explanation, Lost } from "../rule/counts.ts";

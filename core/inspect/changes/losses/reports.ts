@@ -1,6 +1,6 @@
 import type { Clock } from "#core/kernel/clock.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import type { TimeCursor } from "#core/kernel/time-pages.ts";
 import type { ClusterView, RemovalFacts } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";

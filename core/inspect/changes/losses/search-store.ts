@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import { liveCheck } from "../contract.ts";
 import { parseKinds, toPaths } from "../rows.ts";

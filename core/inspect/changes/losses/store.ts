@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
 import { type Reach, withinReach } from "#core/platform/access/contract.ts";

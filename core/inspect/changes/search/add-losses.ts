@@ -1,4 +1,4 @@
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import { continues, type Followed, newLoss } from "../losses/loss.ts";
 import { type Falls, fallsExplainedBy } from "../losses/lost-counts.ts";
 import { together } from "../losses/missing.ts";

@@ -4,7 +4,7 @@ import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import { type IndexDeps, openIndex } from "../losses/inventory.ts";
 
 export type DownloadDeps = IndexDeps & {

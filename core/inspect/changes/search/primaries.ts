@@ -2,7 +2,7 @@ import type { Primary } from "#core/engine/archive/compare/index.ts";
 import { readPrimary } from "#core/engine/consul/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { hourMs } from "#core/kernel/durations.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { troubleOf } from "#core/platform/clusters/names.ts";

@@ -11,7 +11,7 @@ import {
   versionOf,
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { toNameSet } from "../losses/missing.ts";
 import { itemsOf, namedRecords, recordNamesIn } from "../losses/record-names.ts";
 import type { LossStore } from "../losses/store.ts";

@@ -1,6 +1,6 @@
 import { ContentsIndexError } from "#core/engine/archive/contents-index/index.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import { createTurns } from "#core/kernel/turns.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { type Lists, openIndex } from "../losses/inventory.ts";

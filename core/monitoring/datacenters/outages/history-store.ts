@@ -1,7 +1,7 @@
 import { isFoundCopy, notReplacedSql, raftIdsOf } from "#core/backup/snapshots/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import { shareServer } from "#core/kernel/consul-servers.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import type { OutageSnapshots, RaftSnapshot } from "./standing.ts";
 
 export type OutageKey = Datacenter & { since: Date };

@@ -1,4 +1,4 @@
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { TakenSnapshot } from "./history-store.ts";
 import type { OfferDeps } from "./offers.ts";

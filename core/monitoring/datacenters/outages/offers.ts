@@ -1,7 +1,7 @@
 import type { LossHolds } from "#core/backup/retention/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import type { Scope } from "#core/kernel/permission.ts";
+import type { Scope } from "#core/kernel/scope.ts";
 import type { OutageOffer } from "../contract.ts";
 import { newerStaleOf } from "./standing.ts";
 import { isOpen, type Outage, type OutageStore } from "./store.ts";

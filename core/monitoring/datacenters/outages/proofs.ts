@@ -1,7 +1,7 @@
 import { datacenterTarget } from "#core/backup/snapshots/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { formatCount } from "#core/kernel/words.ts";
 import { type AuditService, systemSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import { createTurns } from "#core/kernel/turns.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { troubleOf } from "#core/platform/clusters/names.ts";

@@ -1,6 +1,6 @@
 import { compareHistories } from "#core/engine/archive/changes/index.ts";
 import { type IndexDeps, isFull, openIndex } from "#core/inspect/changes/index.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import type { TakenSnapshot } from "./history-store.ts";
 import type { Sighting } from "./proofs.ts";
 import { findComplete, isRefilled, type WreckDeps } from "./wrecks.ts";

@@ -1,7 +1,7 @@
 // A wreck is a snapshot that is depleted, or that has lost all keys. Snapkeep takes one after each large loss.
 import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
 import { isLargeFall } from "#core/inspect/changes/index.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import type { FindToRestore } from "#core/restore/full/index.ts";
 import type { TakenSnapshot } from "./history-store.ts";
 import type { OutageStore } from "./store.ts";

@@ -9,7 +9,7 @@ import {
   type Servers,
 } from "#core/kernel/consul-servers.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import { otherServersText } from "../names.ts";
 import type { KnownServers } from "./known.ts";
 

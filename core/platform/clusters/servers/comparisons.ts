@@ -4,7 +4,7 @@ import { areApart, type Servers } from "#core/kernel/consul-servers.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import type { AddressSide, ClusterView } from "../contract.ts";
 import type { KnownDatacenters } from "../known-datacenters.ts";
 import { readServersWithLeader } from "./answering.ts";

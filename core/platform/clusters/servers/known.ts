@@ -1,5 +1,5 @@
 import type { Servers } from "#core/kernel/consul-servers.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import type { KnownDatacenter } from "../known-datacenters.ts";
 import type { ClusterService } from "../service.ts";
 

@@ -2,7 +2,7 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
 import { type StoredLoss, storedCounts } from "#core/inspect/changes/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import { type Candidate, chooseSnapshot, missedForMs } from "./choose.ts";
 import type { SnapshotChoice } from "./contract.ts";
 import { describeChoice } from "./describe.ts";

@@ -1,6 +1,6 @@
 import { isFoundCopySql, notReplacedSql } from "#core/backup/snapshots/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 
 export type ChoiceStore = ReturnType<typeof createChoiceStore>;
 

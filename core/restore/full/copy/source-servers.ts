@@ -1,5 +1,5 @@
 import { haveSameServer, type Servers } from "#core/kernel/consul-servers.ts";
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
 import { isCopy } from "#core/restore/origin/names.ts";

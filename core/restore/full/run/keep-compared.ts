@@ -2,7 +2,7 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { TemporaryToKeep } from "#core/backup/snapshots/index.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId, newRequestId } from "#core/kernel/ids.ts";
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import { previousAccessorOf } from "../repairs/previous-token.ts";
 import type { Restoring, RunDeps } from "./deps.ts";
 import type { Compared } from "./sides.ts";

@@ -3,7 +3,7 @@ import { isCutInIndex } from "#core/engine/archive/contents-index/index.ts";
 import { entryItemNames, type OtherRecord } from "#core/engine/archive/index.ts";
 import { AppError, conflict } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
 import type { PartialRestore, PlannedSelection, Selection } from "../contract.ts";
 

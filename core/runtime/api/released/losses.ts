@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { type Loss, liveState, loss } from "#core/inspect/changes/contract.ts";
 import type { createLossOperations, LossReports } from "#core/inspect/changes/index.ts";
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import { removal, toRemoval } from "./removal.ts";
 import { withAnswer } from "./with-answer.ts";
 

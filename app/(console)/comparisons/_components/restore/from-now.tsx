@@ -6,7 +6,7 @@ import { panelError } from "#app/_client/staleness.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import type { DifferenceFocus } from "#core/restore/differences/contract.ts";
 import { rewrittenWords } from "../../_lib/kinds.ts";
 import { comparisonQuery } from "../../queries.ts";

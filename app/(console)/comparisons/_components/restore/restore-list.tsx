@@ -10,7 +10,7 @@ import { OwnToken } from "#app/_ui/controls/own-token.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { DifferenceFocus, DifferenceList } from "#core/restore/differences/contract.ts";
 import { countChosen, firstChoice, toSelection } from "../../_lib/difference-choice.ts";

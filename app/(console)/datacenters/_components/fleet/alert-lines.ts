@@ -1,5 +1,5 @@
 import { groupBy } from "#core/kernel/group-by.ts";
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { AlertGroup, FleetRow } from "#core/monitoring/datacenters/contract.ts";
 

@@ -9,7 +9,7 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import type { AlertGroup, FleetRow } from "#core/monitoring/datacenters/contract.ts";
 import { type FactName, factLabels, factNames } from "#core/monitoring/protection/names.ts";
 import { AlertLine, VerdictLine } from "./alert-line.tsx";

@@ -10,7 +10,7 @@ import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote, errorText } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { Time, useTimes } from "#app/_ui/text/time.tsx";
-import { everywhere } from "#core/kernel/permission.ts";
+import { everywhere } from "#core/kernel/scope.ts";
 import type { ActivityEvent } from "#core/platform/audit/contract.ts";
 import { activityQuery } from "../../queries.ts";
 import classes from "./activity.module.css";

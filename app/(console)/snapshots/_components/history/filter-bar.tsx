@@ -11,7 +11,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { sourceWords } from "#app/_ui/text/snapshot-name.ts";
 import type { DatacenterSummary } from "#core/backup/snapshots/contract.ts";
 import { snapshotSources } from "#core/backup/snapshots/names.ts";
-import { keyOf } from "#core/kernel/permission.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 import { type HistoryFilters, isFiltered, noFilters } from "../../_lib/filters.ts";
 import { parseRange, rangePresets } from "../../_lib/range.ts";
 import { filterStates } from "../../_lib/vocabulary.ts";

@@ -13,7 +13,7 @@ import { isInProgress, isKept, whyNoArchive, whyNotRestorable } from "#app/_clie
 import { type Permission, useCan } from "#app/_client/use-viewer.ts";
 import { ActionItems, type MenuAction } from "#app/_ui/popups/action-menu.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import type { Scope } from "#core/kernel/permission.ts";
+import type { Scope } from "#core/kernel/scope.ts";
 
 /**
  * Actions that the page runs for a menu or the selection bar. The functions don't change, so rows don't render again.

@@ -10,7 +10,7 @@ import { Optional } from "#app/_ui/controls/optional.tsx";
 import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { noteCharsMax } from "#core/backup/snapshots/names.ts";
-import { everywhere } from "#core/kernel/permission.ts";
+import { everywhere } from "#core/kernel/scope.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { startUploads } from "../../_lib/upload-runner.ts";
 import {
