@@ -7,6 +7,7 @@ import { dc1 } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { type CopyListInput, copyListInput } from "./contract.ts";
 import { createDrivers } from "./drivers.ts";
+import { createListingTimes } from "./listing/listing-times.ts";
 import { createDestinationService } from "./service.ts";
 
 const newFixture = prepareRetentionFixtures();
@@ -30,6 +31,7 @@ it.each<[string, CopyListInput, Reach, string[]]>([
     store: fixture.copies,
     drivers: createDrivers({ ...fixture, box, targets: createTargetPolicy(false), isRehearsal: false }),
     backups: { viewOf: () => Promise.reject(new Error("A list of copies needs no backups.")) },
+    listingTimes: createListingTimes(fixture.clock),
     backsUpDatabase: false,
   });
   const { rows } = await service.page(copyListInput.parse(input), reach, true);
