@@ -31,6 +31,7 @@ export const keepRules = z.object(rules);
 export type KeepRules = z.output<typeof keepRules>;
 
 export const saveRetentionInput = z.object({ ...scopeFields, ...rules, enabled: z.boolean().default(true) });
+export type SaveRetentionInput = z.input<typeof saveRetentionInput>;
 
 export const retention = saveRetentionInput.extend({
   id: z.string(),

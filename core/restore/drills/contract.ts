@@ -131,3 +131,4 @@ export const saveDrillScheduleInput = z.object({
   timeZone: z.string().trim().max(100).default("UTC"),
   enabled: z.boolean().default(true),
 });
+export type SaveDrillScheduleInput = z.input<typeof saveDrillScheduleInput>;

@@ -1,4 +1,5 @@
 import { useState } from "react";
+import type { EveryField } from "#app/_client/every-field.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
 import { toast } from "#app/_ui/status/toast.ts";
@@ -8,7 +9,7 @@ import { fetchChannel } from "./channel-draft.ts";
 
 /** Saves the channel of a form, and can test it. After a failed test, the form stays open and edits the saved channel. */
 export function useSaveChannel(
-  input: SaveChannelInput,
+  input: SaveChannelInput & EveryField<Omit<SaveChannelInput, "id" | "config">>,
   onDone: () => void,
   check: { assertUnchanged: () => Promise<void>; setSaved: (channel: ChannelView) => void },
 ) {

@@ -3,6 +3,7 @@ import { Checkbox, SegmentedControl, Switch, TextInput } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { ApiError } from "#app/_client/api.ts";
+import type { EveryField } from "#app/_client/every-field.ts";
 import { fetchSaved } from "#app/_client/fetch-saved.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { useConflictCheck } from "#app/_client/use-conflict-check.ts";
@@ -35,6 +36,7 @@ type Props = {
   /** Called with the new destination as the server returns it. `enable`: call it once it is encrypted; null: it won't be. */
   onAdded?: (destination: Destination, enable: Enable | null) => void;
 };
+type Settings = EveryField<Omit<SaveDestinationInput, "id" | "config" | "placeChanges">>;
 type Config = NonNullable<SaveDestinationInput["config"]>;
 
 const keepingOf = (saved: Destination | null): Keeping => ({
@@ -54,7 +56,7 @@ const draftOf = (saved: Destination | null, suggestion?: DestinationSuggestion) 
   checkDays: saved?.checkDays,
 });
 
-const settingsOf = ({ config: _, scope, ...settings }: ReturnType<typeof draftOf>) => ({
+const settingsOf = ({ config: _, scope, ...settings }: ReturnType<typeof draftOf>): Settings => ({
   ...settings,
   clusterId: scope?.clusterId ?? null,
   datacenter: scope?.datacenter ?? null,

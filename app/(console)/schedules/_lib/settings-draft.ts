@@ -1,10 +1,11 @@
+import type { EveryField } from "#app/_client/every-field.ts";
 import type { SettingsPart } from "#app/_client/settings-url.ts";
 import type { Timetable } from "#app/_client/timetable-query.ts";
-import type { KeepRules, Retention } from "#core/backup/retention/contract.ts";
+import type { KeepRules, Retention, SaveRetentionInput } from "#core/backup/retention/contract.ts";
 import { usualRules } from "#core/backup/retention/names.ts";
 import type { SaveScheduleInput, Schedule } from "#core/backup/schedules/contract.ts";
 import { holdsFor } from "#core/platform/clusters/names.ts";
-import type { DrillSchedule } from "#core/restore/drills/contract.ts";
+import type { DrillSchedule, SaveDrillScheduleInput } from "#core/restore/drills/contract.ts";
 import { hourlySnapshots, weeklyDrills } from "./usual-timetables.ts";
 
 /** A datacenter, or with null all datacenters of a cluster. */
@@ -32,12 +33,14 @@ export function toDraft({ schedule, retention, drill }: SavedSettings): Settings
       ...rules,
       timeZone: (retention ?? schedule)?.timeZone ?? "UTC",
       enabled: retention?.enabled ?? false,
-    },
-    drill: { cron, timeZone, enabled: drill?.enabled ?? false },
+    } satisfies EveryField<Omit<SaveRetentionInput, keyof Target>>,
+    drill: { cron, timeZone, enabled: drill?.enabled ?? false } satisfies EveryField<
+      Omit<SaveDrillScheduleInput, keyof Target>
+    >,
   };
 }
 
-function toScheduleDraft(saved: Schedule): ScheduleDraft {
+function toScheduleDraft(saved: Schedule): EveryField<ScheduleDraft> {
   const { cron, timeZone, spreadSeconds, mode, maxStaleMs, staleWithoutLeader, enabled } = saved;
   return { cron, timeZone, spreadSeconds, mode, maxStaleMs, staleWithoutLeader, enabled };
 }

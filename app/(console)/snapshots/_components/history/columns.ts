@@ -2,25 +2,43 @@ import type { PhoneSlot } from "#app/_ui/table/column.ts";
 
 /** The columns of the history in order. */
 export const columns = [
-  { key: "state", label: "State", from: 0, fixed: true, phone: "value" },
-  { key: "taken", label: "Taken", from: 0, fixed: true, sorts: true, phone: "side" },
-  { key: "datacenter", label: "Datacenter", from: 0, fixed: true, phone: "title" },
-  { key: "lastContact", label: "Staleness", from: 0, fixed: true, numeric: true, phone: "fact" },
-  { key: "leader", label: "Leader", from: 0, fixed: true, phone: "fact" },
-  { key: "mode", label: "Mode", from: null, phone: "hidden" },
-  { key: "raftIndex", label: "Raft index", from: null, numeric: true, phone: "hidden" },
-  { key: "size", label: "Size", from: 740, numeric: true, sorts: true, phone: "value" },
-  { key: "duration", label: "Duration", from: 1_100, numeric: true, sorts: true, phone: "fact" },
-  { key: "change", label: "Growth", from: null, numeric: true, phone: "hidden" },
-  { key: "records", label: "Changes", from: 1_000, numeric: true, phone: "fact" },
-  { key: "verified", label: "Verified", from: null, phone: "hidden" },
-  { key: "by", label: "By", from: 860, phone: "value" },
-  { key: "note", label: "Note", from: 980, phone: "line" },
+  { key: "state", label: "State", isValue: false, from: 0, fixed: true, phone: "value" },
+  { key: "taken", label: "Taken", isValue: false, from: 0, fixed: true, sorts: true, phone: "side" },
+  { key: "datacenter", label: "Datacenter", isValue: false, from: 0, fixed: true, phone: "title" },
+  {
+    key: "lastContact",
+    label: "Staleness",
+    isValue: true,
+    from: 0,
+    fixed: true,
+    numeric: true,
+    phone: "fact",
+  },
+  { key: "leader", label: "Leader", isValue: true, from: 0, fixed: true, phone: "fact" },
+  { key: "mode", label: "Mode", isValue: true, from: null, phone: "hidden" },
+  { key: "raftIndex", label: "Raft index", isValue: true, from: null, numeric: true, phone: "hidden" },
+  { key: "size", label: "Size", isValue: true, from: 740, numeric: true, sorts: true, phone: "value" },
+  {
+    key: "duration",
+    label: "Duration",
+    isValue: true,
+    from: 1_100,
+    numeric: true,
+    sorts: true,
+    phone: "fact",
+  },
+  { key: "change", label: "Growth", isValue: true, from: null, numeric: true, phone: "hidden" },
+  { key: "records", label: "Changes", isValue: true, from: 1_000, numeric: true, phone: "fact" },
+  { key: "verified", label: "Verified", isValue: false, from: null, phone: "hidden" },
+  { key: "by", label: "By", isValue: false, from: 860, phone: "value" },
+  { key: "note", label: "Note", isValue: false, from: 980, phone: "line" },
 ] as const satisfies readonly ColumnSpec[];
 
 type ColumnSpec = {
   key: string;
   label: string;
+  /** Only a stored snapshot has it. In other rows, the progress or the error takes its place. */
+  isValue: boolean;
   /** The minimum width of the table in px for the column. null: it is only shown if the user turns it on. */
   from: number | null;
   phone: PhoneSlot;

@@ -6,19 +6,10 @@ import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { formatRate } from "#app/_ui/text/format.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { phaseWords } from "../../_lib/snapshot-words.ts";
-import type { ColumnKey } from "./columns.ts";
+import { type ColumnKey, columns } from "./columns.ts";
 import classes from "./history-table.module.css";
 
-const valueKeys: readonly ColumnKey[] = [
-  "raftIndex",
-  "mode",
-  "leader",
-  "lastContact",
-  "size",
-  "duration",
-  "change",
-  "records",
-];
+const valueKeys: readonly ColumnKey[] = columns.filter(({ isValue }) => isValue).map(({ key }) => key);
 
 /** A row without values shows its progress or error in their place. */
 export function wideCell(row: SnapshotRow): { keys: readonly ColumnKey[]; content: ReactNode } | null {
