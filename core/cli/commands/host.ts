@@ -23,9 +23,9 @@ export const serve = {
 export const demo = {
   summary: "try Snapkeep with a temporary Consul",
   usage: [""],
-  about: `Starts temporary Consul servers and a Snapkeep with first snapshots, and prints its address and password. It ignores
+  about: `Starts temporary Consul servers and a Snapkeep with a sample week, and prints its address and password. It ignores
 the settings of a Snapkeep on this host. Ctrl-C removes it.`,
-  flags: { ...addressFlags, once: toggle("exit after the first snapshots") },
+  flags: { ...addressFlags, once: toggle("take first snapshots instead of the week, and exit") },
   examples: ["snapkeep demo"],
   notes: `Uses CONSUL_BIN, or consul on the PATH. With CONSUL_HTTP_ADDR, it takes snapshots of that cluster instead, and changes
 nothing there.`,
