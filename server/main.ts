@@ -3,12 +3,17 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import next from "next";
-import { isAnyFolderBlocked } from "#core/engine/storage/index.ts";
 import { type Env, keptOddPaths, readEnv, serviceLinks, unknownVariables } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger, sharedOutput } from "#core/kernel/logger.ts";
 import { commit } from "#core/kernel/release.ts";
-import { buildRuntime, databaseUrl, type Runtime, removeFormerPrograms } from "#core/runtime/index.ts";
+import {
+  buildRuntime,
+  databaseUrl,
+  isAnyFolderBlocked,
+  type Runtime,
+  removeFormerPrograms,
+} from "#core/runtime/index.ts";
 import { loadBuiltSettings } from "./built-settings.ts";
 import { offerCommandAccess } from "./command-access.ts";
 import { createListener, type PageHandler, serverWith } from "./http-server.ts";

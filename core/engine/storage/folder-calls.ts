@@ -39,7 +39,7 @@ const crowdedText = (folder: string): string =>
 export const noResponseText = (folder: string): string | null =>
   isSilent(path.resolve(folder)) ? silentText(folder) : null;
 
-/** Such an error says nothing about the files in the folder. A change that was under way can still happen. */
+/** Such an error says nothing about the files in the folder. A change that was in progress can still happen. */
 export const isNoResponse = (error: unknown): boolean => isAppError(error) && error.reason === "no_response";
 
 const noResponse = (userMessage: string): AppError =>
