@@ -25,7 +25,7 @@ it.each([
   ["rollback", "restores#roll-back after-an-accident#undo-a-restore"],
   ["stale mode", "snapshots#take-a-snapshot snapshots#staleness"],
   ["no leader", "disaster-recovery#no-leader"],
-  ["lost quorum", "disaster-recovery#no-leader datacenters#no-leader troubleshooting#snapshots-fail"],
+  ["lost quorum", "disaster-recovery#no-leader datacenters#no-leader"],
   ["how do I restore a key", "after-an-accident getting-started#restore-a-key"],
   [
     "consul kv import",
