@@ -134,7 +134,7 @@ async function expectRestored(typed: readonly string[]): Promise<Destination[]> 
 }
 
 it("these prefixes get a backup, which is restored from the shown address", async () => {
-  const shown = await expectRestored(["consul", "", "/consul"]);
+  const shown = await expectRestored(["consul", "", "/consul", "."]);
   expect(shown.filter(({ backup }) => !backup?.lastAt)).toEqual([]);
 });
 

@@ -5,6 +5,7 @@ import { sentence } from "#core/kernel/sentence.ts";
 import { accountInAddress, readAccess } from "./azure/access.ts";
 import { type DriverConfig, driverConfig } from "./driver-config.ts";
 import { defaultPrefix } from "./names.ts";
+import { listablePrefix } from "./s3/address.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 /** Settings that an address can't express, or not exactly. */
@@ -37,7 +38,10 @@ export function configsOfAddress(
     scheme.toLowerCase() === "s3"
       ? [{ ...bucketSettings(first, environment), addressingStyle }, afterFirst]
       : [{ ...accountSettings(first, environment), container }, afterContainer];
-  const prefixes = new Set(prefix === undefined ? [folderPrefixOf(typed), typed] : [prefix]);
+  // Some services refuse even to look into a folder named ".", which would end the search.
+  const meanings =
+    listablePrefix(typed) === typed ? [folderPrefixOf(typed), typed] : [typed, folderPrefixOf(typed)];
+  const prefixes = new Set(prefix === undefined ? meanings : [prefix]);
   const readings = [...prefixes].map((one) => readInput(driverConfig, { ...settings, prefix: one }));
   const configs = readings.flatMap((read) => (read.fault === null ? [read.data] : []));
   const fault = readings[0]?.fault;

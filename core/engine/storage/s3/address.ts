@@ -46,3 +46,9 @@ export function styleBefore({ bucket, endpoint }: Omit<Named, "addressingStyle">
     addressOf({ bucket, endpoint, addressingStyle: "auto" }).endpoint === endpoint.replace(/\/$/, "");
   return isAsTyped ? "auto" : "path";
 }
+
+/**
+ * The prefix to ask for in a listing. MinIO stores `.snapkeep-database/…`, but refuses to list `.`, which it takes for a
+ * whole name. The listing can then have other names, too.
+ */
+export const listablePrefix = (prefix: string): string => prefix.replace(/(?<=^|[/\\])\s*\.\.?$/, "");

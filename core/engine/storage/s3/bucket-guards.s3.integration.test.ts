@@ -147,6 +147,14 @@ it.each([
   expect(await Readable.from(driver.list()).toArray()).toMatchObject(listed);
 });
 
+it("a prefix that ends in a dot lists only its own names, also among the hidden ones", async () => {
+  const { bucket, driver } = await openBucket({ prefix: "." });
+  for (const name of [".one", "stranger"]) await s3.put(bucket, name, Buffer.from("x"));
+  expect(await Readable.from(driver.list()).toArray()).toMatchObject([{ name: "one" }]);
+  await s3.hide(bucket);
+  expect(await hiddenIn(driver, "")).toMatchObject([{ name: "one" }]);
+});
+
 const hiddenIn = (driver: Awaited<ReturnType<typeof openDriver>>, start: string) =>
   Readable.from(driver.versions?.listHidden(start) ?? []).toArray();
 

@@ -4,6 +4,7 @@ import {
   type S3Client,
 } from "@aws-sdk/client-s3";
 import type { HiddenObject } from "../contract.ts";
+import { listablePrefix } from "./address.ts";
 
 /**
  * Lists the last version of each deleted name. S3 lists the versions of a name together and newest first, also across
@@ -14,13 +15,13 @@ export async function* listHidden(
   { Bucket, prefix, signal }: { Bucket: string; prefix: string; signal: AbortSignal },
   start: string,
 ): AsyncGenerator<HiddenObject> {
-  let request: ListObjectVersionsCommandInput = { Bucket, Prefix: `${prefix}${start}` };
+  let request: ListObjectVersionsCommandInput = { Bucket, Prefix: listablePrefix(`${prefix}${start}`) };
   let previousKey: string | null = null;
   for (;;) {
     const page = await client.send(new ListObjectVersionsCommand(request), { abortSignal: signal });
     for (const { Key = "", VersionId, IsLatest, Size = 0, LastModified = new Date(0) } of page.Versions ??
       []) {
-      if (Key !== previousKey && IsLatest === false && VersionId !== undefined)
+      if (Key.startsWith(prefix) && Key !== previousKey && IsLatest === false && VersionId !== undefined)
         yield { name: Key.slice(prefix.length), version: VersionId, bytes: Size, changedAt: LastModified };
       previousKey = Key;
     }

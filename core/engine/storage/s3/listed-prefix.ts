@@ -1,4 +1,5 @@
 import { HeadObjectCommand, ListObjectsV2Command, type S3Client } from "@aws-sdk/client-s3";
+import { listablePrefix } from "./address.ts";
 
 type Where = { Bucket: string; prefix: string; signal: AbortSignal };
 
@@ -11,12 +12,14 @@ export async function findListedPrefix(client: S3Client, { Bucket, prefix, signa
   const bare = prefix.replace(/^\/+/, "");
   if (bare === prefix) return prefix;
   const untilStopped = { abortSignal: signal };
-  const firstIn = async (Prefix: string) =>
-    (await client.send(new ListObjectsV2Command({ Bucket, Prefix, MaxKeys: 1 }), untilStopped)).Contents?.[0];
+  const firstIn = async (start: string) => {
+    const request = new ListObjectsV2Command({ Bucket, Prefix: listablePrefix(start), MaxKeys: 1 });
+    return (await client.send(request, untilStopped)).Contents?.[0];
+  };
   if ((await firstIn(prefix))?.Key?.startsWith(prefix)) return prefix;
   try {
     const listed = await firstIn(bare);
-    if (listed?.Key === undefined) return prefix;
+    if (!listed?.Key?.startsWith(bare)) return prefix;
     const Key = `${prefix}${listed.Key.slice(bare.length)}`;
     const { ETag } = await client.send(new HeadObjectCommand({ Bucket, Key }), untilStopped);
     return ETag === listed.ETag ? bare : prefix;

@@ -2,6 +2,7 @@ import { ListObjectsV2Command } from "@aws-sdk/client-s3";
 import { z } from "zod";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { DriverConfig } from "../contract.ts";
+import { listablePrefix } from "./address.ts";
 import { connect } from "./connect.ts";
 import { explained } from "./explained.ts";
 
@@ -22,7 +23,9 @@ export async function findRegion(
 ): Promise<string> {
   const client = connect(config, targets);
   try {
-    await client.send(new ListObjectsV2Command({ Bucket: config.bucket, Prefix: config.prefix, MaxKeys: 1 }));
+    await client.send(
+      new ListObjectsV2Command({ Bucket: config.bucket, Prefix: listablePrefix(config.prefix), MaxKeys: 1 }),
+    );
     return config.region;
   } catch (error) {
     const named = namedRegion.safeParse(error).data ?? config.region;
