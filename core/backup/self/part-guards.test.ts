@@ -9,11 +9,13 @@ import { createFolderDriver } from "#core/engine/storage/folder-driver.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
+import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { repack } from "#testing/data/backup-parts.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { chooseSeries, type SeriesChoice } from "./choose-series.ts";
 import { createDataFolder, type NewFiles } from "./create-data-folder.ts";
+import { findBackups } from "./find-backups.ts";
 import { databaseName, keyName, sumsName } from "./held.ts";
 import { readDatabase, readFiles } from "./read-series.ts";
 import { restoreBackup } from "./restore.ts";
@@ -28,7 +30,6 @@ import {
   signatureName,
   signatureOf,
 } from "./series.ts";
-import { listWithHidden } from "./with-hidden.ts";
 import { isComplete } from "./write-series.ts";
 
 /** How a part differs from one that Snapkeep writes. `replaced` files change after it was signed. */
@@ -172,9 +173,9 @@ const laterId = newSeries(new Date("2030-01-02T00:00:00Z"), {
 async function restoreChosen({ parts = [{}], objects, choice, settings, writeFault }: BackupChange) {
   const packed: Record<string, Buffer> = {};
   for (const [at, change] of parts.entries()) packed[partName(id, at, false)] = await pack(at, change);
-  const driver = createFolderDriver(folderWith({ ...packed, ...objects }), new AbortController().signal);
+  const config = { kind: "folder", path: folderWith({ ...packed, ...objects }) } as const;
   const env = readEnv({ SNAPKEEP_DATA: folderWith({}), SNAPKEEP_SECRET: secret, ...settings });
-  const contents = { ...(await listWithHidden(driver)), where: "The disk" };
+  const contents = await findBackups([config], createTargetPolicy(false));
   const chosen = await chooseSeries(contents, { env, identities: [], onBytes: () => {}, ...choice });
   const { backup } = await createDataFolder({ env, withArchives: false }, (newFiles) => {
     const write: NewFiles["write"] = async (name, content) => {
