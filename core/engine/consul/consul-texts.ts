@@ -39,6 +39,8 @@ const texts = {
   /** The policy, role, binding rule, query or intention that an update names doesn't exist. */
   nothingToUpdate: /^cannot (?:find|modify non-existent)/i,
   configEntryNotFound: /^config entry not found/i,
+  /** The agent or its server is older than this kind, so entries of it may still exist. */
+  unknownConfigKind: /invalid config entry kind/i,
   connectDisabled: /Connect must be enabled/i,
   queryNotFound: /query not found/i,
   linkedPolicyNotFound: /no such ACL policy/i,

@@ -61,6 +61,7 @@ const texts: Record<ConsulText, string[]> = {
   indexStale: ['failed to set key "shop/a", index is stale'],
   nothingToUpdate: ["cannot find policy 0f6c1a52", "Cannot modify non-existent prepared query: '0f6c1a52'"],
   configEntryNotFound: ['Config entry not found for "service-defaults" / "web"'],
+  unknownConfigKind: ["invalid config entry kind: service-intentions"],
   connectDisabled: ["Connect must be enabled in order to use this endpoint"],
   queryNotFound: ["Query not found"],
   linkedPolicyNotFound: ['No such ACL policy with name "nobody"'],

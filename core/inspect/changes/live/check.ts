@@ -12,7 +12,7 @@ import type { LiveNames } from "../losses/missing-parts.ts";
 import type { LossStore, Taken } from "../losses/store.ts";
 import { kindWords } from "../names.ts";
 import type { Search } from "../search/search.ts";
-import { findWanted, type Wanted } from "./lists.ts";
+import { findWanted, type ListedKind, type Wanted } from "./lists.ts";
 import { type Listings, readNames } from "./read-names.ts";
 
 export type CheckDeps = IndexDeps & {
@@ -43,6 +43,11 @@ export const emptyMemory = (): Memory => ({
 /** `restored`: Snapkeep has just written to the datacenter. */
 export type Occasion = "due" | "watched" | "restored";
 export type Outcome = Omit<LiveCheck, "checkedAt">;
+
+const deniedText = (kinds: ListedKind[]): string =>
+  `The ACL token isn't allowed to read all ${kindWords(kinds)}, so a deletion only shows in the next snapshot. Give the token the policy from the docs, or turn off “Check for deletions between snapshots” for this cluster.`;
+const tooOldText =
+  "Consul doesn't know a type of config entry that a snapshot has, so a deleted config entry only shows in the next snapshot. Check the Consul versions of the servers, and of the agent that Snapkeep connects to.";
 
 const fine = { keys: null, problem: null, notChecked: [] };
 
@@ -98,7 +103,7 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
     }
     const { basis } = memory;
     if (troubleOf(dc) !== null) throw inTrouble(dc);
-    memory.listings = await readNames({
+    const { listings, isTooOld } = await readNames({
       datacenter: dc.datacenter,
       wanted: basis.wanted,
       before: memory.listings,
@@ -108,6 +113,7 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
       needsNames: occasion === "watched" || !memory.judged,
       asksLeader: occasion === "restored",
     });
+    memory.listings = listings;
     memory.listedAfter = latest.id;
     const seen = [...memory.listings].map(([kind, { digest }]) => `${kind} ${digest}`).join();
     if (memory.judged !== seen && !isRestored())
@@ -117,8 +123,13 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
     const notChecked = [...basis.wanted.keys()].filter((kind) => !memory.listings.has(kind));
     const keys = memory.listings.get("kv")?.count ?? null;
     if (notChecked.length === 0) return { ...fine, keys, state: "checked" };
-    const problem = `The ACL token isn't allowed to read all ${kindWords(notChecked)}, so a deletion only shows in the next snapshot. Give the token the policy from the docs, or turn off “Check for deletions between snapshots” for this cluster.`;
-    return { state: "partial", keys, problem, notChecked };
+    const denied = notChecked.filter((kind) => !(isTooOld && kind === "config-entry"));
+    return {
+      state: "partial",
+      keys,
+      problem: denied.length > 0 ? deniedText(denied) : tooOldText,
+      notChecked,
+    };
   };
 }
 

@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { createNameSet, type NameSet } from "#core/engine/archive/changes/index.ts";
 import {
   type ConsulClient,
+  consulSays,
   type ListRequest,
   openStaleList,
   readFullyReadable,
@@ -34,10 +35,11 @@ const leader = Number.POSITIVE_INFINITY;
 const isDenied = (error: unknown): boolean => isAppError(error) && error.code === "consul_denied";
 
 /**
- * Reads the names in a datacenter. The result lacks every list that the token may not see in full.
- * @throws AppError if Consul doesn't respond, or responds with another error than a denied permission.
+ * Reads the names in a datacenter. The result lacks every list that the token may not see in full, and the config entries
+ * if `isTooOld`: Consul doesn't know one of their kinds, as after a downgrade.
+ * @throws AppError if Consul doesn't respond, or responds with any other error.
  */
-export async function readNames(reading: Reading): Promise<Listings> {
+export async function readNames(reading: Reading): Promise<{ listings: Listings; isTooOld: boolean }> {
   const { client, datacenter, wanted, before } = reading;
   const readable = async () => {
     const resources = await reading.turn.waitFor(readFullyReadable(client, datacenter));
@@ -45,21 +47,24 @@ export async function readNames(reading: Reading): Promise<Listings> {
   };
   const couldRead = await readable();
   const found = new Map<ListedKind, Listed>();
+  let isTooOld = false;
   for (const [kind, { paths, leastIndex }] of wanted) {
     if (!couldRead(kind)) continue;
     const least = reading.asksLeader ? leader : Math.max(leastIndex, before.get(kind)?.index ?? 0);
     const request = { datacenter, leastIndex: least, signal: reading.signal };
     const read = kind === "kv" ? readKeys(reading, request) : readRecords(reading, kind, paths, request);
     const listed = await read.catch((error: unknown) => {
-      if (isDenied(error)) return null;
-      throw error;
+      if (consulSays("unknownConfigKind", error)) isTooOld = true;
+      else if (!isDenied(error)) throw error;
+      return null;
     });
     if (listed !== null) found.set(kind, listed);
   }
-  if ([...found].every(([kind, { digest }]) => before.get(kind)?.digest === digest)) return found;
+  if ([...found].every(([kind, { digest }]) => before.get(kind)?.digest === digest))
+    return { listings: found, isTooOld };
   // The token may have lost a permission while the lists were read.
   const canRead = await readable();
-  return new Map([...found].filter(([kind]) => canRead(kind)));
+  return { listings: new Map([...found].filter(([kind]) => canRead(kind))), isTooOld };
 }
 
 async function openList({ client, turn }: Reading, path: string, request: ListRequest) {

@@ -77,3 +77,15 @@ it("doesn't take a gateway's 404 for a datacenter without keys", async () => {
   await fixture.proxy.use({ kind: "answer-at-once", status: 404, text: "" }, { path: "/v1/kv/" });
   expect(await check()).toMatchObject({ check: { state: "failed" }, losses: [] });
 });
+
+it("still checks the keys if Consul doesn't know a kind of config entry", async () => {
+  await allow(all);
+  await fixture.proxy.clear();
+  const text = "invalid config entry kind: service-defaults";
+  await fixture.proxy.use({ kind: "answer-at-once", status: 500, text }, { path: "/v1/config/" });
+  const problem = expect.stringContaining("Check the Consul versions");
+  expect(await check()).toMatchObject({
+    check: { state: "partial", keys: expect.any(Number), notChecked: ["config-entry"], problem },
+    losses: [],
+  });
+});
