@@ -21,7 +21,8 @@ export const otherCaCode = "ERR_TLS_OTHER_CA";
 const causes = [
   {
     problem: "plain",
-    said: /WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG|HTTP_REQUEST|UNKNOWN_PROTOCOL/,
+    // If a write fails, the code is EPROTO, and only the text has the reason.
+    said: /WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG|HTTP_REQUEST|UNKNOWN_PROTOCOL|wrong version number|packet length too long/,
     what: "this port doesn't use TLS",
   },
   { problem: "expired", said: /CERT_HAS_EXPIRED/, what: "the server's certificate has expired" },
@@ -97,7 +98,7 @@ export function readTlsFault(fault: TlsFault): TlsReading | null {
   if (code === "ERR_TLS_CERT_ALTNAME_INVALID") return otherName(fault);
   const cause = causes.find(({ said }) => said.test(code) || said.test(text));
   if (cause !== undefined) return { problem: cause.problem, what: cause.what, names: [] };
-  if (!tlsCode.test(code) && !/certificate|self.signed|wrong version number/i.test(text)) return null;
+  if (!tlsCode.test(code) && !/certificate|self.signed/i.test(text)) return null;
   const reason = typeof fault.reason === "string" ? fault.reason : text;
   return { problem: "other", what: cleanText(reason) || code, names: [] };
 }

@@ -334,4 +334,12 @@ describe("a bucket", () => {
     const id = await add(config(change));
     await expect(snapkeep.execute("copies.test", { id })).rejects.toThrow(words);
   });
+
+  it.each([
+    ["has a folder", (url: string) => `${url}/consul-backups/prod`, /Can't list .* If the endpoint contains/],
+    ["lacks its http://", (url: string) => new URL(url).host, /This port doesn't use TLS/],
+  ])("whose endpoint %s fails its test, and says why", async (_, typed, words) => {
+    const tried = { name: "far", config: config({ endpoint: typed(s3.endpoint) }) };
+    await expect(snapkeep.execute("copies.tryDestination", tried)).rejects.toThrow(words);
+  });
 });

@@ -70,4 +70,6 @@ export async function tryDriver(
   await driver.check?.();
   const stored = await copyTo(deletion, driver, copy, Readable.from([content]), { lock: "day" });
   await deletion.removeTrial(driver, objectName, stored);
+  // A restore finds its files in a listing, which can fail where everything else works.
+  await Readable.from(driver.list(objectName)).toArray();
 }

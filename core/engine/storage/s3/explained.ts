@@ -35,6 +35,12 @@ const lockedName = /^FileImmutable$/;
 const lockedText = /protected by object lock|retention policy/i;
 const lockedWords = "The object is locked. Nobody can change or delete it until its retention period ends.";
 
+/** A service that reads the endpoint's path as the bucket stores objects, but takes a listing for the name of one. */
+const listedAsObject =
+  "The service responded with NoSuchKey. If the endpoint contains a bucket or a folder, enter those as the bucket and the prefix instead.";
+const adviceFor = (name: string, verb: string): string | undefined =>
+  name === "NoSuchKey" && verb.startsWith("list") ? listedAsObject : advice[name];
+
 /** Stands for the endpoint that the SDK derives from the region. */
 const awsEndpoint = "https://s3.amazonaws.com";
 
@@ -45,7 +51,7 @@ export function explained(error: unknown, verb: string, config: Access, proxies:
   const { name = "", message = String(error) } = error instanceof Error ? error : {};
   const isLocked =
     lockedName.test(name) || lockedText.test(`${message} ${Reflect.get(Object(error), "Details")}`);
-  const explanation = isLocked ? lockedWords : (advice[name] ?? connectionWords(error));
+  const explanation = isLocked ? lockedWords : (adviceFor(name, verb) ?? connectionWords(error));
   const help = proxyHelp(proxies, config.endpoint || awsEndpoint, error);
   return foreignFailure(
     {
