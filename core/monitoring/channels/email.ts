@@ -10,6 +10,7 @@ import { foreignFailure, withoutSecrets } from "#core/kernel/foreign-text.ts";
 import { connectionFault } from "#core/kernel/network-faults.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { literalAddress, type TargetPolicy } from "#core/kernel/target-policy.ts";
+import { readTlsFault } from "#core/kernel/tls-faults.ts";
 import { noteOtherCa, secureContextOf } from "#core/kernel/trust.ts";
 import { mailboxesIn } from "./mailboxes.ts";
 import { headline, lines, linkLines, type Message, type Try } from "./message.ts";
@@ -129,10 +130,16 @@ function refusedIn(
   return `${host} refused ${sent.rejected.map(String).join(", ")}. ${sentence(why)}`.trim();
 }
 
-function failed({ host, password }: EmailConfig, cause: unknown, ca: string | undefined): AppError {
+function failed(config: EmailConfig, cause: unknown, ca: string | undefined): AppError {
+  const { host, port, encryption, password } = config;
   const { originalCode, code, message, responseCode } = cause as SmtpFault;
   // The library puts a code of its own over that of the network.
   const fault = { ...(cause as SmtpFault), message, code: originalCode ?? code };
+  // The usual advice, to connect without TLS, would expose the password on a port that offers STARTTLS.
+  if (encryption === "tls" && readTlsFault(fault)?.problem === "plain")
+    return conflict(
+      `${host} doesn't use TLS from the start on port ${port}. Set the encryption to STARTTLS, or use port 465 with TLS.`,
+    );
   noteOtherCa(fault, ca);
   const why = responseCode === undefined ? connectionFault(fault) : null;
   const isOver = responseCode !== undefined || settled.has(code ?? "");

@@ -226,6 +226,12 @@ describe("email", () => {
     expect(await said(to(587, { encryption: "starttls" }))).not.toContain("greeting");
   });
 
+  it("advises STARTTLS if a port doesn't start with TLS", async () => {
+    expect(await said(to(await mailServer({}), { encryption: "tls" }))).toMatch(
+      /doesn't use TLS from the start on port \d+\. Set the encryption to STARTTLS/,
+    );
+  });
+
   it("has the same Message-ID at each try", async () => {
     const ids: (string | undefined)[] = [];
     const port = await mailServer({
