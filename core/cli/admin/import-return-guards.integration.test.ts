@@ -148,6 +148,7 @@ it("a returned archive displaces nothing, and is held until it is released", asy
 it("says if an archive hasn't returned to a datacenter", async () => {
   const { result } = await importNewer({ older: takenWith({ ID: "server-9" }) });
   expect(result.errors).toContain("The datacenter of 1 archive is unknown");
+  expect(result.errors).toMatch(new RegExp(`Without a datacenter:\\n  .*${id}\\.snap\\n$`));
 });
 
 it.each([

@@ -46,7 +46,7 @@ async function importArchives(local: LocalRuntime, options: ImportOptions, io: C
   const files = await filesInFolder(options.source);
   const cluster = await clusterOf(local, options.cluster);
   const counts = { imported: 0, known: 0, bad: 0, unreadable: 0, other: 0 };
-  let unassignedCount = 0;
+  const unassigned: string[] = [];
   await local.importing(async (store) => {
     for (const folderFile of files) {
       const { file } = folderFile;
@@ -54,7 +54,7 @@ async function importArchives(local: LocalRuntime, options: ImportOptions, io: C
       const onBytes = (bytes: number) => io.progress.add(folderFile.name, bytes, folderFile.bytes);
       const results = importFile(folderFile, async (name, content) => {
         const stored = await store({ file, name, isInStore, cluster, onBytes }, content);
-        if (isInStore && stored.kind !== "bad" && !stored.hasCluster) unassignedCount += 1;
+        if (isInStore && stored.kind !== "bad" && !stored.hasCluster) unassigned.push(file);
         return stored;
       });
       for await (const result of results) {
@@ -69,22 +69,25 @@ async function importArchives(local: LocalRuntime, options: ImportOptions, io: C
     }
   });
   if (options.format === "text") await io.out.write(`${summaryText(counts)}\n`);
-  if (counts.imported + unassignedCount > 0 && cluster?.clusterId === null)
+  if (counts.imported + unassigned.length > 0 && cluster?.clusterId === null)
     await complain(
       io,
       `No cluster named ${visible(cluster.clusterName)}. ${counts.imported > 0 ? "The snapshots get this name, but no cluster's retention or destinations apply to them." : "Connect it, and import again."}`,
     );
-  if (unassignedCount > 0 && cluster === null)
-    await complain(
-      io,
-      `The datacenter of ${countOf(unassignedCount, "archive")} is unknown, so no datacenter offers ${unassignedCount === 1 ? "it" : "them"} for a restore. Connect each cluster, take a snapshot, and import again. If a cluster has new servers, import its files with --cluster.`,
-    );
+  if (unassigned.length > 0 && cluster === null) await complain(io, unassignedText(unassigned));
   if (counts.bad + counts.unreadable > 0) return exitCodes.found;
   if (counts.imported + counts.known > 0) return exitCodes.fine;
   await complain(io, `No Consul snapshot found in ${visible(options.source)}.`);
   // A nightly job can find its folder empty. A file that the user has named was meant to be an archive.
   return (await stat(options.source)).isDirectory() ? exitCodes.fine : exitCodes.found;
 }
+
+/** Names the files, because `--cluster` for the whole folder would also assign those of other clusters. */
+const unassignedText = (files: readonly string[]): string =>
+  [
+    `The datacenter of ${countOf(files.length, "archive")} is unknown, so no datacenter offers ${files.length === 1 ? "it" : "them"} for a restore. Connect each cluster, take a snapshot, and import again. If a cluster has new servers, import each of its files with --cluster, not the whole folder. To see a file's servers, run tar -xzOf FILE meta.json. Without a datacenter:`,
+    ...files.map((file) => `  ${visible(file)}`),
+  ].join("\n");
 
 /** Compares inodes, so that links and mounts don't matter. */
 async function isSameFolder(folder: string, otherFolder: string): Promise<boolean> {
