@@ -8,8 +8,6 @@ import { serverEnvironment, serverFlags } from "./server-flags.mjs";
 import { lastLines } from "./text.mjs";
 import { Trouble } from "./trouble.mjs";
 
-const startTimeoutMs = 60_000;
-
 function canConnect(port, host) {
   return new Promise((resolve) => {
     const socket = createConnection({ port, host }, () => {
@@ -64,15 +62,10 @@ export async function startSnapkeep({
   void server.ended.then((end) => {
     deaths.push(end);
   });
-  const giveUpAt = Date.now() + startTimeoutMs;
+  // There is no time limit: on a busy host, giving up would throw away minutes of building and playing the story.
   while ((setupToken === null && !isSetUp) || !(await canConnect(port, host))) {
     for (const { output } of deaths)
       throw new Trouble(`${lastLines(output, 20)}\n\nSnapkeep exited during startup.`);
-    if (Date.now() > giveUpAt) {
-      throw new Trouble(
-        `Snapkeep was not ready after ${startTimeoutMs / 1_000} s (no setup token, or no port).`,
-      );
-    }
     await sleep(100);
   }
   return { server, setupToken };
