@@ -33,9 +33,11 @@ function rowOf(situation: FullSituation): FleetRow {
 
 const gapsOf = ({ facts }: FleetRow): number => facts.filter(({ state }) => state === "gap").length;
 
-/** Saved alerts follow a new snapshot with a delay, in which they would contradict the row of their datacenter. */
+/** Saved alerts follow a snapshot or restore with a delay, in which they would contradict the row of their datacenter. */
 function isOutdated({ condition }: AlertView, situation: FullSituation | undefined): boolean {
   if (!situation?.lastGood) return false;
+  if (condition === "loss" || condition === "removal")
+    return situation.live.large === null && situation.live.losses.length === 0;
   const { overdueMs } = conditionOf(situation.health, situation.lastGood.takenAt, situation.nowMs);
   return condition === "no-snapshot" || (condition === "overdue" && overdueMs === null);
 }

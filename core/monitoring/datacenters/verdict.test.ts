@@ -300,20 +300,24 @@ it.each([
   expect(sentence.includes("last complete snapshot")).toBe(pick === "complete");
 });
 
-it.each([
+it.each<[string, string | null, number, Situation?]>([
   ["no-snapshot", null, 1],
   ["no-snapshot", at("03:13"), 0],
   ["overdue", null, 1],
   ["overdue", at("00:00"), 1],
   ["overdue", at("03:13"), 0],
   ["failing", at("03:13"), 1],
+  ["loss", at("03:13"), 0],
+  ["loss", at("03:13"), 1, live({ losses: [lossOf(keys)] })],
+  ["removal", at("03:13"), 0],
+  ["removal", at("03:13"), 1, live({ large })],
 ])(
   "with the alert %s and a good snapshot from %s, the overview has %i groups",
-  (condition, takenAt, count) => {
+  (condition, takenAt, count, situation = fine) => {
     const lastGood = takenAt === null ? null : { id: "s-1", takenAt, archiveBytes: 1 };
     const situations = [
       {
-        ...fine,
+        ...situation,
         facts: [],
         lastGood,
         lastGoodForPrograms: lastGood,
