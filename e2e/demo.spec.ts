@@ -40,7 +40,7 @@ async function restoreWithTwoClicks(page: Page, demo: Demo): Promise<void> {
   await expect(tryItOf(page)).toContainText("clock that jumps");
   expect((await tryItOf(page).boundingBox())?.height).toBeLessThan(48);
   await expectStatuses(page, { dc1: "loss", dc2: "protected" });
-  expect(demo.output()).toContain("Alert: dc1 is missing 30 keys.");
+  await expect.poll(demo.output).toContain("Alert: dc1 is missing 30 keys.");
   await tryItOf(page).getByRole("button", { name: "Restore it…" }).click();
   await page.getByRole("button", { name: "Restore 30 keys in dc1" }).click();
   await expect(page.getByRole("heading", { name: "30 keys restored in dc1" })).toBeVisible();

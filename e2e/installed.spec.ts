@@ -71,8 +71,8 @@ test("the npm package, installed offline by an unprivileged user, takes and dril
   const head = (await run("git", ["rev-parse", "--short=12", "HEAD"])).stdout.trim();
   expect((await run(command, ["--version"], installed)).stdout).toContain(`+${head}`);
   const demo = await startDemo({ ...as, cwd: home, env: installed.env }, [command, "demo"]);
+  await expect.poll(demo.output).toContain("Alert: dc1 is missing 30 keys.");
   await demo.stop();
-  expect(demo.output()).toContain("Alert: dc1 is missing 30 keys.");
 
   const args = [command, "serve"];
   const snapkeep = await startSnapkeep(
