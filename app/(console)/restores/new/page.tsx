@@ -1,5 +1,6 @@
 import type { Metadata } from "next";
 import { redirect } from "next/navigation";
+import { clustersQuery } from "#app/_client/cluster-queries.ts";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
 import { Prefetch, prefetched } from "#app/_server/prefetch.tsx";
@@ -16,6 +17,7 @@ export default async function NewRestorePage(props: Search) {
   const { snapshot, preflight, cluster, datacenter, servers } = await readUrl(newRestoreParams, props);
   if (snapshot === null && preflight === null) return chooseFirst(cluster, datacenter, servers === "new");
   const queries = [
+    clustersQuery,
     ...(snapshot === null
       ? []
       : [
