@@ -104,8 +104,12 @@ describe("a copy that only the destination's own rules keep", () => {
     expect(await fixture.snapkeep.snapshotRow(snapshotId)).toMatchObject({ state: "verified" });
   });
 
-  it("is reported for a week when it is lost", async () => {
-    const { fixture, left } = await fixtureWithOne();
+  it("is reported for a week when it is lost after retention deleted its snapshot", async () => {
+    const fixture = await newFixture({ rules: { last: 5 } });
+    const [left = "", latest] = await fixture.take(2);
+    await fixture.snapkeep.execute("retention.save", { clusterId: "c-environment", last: 1 });
+    for (let day = 0; day < 3; day += 1) await fixture.pass(dayMs);
+    expect(await fixture.snapkeep.listRows()).toMatchObject([{ id: latest }]);
     rmSync(fileOf(fixture, left));
     for (let day = 0; day < 7; day += 1) await fixture.pass(dayMs);
     expect(await fixture.alerts()).toEqual([expect.stringContaining("can't be used")]);
