@@ -145,7 +145,8 @@ export function createSummaries(deps: SummariesDeps) {
   async function countWatched(): Promise<void> {
     const { since } = usualPeriod(new Date(clock.nowMs()));
     for (const { id, watchedFolders } of await clusters.list())
-      if (watchedFolders.length > 0) await store.countAlso(id, watchedPrefixes(watchedFolders).map(folderName), since);
+      if (watchedFolders.length > 0)
+        await store.countAlso(id, watchedPrefixes(watchedFolders).map(folderName), since);
   }
 
   async function compareAll(): Promise<void> {
