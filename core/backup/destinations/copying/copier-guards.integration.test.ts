@@ -34,7 +34,7 @@ async function openFixture({ isRehearsal = false } = {}) {
   const around = (whole: RemovableDriver): RemovableDriver => ({
     ...whole,
     async *list(prefix) {
-      if (prefix === undefined) await hooks.beforeListing();
+      if (!prefix) await hooks.beforeListing();
       yield* whole.list(prefix);
     },
   });
