@@ -117,6 +117,7 @@ async function checkMachine(size) {
   checkNode();
   if (!(await isThere("curl", ["--version"])))
     throw new Trouble("The bench needs curl, which isn't installed.");
+  /** @type {{ bavail: number, bsize: number, frsize?: number }} */
   const { bavail, bsize, frsize } = statfsSync(os.tmpdir());
   const gigabytes = (bytes) => (bytes / 1e9).toFixed(0);
   if (bavail * (frsize || bsize) >= size.diskBytes) return;

@@ -92,6 +92,7 @@ function existingParent(folder) {
 }
 
 async function checkDisk(dataFolder) {
+  /** @type {{ bavail: number, bsize: number, frsize?: number }} */
   const { bavail, bsize, frsize } = await fs.statfs(existingParent(dataFolder));
   const freeBytes = bavail * (frsize || bsize);
   const text = `${(freeBytes / 1e9).toFixed(1)} GB free`;

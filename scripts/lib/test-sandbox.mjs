@@ -34,6 +34,7 @@ function fastestFolder() {
   const mounts = readFileSync("/proc/self/mounts", "utf8").split("\n");
   const mount = mounts.findLast((line) => line.includes(` ${memoryFolder} tmpfs rw`));
   if (mount === undefined || mount.includes("noexec")) return tmpdir();
+  /** @type {{ bavail: number, bsize: number, frsize?: number }} */
   const { bavail, bsize, frsize } = statfsSync(memoryFolder);
   return bavail * (frsize || bsize) >= memoryBytesMin ? memoryFolder : tmpdir();
 }

@@ -28,6 +28,7 @@ export function copyToRun(app, dataFolder) {
   const remove = () => folder !== "" && rmSync(folder, { recursive: true, force: true });
   try {
     mkdirSync(dataFolder, { recursive: true, mode: 0o700 });
+    /** @type {{ bavail: number, bsize: number, frsize?: number }} */
     const { bavail, bsize, frsize } = statfsSync(dataFolder);
     if (bavail * (frsize || bsize) < freeBytesMin) return inPlace;
     folder = mkdtempSync(path.join(path.resolve(dataFolder), prefix));
