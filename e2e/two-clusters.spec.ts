@@ -243,7 +243,6 @@ test("a copy of a snapshot that Snapkeep took keeps the target's backups going",
   const created = await callConsul(target, "PUT", "/v1/acl/token", { Policies: policies });
   const token = z.object({ SecretID: z.string() }).parse(created).SecretID;
   const connection = { name: "staging", addresses: [stagingProxy.address], token };
-  await page.getByRole("button", { name: "End monitoring" }).click();
   await send(page, "put", `/clusters/${stagingId}`, connection);
 
   await page.goto(`/snapshots/${productionSnapshotId}`);
