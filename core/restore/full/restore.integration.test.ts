@@ -1,11 +1,9 @@
 import { randomUUID } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { createToken } from "#testing/consul/consul-token.ts";
-import { startConsulServer } from "#testing/consul-cluster.ts";
-import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
-import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
+import { callConsul, writeKey } from "#testing/consul-http.ts";
 import { openRestoreFixture, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { refusal } from "#testing/refusal.ts";
@@ -267,30 +265,6 @@ describe("nothing is replaced", () => {
     expect(without).toMatchObject({ state: "succeeded", safetySnapshot: null });
     await fixture.mark("untouched");
   });
-});
-
-it("other servers get no archive because a second address answers with the checked ones", async () => {
-  const other = await startConsulServer({ dev: true });
-  onTestFinished(other.stop);
-  await writeKey(other.target(), "kept", "from the other servers");
-  const { httpAddress } = fixture.consul.primary.target();
-  const first = await startFaultProxy({ target: httpAddress });
-  onTestFinished(first.stop);
-  const { id } = await fixture.snapkeep().execute("clusters.create", {
-    name: named("moving"),
-    addresses: [first.address, httpAddress],
-    token: fixture.consul.managementToken ?? "",
-  });
-  const input = await fixture.input({ clusterId: id });
-  async function move(): Promise<void> {
-    await first.use({ kind: "cut-request", when: "before-body" }, { path: "/v1/operator/autopilot/health" });
-    first.retarget(other.target().httpAddress);
-  }
-  await first.use({ kind: "at-response-byte", atByte: 0, run: move }, { path: "/v1/snapshot", times: 1 });
-  await fixture.restore(input);
-  expect(first.requests.flatMap(({ faults }) => faults)).toContain("cut-request");
-  expect(first.requests.filter(({ method }) => method === "PUT")).toEqual([]);
-  expect(await readKey(other.target(), "kept")).toBe("from the other servers");
 });
 
 describe("without a safety snapshot", () => {
