@@ -21,6 +21,7 @@ it.each([
   ["0dbe5e9", 11, rotatedKey],
   ["4f6e1b4", 8, rotatedKey],
   ["4ff0517", 8, rotatedKey],
+  ["ea169f9", 8, rotatedKey],
 ])("the data folder of the release %s is rotated, and still verifies", async (release, secrets, oldKey) => {
   const folder = makeTempFolder("snapkeep-released-");
   onTestFinished(() => removeTempFolder(folder));
