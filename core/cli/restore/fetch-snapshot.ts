@@ -3,8 +3,9 @@ import { type VerifyReport, verifyArchive } from "#core/engine/archive/index.ts"
 import { createTransfer, explainSilence, fromFault } from "#core/engine/consul/index.ts";
 import { serversIn } from "#core/kernel/consul-servers.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { assertForwarded } from "#core/platform/clusters/index.ts";
 import { isWriteError, unwritableText } from "../new-file.ts";
-import { assertForwarded, type RestoreTarget } from "./target.ts";
+import type { RestoreTarget } from "./target.ts";
 
 /**
  * Requests a snapshot from the leader and writes it into a new file that only this user can read.

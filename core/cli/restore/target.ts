@@ -10,12 +10,11 @@ import {
   renewedConnectionFromEnv,
   tokenHelp,
 } from "#core/engine/consul/index.ts";
-import type { Servers } from "#core/kernel/consul-servers.ts";
 import { type Env, readEnv } from "#core/kernel/env.ts";
 import { AppError, isAppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
-import { createRoutingCheck, readAnsweringServers } from "#core/platform/clusters/index.ts";
+import { assertForwarded, readAnsweringServers } from "#core/platform/clusters/index.ts";
 import { readEnvOf } from "../archive-file.ts";
 import { UsageError } from "../exit.ts";
 
@@ -80,15 +79,6 @@ export async function openTarget(dcName: string | null, { isRestoring = true } =
 
 const noLeaderText =
   "No cluster leader. Consul can't restore without one. Start enough of its servers to elect a leader first.";
-
-/** @throws AppError if these servers are those of the agent's own datacenter, and the target is another one. */
-export async function assertForwarded(
-  { client, address, datacenter }: Pick<RestoreTarget, "client" | "address" | "datacenter">,
-  servers: Servers,
-): Promise<void> {
-  const problem = await createRoutingCheck(client, address).problemOf(datacenter, servers);
-  if (problem !== null) throw new AppError({ code: "consul_error", userMessage: problem });
-}
 
 /** Checked in advance, because after the first byte a refusal proves nothing. */
 async function assertMayRestore(client: ConsulClient): Promise<void> {

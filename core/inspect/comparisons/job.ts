@@ -111,18 +111,19 @@ export function createComparisonJob({ snapshots, clusters, log, live, results }:
     subject: AuditSubject | null,
   ): Promise<void> {
     const { id, progress: entry } = job;
-    const end = await compare(job, asked).then(
-      (text) => ({ outcome: "ok" as const, text }),
+    const { failure, ...end } = await compare(job, asked).then(
+      (text) => ({ outcome: "ok" as const, text, failure: null }),
       async (error: unknown) => {
         log.warn({ comparisonId: id, err: error }, "a comparison failed");
         if (isAppError(error) && error.code === "archive_invalid")
           for (const side of [asked.input.a, asked.input.b])
             if ("snapshotId" in side) await snapshots.recheckArchive(side.snapshotId);
-        return { outcome: "failed" as const, text: toAppError(error).userMessage };
+        const failure = toAppError(error);
+        return { outcome: "failed" as const, text: failure.userMessage, failure };
       },
     );
     entry.state = end.outcome === "ok" ? "ready" : "failed";
-    entry.failureText = end.outcome === "ok" ? null : end.text;
+    entry.failure = failure;
     if (subject !== null) await job.end({ subject, ...end });
     entry.phase = "done";
   };

@@ -3,7 +3,7 @@ import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import type { CompareSummary } from "#core/engine/archive/compare/index.ts";
 import type { DifferenceSection } from "#core/engine/archive/thread/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { noSuch } from "#core/kernel/errors.ts";
+import { type AppError, noSuch } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { Comparison, ComparisonSide, StartInput } from "./contract.ts";
@@ -20,7 +20,7 @@ export type Entry = {
   b: ComparisonSide;
   state: Comparison["state"];
   phase: Comparison["phase"];
-  failureText: string | null;
+  failure: AppError | null;
   bytesDone: number;
   bytesTotal: number;
   /** It runs whenever someone opens it, until it has a summary. */
@@ -70,7 +70,7 @@ export function createRegister(
         b: begun.b,
         state: "running",
         phase: "comparing",
-        failureText: null,
+        failure: null,
         bytesDone: 0,
         bytesTotal: 0,
         isPostponed: false,

@@ -46,13 +46,13 @@ export function createComparisonService(deps: ComparisonDeps) {
     const entry = register.get(id);
     const { archives } = entry;
     if (entry.state === "ready" && archives !== null) return { ...entry, archives };
-    const userMessage = entry.failureText ?? "The comparison is still running.";
+    const userMessage = entry.failure?.userMessage ?? "The comparison is still running.";
     throw new AppError({ code: "conflict", userMessage });
   }
 
   function get(id: string): Comparison {
     const entry = register.get(id);
-    const { state, phase, failureText, a, b, summary } = entry;
+    const { state, phase, failure, a, b, summary } = entry;
     return {
       id,
       state,
@@ -61,7 +61,7 @@ export function createComparisonService(deps: ComparisonDeps) {
         phase === "comparing" && entry.bytesTotal > 0
           ? Math.min(1, entry.bytesDone / entry.bytesTotal)
           : null,
-      failureText,
+      failureText: failure?.userMessage ?? null,
       a,
       b,
       startedAt: new Date(entry.startedAtMs).toISOString(),
@@ -135,6 +135,7 @@ export function createComparisonService(deps: ComparisonDeps) {
 
     open,
     get,
+    failureOf: (id: string): AppError | null => register.get(id).failure,
 
     /** Both archives, A first, for as long as the comparison is kept. */
     archives: (id: string): readonly [StoredArchive, StoredArchive] => readyEntry(id).archives,

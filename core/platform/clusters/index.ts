@@ -7,7 +7,7 @@ export { askServers } from "./server-answers.ts";
 export { readAnsweringServers } from "./servers/answering.ts";
 export { areOtherThanChecked, OtherServersError } from "./servers/checked.ts";
 export { withAddressCheck } from "./servers/checked-client.ts";
-export { createRoutingCheck, misroutedText } from "./servers/misrouting.ts";
+export { assertForwarded } from "./servers/misrouting.ts";
 export { type ClusterService, createClusterService } from "./service.ts";
 export { serviceAddressWarning } from "./service-address.ts";
 export { createClusterStore } from "./store.ts";

@@ -1,11 +1,21 @@
 import { z } from "zod";
 import { type ConsulClient, readAgentSelf, statusTimeoutMs } from "#core/engine/consul/index.ts";
 import { areApart, haveSameServer, idsOf, type Servers } from "#core/kernel/consul-servers.ts";
-import { nullIfExpected } from "#core/kernel/errors.ts";
+import { AppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { readAnsweringServers, readPeers } from "./answering.ts";
 
 export const misroutedText =
   "If it is a proxy, make it pass on the query string, which names the datacenter.";
+
+/** @throws AppError with the reason `misrouted` if these servers are those of the agent's own datacenter, and not of this one. */
+export async function assertForwarded(
+  { client, address, datacenter }: { client: ConsulClient; address: string; datacenter: string },
+  servers: Servers,
+): Promise<void> {
+  const problem = await createRoutingCheck(client, address).problemOf(datacenter, servers);
+  if (problem !== null)
+    throw new AppError({ code: "consul_error", reason: "misrouted", userMessage: problem });
+}
 
 /**
  * Finds the datacenters for which an address answers with the servers of its agent's own datacenter, as it does behind a

@@ -8,7 +8,7 @@ import type { Listings } from "../listings.ts";
 import { type HealthReading, readHealth } from "../read-health.ts";
 import type { ClusterService } from "../service.ts";
 import type { AddressComparisons } from "./comparisons.ts";
-import { createRoutingCheck } from "./misrouting.ts";
+import { assertForwarded, createRoutingCheck } from "./misrouting.ts";
 
 /** Who has answered for a datacenter. */
 export type Answerer = {
@@ -72,11 +72,8 @@ export function createOwnServers(
       const client = await clusters.client(clusterId);
       const { servers, address = lastAddressOf(client, datacenter), archivedNames } = answerer;
       // An archive that only names this datacenter needs no further request.
-      const problem =
-        archivedNames?.join() === datacenter
-          ? null
-          : await createRoutingCheck(client, address).problemOf(datacenter, servers);
-      if (problem !== null) throw new AppError({ code: "consul_error", userMessage: problem });
+      if (archivedNames?.join() !== datacenter)
+        await assertForwarded({ client, address, datacenter }, servers);
       const aside = await comparisons.asideAfterSeeing(await clusters.get(clusterId), datacenter, servers);
       if (!aside.includes(address)) return;
       const userMessage = `${address} leads to other servers than the cluster's other addresses, so Snapkeep has set it aside. Try again, or choose the addresses on the Clusters page.`;

@@ -6,6 +6,7 @@ import { assertUnchanged } from "#core/engine/consul/index.ts";
 import { allEnded } from "#core/kernel/all-ended.ts";
 import type { Servers } from "#core/kernel/consul-servers.ts";
 import { labelsAmongClusters } from "#core/kernel/datacenter-label.ts";
+import type { AppError } from "#core/kernel/errors.ts";
 import { formatCount } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { Impact } from "../contract.ts";
@@ -114,7 +115,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
       "Checksums and all records verified",
       `${formatCount(records)} records, verified just now`,
     );
-    let problem: string | null = null;
+    let failure: AppError | null = null;
     let liveBytes: number | null = null;
     if (current.state === "ok") {
       context.onPhase("comparing");
@@ -136,12 +137,12 @@ export function createArchiveChecks(deps: PreflightDeps) {
           liveBytes,
         };
       }
-      problem = comparison.failureText;
+      failure = comparisons.failureOf(comparison.id);
     }
     const report = await verifyStored(await snapshots.stored(target.snapshotId), context.signal);
     if (!report.ok) await snapshots.recheckArchive(target.snapshotId);
     const lines = report.ok
-      ? [verified, ...(problem === null ? [] : [unreadableLine(problem)])]
+      ? [verified, ...(failure === null ? [] : [unreadableLine(failure.userMessage, failure.reason)])]
       : [damagedLine(report.findings[0]?.text ?? "The archive has changed since it was stored.")];
     return { lines, ...none, liveBytes };
   }

@@ -1,7 +1,7 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { consulSays } from "#core/engine/consul/index.ts";
+import type { ErrorReason } from "#core/kernel/errors.ts";
 import { countOf, formatCount } from "#core/kernel/words.ts";
-import { misroutedText } from "#core/platform/clusters/index.ts";
 import type { Impact } from "../contract.ts";
 import { block, type CheckResult, duration, moment, pass, warning } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
@@ -86,7 +86,7 @@ export function damagedLine(detail: string): CheckResult {
 }
 
 /** @param problem why the preflight's own snapshot of the target has failed */
-export function unreadableLine(problem: string): CheckResult {
+export function unreadableLine(problem: string, reason?: ErrorReason): CheckResult {
   // Raft stores a restored archive among its own snapshots, too, and panics if it can't open it there.
   if (consulSays("snapshotOvertaken", problem))
     return block("impact", "The leader can't open its own snapshots, so a restore would crash it", {
@@ -94,7 +94,7 @@ export function unreadableLine(problem: string): CheckResult {
       todo: "Wait until a snapshot succeeds, then start the restore again.",
     });
   // A proxy can have a rule of its own for /v1/snapshot, which the health check doesn't pass.
-  if (problem.includes(misroutedText))
+  if (reason === "misrouted")
     return block("impact", "The address leads to other servers", {
       detail: problem,
       todo: "Check the cluster's addresses, then run the checks again.",
