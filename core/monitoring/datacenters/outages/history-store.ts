@@ -1,4 +1,4 @@
-import { isFoundCopy, notReplacedSql, raftIdsOf } from "#core/backup/snapshots/index.ts";
+import { isFoundCopy, isUploadSql, notReplacedSql, raftIdsOf } from "#core/backup/snapshots/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import { shareServer } from "#core/kernel/consul-servers.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
@@ -126,12 +126,22 @@ export function createHistoryStore({ prisma }: Database) {
         oldIds.length === 0 || shareServer(serverIds, oldIds);
       return { good, stale: stale.filter(isOfOldServers) };
     },
-    /** Those of these servers that an earlier snapshot lists. Autopilot removes a server that is down from later ones. */
+    /**
+     * Those of these servers that an earlier snapshot lists. Autopilot removes a server that is down from later ones. An
+     * upload doesn't count, because a user can assign any file to a datacenter.
+     */
     async formerAmong(serverIds: readonly string[], { since, ...dc }: OutageKey): Promise<string[]> {
       const formerIds: string[] = [];
       for (const id of serverIds) {
-        const where = { ...only(dc), takenAt: { lte: since }, metaJson: { contains: `"${id}"` } };
-        if (await prisma.snapshot.findFirst({ where, select: { id: true } })) formerIds.push(id);
+        const rows = await prisma.$queryRawUnsafe<{ id: string }[]>(
+          `SELECT "id" FROM "Snapshot" WHERE "clusterId" = ? AND "datacenter" = ? AND "takenAt" <= ?
+            AND "metaJson" LIKE ? AND NOT ${isUploadSql("Snapshot")} LIMIT 1`,
+          dc.clusterId,
+          dc.datacenter,
+          since,
+          `%"${id}"%`,
+        );
+        if (rows.length > 0) formerIds.push(id);
       }
       return formerIds;
     },

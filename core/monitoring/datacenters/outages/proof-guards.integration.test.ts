@@ -85,6 +85,20 @@ it.each([
   expect(await offeredIds()).toEqual(offered);
 });
 
+it.each<[string, SnapshotChange, string[]]>([
+  ["a snapshot that Snapkeep took", {}, ["a"]],
+  ["a found copy of one", { mode: "file", requestLine: "file 20260101T000000Z-other.snap" }, ["a"]],
+  ["an upload", { mode: "file" }, []],
+  ["a file from the archive folder", { mode: "file", requestLine: "file other.snap (archive folder)" }, []],
+  ["another datacenter's snapshot", { datacenter: "dc2" }, []],
+  ["a later snapshot", { takenAt: daysAgo(1) }, []],
+])("judges empty servers that are only listed in %s", async (_, change, offered) => {
+  const { addSnapshots, prove, offeredIds } = await openScene(["s8", "s9"]);
+  await addSnapshots({ other: { ...snapshotOf(["s8", "s9"], 7, 10), ...change } });
+  await prove();
+  expect(await offeredIds()).toEqual(offered);
+});
+
 it("a second proof against a snapshot neither repeats the audit entry nor undoes a dismissal", async () => {
   const { db, store, prove, offeredIds, auditActions } = await openScene();
   await prove();
