@@ -6,7 +6,6 @@
 // --quick            a tenth of the sizes: only for work on the benchmark itself
 // --no-build         uses the last build of the pages, with a newly bundled server
 // BENCH_STATES names a folder that keeps Consul's states for the next run.
-import { statfsSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import { parseArgs } from "node:util";
@@ -29,6 +28,7 @@ import { measureTakeOver } from "./bench/take-over-figures.mjs";
 import { appFolder, ensureBuilt } from "./build.mjs";
 import { checkNode } from "./lib/bootstrap.mjs";
 import { bundle } from "./lib/bundle.mjs";
+import { freeBytesIn } from "./lib/free-bytes.mjs";
 import { endOnSignals, stopAll } from "./lib/run.mjs";
 import { say, withStep } from "./lib/say.mjs";
 import { TestSandbox } from "./lib/test-sandbox.mjs";
@@ -117,12 +117,11 @@ async function checkMachine(size) {
   checkNode();
   if (!(await isThere("curl", ["--version"])))
     throw new Trouble("The bench needs curl, which isn't installed.");
-  /** @type {{ bavail: number, bsize: number, frsize?: number }} */
-  const { bavail, bsize, frsize } = statfsSync(os.tmpdir());
+  const freeBytes = freeBytesIn(os.tmpdir());
   const gigabytes = (bytes) => (bytes / 1e9).toFixed(0);
-  if (bavail * (frsize || bsize) >= size.diskBytes) return;
+  if (freeBytes >= size.diskBytes) return;
   throw new Trouble(
-    `The bench needs ${gigabytes(size.diskBytes)} GB in ${os.tmpdir()}, and ${gigabytes(bavail * (frsize || bsize))} GB are free there. Set TMPDIR to a larger disk, or use --quick.`,
+    `The bench needs ${gigabytes(size.diskBytes)} GB in ${os.tmpdir()}, and ${gigabytes(freeBytes)} GB are free there. Set TMPDIR to a larger disk, or use --quick.`,
   );
 }
 

@@ -6,6 +6,7 @@ import { programs } from "../testing/programs/programs.mjs";
 import { isBuildFresh, isBuilt } from "./build.mjs";
 import { arePackagesReady, checkNode, isClientReady } from "./lib/bootstrap.mjs";
 import { loadDriver } from "./lib/checkout-driver.mjs";
+import { freeBytesIn } from "./lib/free-bytes.mjs";
 import { compilerHint, missingCompilerParts } from "./lib/install.mjs";
 import { inRepo, shortPath } from "./lib/paths.mjs";
 import { isPortFree, wantedAddress } from "./lib/port.mjs";
@@ -91,10 +92,8 @@ function existingParent(folder) {
   return existsSync(folder) ? folder : existingParent(path.dirname(folder));
 }
 
-async function checkDisk(dataFolder) {
-  /** @type {{ bavail: number, bsize: number, frsize?: number }} */
-  const { bavail, bsize, frsize } = await fs.statfs(existingParent(dataFolder));
-  const freeBytes = bavail * (frsize || bsize);
+function checkDisk(dataFolder) {
+  const freeBytes = freeBytesIn(existingParent(dataFolder));
   const text = `${(freeBytes / 1e9).toFixed(1)} GB free`;
   return freeBytes < freeBytesMin
     ? missing(`${text}: low disk space for archives. Set SNAPKEEP_DATA to a larger disk.`)

@@ -1,16 +1,8 @@
-import {
-  chmodSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  statfsSync,
-} from "node:fs";
+import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { freeBytesIn } from "./free-bytes.mjs";
 
 const kept = new Set(["CONSUL_BIN"]);
 
@@ -34,9 +26,7 @@ function fastestFolder() {
   const mounts = readFileSync("/proc/self/mounts", "utf8").split("\n");
   const mount = mounts.findLast((line) => line.includes(` ${memoryFolder} tmpfs rw`));
   if (mount === undefined || mount.includes("noexec")) return tmpdir();
-  /** @type {{ bavail: number, bsize: number, frsize?: number }} */
-  const { bavail, bsize, frsize } = statfsSync(memoryFolder);
-  return bavail * (frsize || bsize) >= memoryBytesMin ? memoryFolder : tmpdir();
+  return freeBytesIn(memoryFolder) >= memoryBytesMin ? memoryFolder : tmpdir();
 }
 
 /**

@@ -1,8 +1,9 @@
 // npm replaces an installed package while its server is running, but the server loads pages and threads on demand. It
 // therefore runs from a copy in its data folder.
-import { constants, cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, statfsSync } from "node:fs";
+import { constants, cpSync, existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { hostname } from "node:os";
 import path from "node:path";
+import { freeBytesIn } from "../lib/free-bytes.mjs";
 import { driverFault } from "./driver.mjs";
 
 /** The minimum free space that must remain for snapshots. */
@@ -28,9 +29,7 @@ export function copyToRun(app, dataFolder) {
   const remove = () => folder !== "" && rmSync(folder, { recursive: true, force: true });
   try {
     mkdirSync(dataFolder, { recursive: true, mode: 0o700 });
-    /** @type {{ bavail: number, bsize: number, frsize?: number }} */
-    const { bavail, bsize, frsize } = statfsSync(dataFolder);
-    if (bavail * (frsize || bsize) < freeBytesMin) return inPlace;
+    if (freeBytesIn(dataFolder) < freeBytesMin) return inPlace;
     folder = mkdtempSync(path.join(path.resolve(dataFolder), prefix));
     const mode = constants.COPYFILE_FICLONE;
     cpSync(app, folder, { recursive: true, mode, filter: (file) => !isCommand(file) });
