@@ -1,11 +1,13 @@
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Trouble } from "../lib/trouble.mjs";
+import { restoreFolderByHand } from "./by-hand.mjs";
 import { settleDisk, timed } from "./commands.mjs";
 import { peakBytes } from "./memory.mjs";
 import { formatSeconds, toFigure, toRow } from "./statistics.mjs";
 
 const lostFolder = "config/app-0/";
+const lostKeyCount = 100;
 const memoryTargetBytes = 250e6;
 const snapshotTargets = { usual: 1, tenfold: 1.3 };
 
@@ -43,12 +45,16 @@ export async function measureRestores({ stage, label, hasLargeValues, runs, fold
     return { saveMs, restoreMs: (await onlyRestore()).ms };
   };
   const restore = () => stage.restore(row.id);
+  const byHand = { consulBinary, archive: stage.archiveFile(row.id), address: stage.consul.address, folder };
   const sides = Object.entries({
     full: () => afterLoss(stage, deleteFolder, restore),
     consul: () => afterLoss(stage, deleteFolder, saveAndRestore),
     ...(!hasLargeValues && {
       empty: () => afterLoss(stage, deleteAll, restore),
       consulEmpty: () => afterLoss(stage, deleteAll, onlyRestore),
+      folder: () => afterLoss(stage, deleteFolder, () => stage.restoreFolder(row.id, lostFolder)),
+      byHand: () =>
+        afterLoss(stage, deleteFolder, () => restoreFolderByHand({ ...byHand, prefix: lostFolder })),
       partial: () => afterLoss(stage, deleteFolder, () => stage.restoreDifferences(row.id)),
     }),
     take: () => takeAndIndex(stage),
@@ -68,11 +74,19 @@ export async function measureRestores({ stage, label, hasLargeValues, runs, fold
 
 const againstSave = (of) => ({ against: "consul snapshot save", rival: of("consul", "saveMs") });
 const againstBoth = (of, name) => ({ against: "save and restore", rival: of("consul", name) });
+const fromConfirmation = (of) => ({
+  name: "full restore, from the confirmation",
+  ours: of("full", "sinceConfirmedMs"),
+  ...againstBoth(of, "backMs"),
+  target: 1.1,
+});
 
 function toComparisons(of, snapshotTarget) {
   const restore = (name) => ({ against: "consul snapshot restore", rival: of("consulEmpty", name) });
   const both = (name) => againstBoth(of, name);
+  const byHand = { against: "agent -dev, kv export and kv import", rival: of("byHand", "backMs") };
   return [
+    { name: "deleted folder, all keys are back", ours: of("folder", "backMs"), ...byHand, target: 0.5 },
     { name: "empty servers, data is back", ours: of("empty", "backMs"), ...restore("backMs"), target: 1.25 },
     {
       name: "empty servers, from the confirmation",
@@ -81,6 +95,7 @@ function toComparisons(of, snapshotTarget) {
     },
     { name: "empty servers, result checked", ours: of("empty"), ...restore("ms"), target: 2.5 },
     { name: "full restore, data is back", ours: of("full", "backMs"), ...both("backMs"), target: 1.8 },
+    fromConfirmation(of),
     { name: "full restore, result checked", ours: of("full"), ...both("ms"), target: 2.8 },
     { name: "restore what differs", ours: of("partial"), ...both("ms") },
     { name: "comparison with the live data", ours: of("partial", "comparedMs"), ...againstSave(of) },
@@ -92,6 +107,7 @@ function toLargeComparisons(of) {
   const restore = { against: "consul snapshot restore", rival: of("consul", "restoreMs") };
   return [
     { name: "full restore, data is back", ours: of("full", "backMs"), ...againstBoth(of, "backMs") },
+    fromConfirmation(of),
     { name: "full restore, result checked", ours: of("full"), ...againstBoth(of, "ms") },
     { name: "only sending the archive", ours: of("full", "sentMs"), ...restore },
     { name: "snapshot", ours: of("take"), ...againstSave(of), target: 0.75 },
@@ -113,7 +129,7 @@ async function takeAndIndex(stage) {
   return { ms, indexMs };
 }
 
-/** Deletes data, and measures when Consul serves it again and when `bringBack` ends. */
+/** Deletes data, and measures when Consul serves the whole folder again and when `bringBack` ends. */
 async function afterLoss(stage, lose, bringBack) {
   if (!(await lose())) throw new Trouble("Consul didn't delete the data.");
   const startedAt = performance.now();
@@ -121,9 +137,9 @@ async function afterLoss(stage, lose, bringBack) {
   const untilBack = async () => {
     for (;;) {
       const isLastTry = endedAt > 0;
-      if (await isAnswered(stage, `kv/${lostFolder}setting-0`)) return performance.now() - startedAt;
+      if ((await countKeys(stage)) === lostKeyCount) return performance.now() - startedAt;
       if (isLastTry) throw new Trouble("The deleted folder didn't come back.");
-      await sleep(40);
+      await sleep(20);
     }
   };
   const work = bringBack().finally(() => {
@@ -139,6 +155,12 @@ async function afterLoss(stage, lose, bringBack) {
     ms: endedAt - startedAt,
     backgroundMs: performance.now() - endedAt,
   };
+}
+
+async function countKeys({ consul }) {
+  const response = await fetch(`${consul.address}/v1/kv/${lostFolder}?keys`);
+  const text = await response.text();
+  return response.ok ? JSON.parse(text).length : 0;
 }
 
 async function isAnswered({ consul }, route, request = {}) {

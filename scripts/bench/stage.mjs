@@ -148,23 +148,31 @@ export class Stage {
     return this.ask("job", { job: "summarize" });
   }
 
+  /** Runs one step of a partial restore, which must end in `state`. */
+  async #runStep(name, read, input, state) {
+    const done = await this.ask("runToEnd", { name, read, input, everyMs: 20 });
+    if (done.row.state !== state) throw new Trouble(`${name} ended as ${done.row.state}.`);
+    return { id: done.row.id, ms: done.ms };
+  }
+
+  async #planAndApply(name, input) {
+    const dc = { clusterId: this.#clusterId, datacenter: "dc1" };
+    const { id } = await this.#runStep(name, "recoveries.get", { ...dc, ...input }, "planned");
+    await this.#runStep("recoveries.apply", "recoveries.get", { id, reason: "bench" }, "applied");
+  }
+
+  /** Restores the missing keys of a folder. The plan verifies the whole archive. */
+  async restoreFolder(snapshotId, prefix) {
+    await this.#planAndApply("recoveries.plan", { snapshotId, selections: [{ prefix, onlyMissing: true }] });
+    return {};
+  }
+
   /** Compares a snapshot with the live data, and plans and applies a partial restore of the differences. */
   async restoreDifferences(snapshotId) {
-    const dc = { clusterId: this.#clusterId, datacenter: "dc1" };
-    const run = async (name, read, input, state) => {
-      const done = await this.ask("runToEnd", { name, read, input, everyMs: 50 });
-      if (done.row.state !== state) throw new Trouble(`${name} ended as ${done.row.state}.`);
-      return { id: done.row.id, ms: done.ms };
-    };
-    const compared = await run("comparisons.start", "comparisons.get", { a: { snapshotId }, b: dc }, "ready");
-    const { id } = await run(
-      "recoveries.planDifferences",
-      "recoveries.get",
-      { ...dc, id: compared.id },
-      "planned",
-    );
-    await run("recoveries.apply", "recoveries.get", { id, reason: "bench" }, "applied");
-    return { comparedMs: compared.ms };
+    const sides = { a: { snapshotId }, b: { clusterId: this.#clusterId, datacenter: "dc1" } };
+    const { id, ms } = await this.#runStep("comparisons.start", "comparisons.get", sides, "ready");
+    await this.#planAndApply("recoveries.planDifferences", { id });
+    return { comparedMs: ms };
   }
 
   /** Runs a preflight and a full restore. `sentMs` only covers sending the archive and applying it in Consul. */
