@@ -11,6 +11,7 @@ export { isFields } from "./records/msgpack-reader.ts";
 export { ownerOf, type RecordOwner } from "./records/owners.ts";
 export { toPlainFields, toPlainJson } from "./records/plain-json.ts";
 export { decodeRecord, isKvRecord } from "./records/record-decoder.ts";
+export { registerType } from "./records/record-forms.ts";
 export { entryItemKind, entryItemName, entryItemNames, namesOf, recordName } from "./records/record-names.ts";
 export { createVaultFinder, vaultMarks, vaultStorageOf } from "./vault-storage.ts";
 export { adviceFor } from "./verify/advice.ts";

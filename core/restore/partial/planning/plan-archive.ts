@@ -5,6 +5,7 @@ import {
   createVaultFinder,
   type KvRecord,
   type OtherRecord,
+  registerType,
   toPlainFields,
 } from "#core/engine/archive/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
@@ -149,7 +150,13 @@ async function visitArchive(
   plan: ValueSink,
   signal: AbortSignal,
 ): Promise<void> {
-  const verifier = createArchiveVerifier({ visitor, values: visitor.kv !== undefined });
+  // A plan never uses the catalog, which takes the longest to decode. The checksum below proves that these are the
+  // records that were decoded when the archive was stored.
+  const recognizes = (raw: Uint8Array): boolean => raw[0] === registerType;
+  const verifier = createArchiveVerifier({
+    visitor: { ...visitor, recognizes },
+    values: visitor.kv !== undefined,
+  });
   try {
     for await (const chunk of await archive.store.open(archive.id)) {
       signal.throwIfAborted();
