@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Trouble } from "../lib/trouble.mjs";
 import { restoreFolderByHand } from "./by-hand.mjs";
 import { settleDisk, timed } from "./commands.mjs";
-import { peakBytes } from "./memory.mjs";
+import { forgetPeak, peakBytes } from "./memory.mjs";
 import { formatSeconds, toFigure, toRow } from "./statistics.mjs";
 
 const lostFolder = "config/app-0/";
@@ -33,6 +33,8 @@ async function alternate(runs, sides, step) {
  * values, only a snapshot and the full restore over existing data are measured, because each side takes minutes.
  */
 export async function measureRestores({ stage, label, hasLargeValues, runs, folder, consulBinary }, step) {
+  forgetPeak(stage);
+  const idleBytes = await peakBytes(stage);
   const { row } = await stage.take();
   const env = { CONSUL_HTTP_ADDR: stage.consul.address };
   const command = (...args) => timed(consulBinary, ["snapshot", ...args], { env });
@@ -68,7 +70,8 @@ export async function measureRestores({ stage, label, hasLargeValues, runs, fold
     ...comparisons.map((comparison) => toFigure({ ...comparison, name: `${label}: ${comparison.name}` })),
     time(`${label}: index after the snapshot`, of("take", "indexMs")),
     time(`${label}: background work after a full restore`, of("full", "backgroundMs")),
-    toMemoryFigure(label, await peakBytes(stage)),
+    toMemoryFigure(`${label}: memory before the first snapshot`, idleBytes),
+    toMemoryFigure(`${label}: memory at its peak`, await peakBytes(stage)),
   ];
 }
 
@@ -114,9 +117,9 @@ function toLargeComparisons(of) {
   ];
 }
 
-function toMemoryFigure(label, bytes) {
+function toMemoryFigure(name, bytes) {
   const target = { text: `≤ ${memoryTargetBytes / 1e6} MB`, isMet: bytes <= memoryTargetBytes };
-  return toRow({ name: `${label}: memory`, ours: `${Math.round(bytes / 1e6)} MB`, target });
+  return toRow({ name, ours: `${Math.round(bytes / 1e6)} MB`, target });
 }
 
 /** A snapshot ends without its index. The first request for its contents waits until the index is stored. */
