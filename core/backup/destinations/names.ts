@@ -72,3 +72,6 @@ export const firstLock = (now: number, { from, leastDays }: { from: number; leas
 
 /** How long the work in one destination waits for another one. */
 export const destinationPatienceMs = 5_000;
+
+/** The setting with the time of the latest backup of Snapkeep's database in a destination. */
+export const backupKeyOf = (id: string): string => `backup:${id}`;

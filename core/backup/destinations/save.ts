@@ -14,6 +14,7 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { saveDestinationInput } from "./contract.ts";
 import type { Drivers } from "./drivers.ts";
 import type { createOwnRules } from "./expiry/own-rules.ts";
+import { getsDatabase } from "./names.ts";
 import { assertNothingLeftBehind } from "./ownership/move.ts";
 import { assertNoOverlap } from "./ownership/no-overlap.ts";
 import type { CopyStore, DestinationRecord } from "./store.ts";
@@ -72,7 +73,7 @@ export function createSave(deps: {
       if (before !== null) managed.assertFree(before.id);
       if (input.clusterId !== null) await clusters.get(input.clusterId);
       const { config: _config, placeChanges: _changes, rules: _rules, ...rest } = input;
-      const { config, isMoved } = locationOf(input, before);
+      const { known, config, isMoved } = locationOf(input, before);
       const id = before?.id ?? newDestinationId();
       const sealedConfig = config === undefined ? before?.sealedConfig : drivers.encrypt(id, config);
       if (sealedConfig === undefined)
@@ -110,6 +111,10 @@ export function createSave(deps: {
       // Turning this off asks for all archives, also for those from before a restore of Snapkeep.
       if (before?.giveUpDays != null && after.giveUpDays === null) await store.forgetArchivesLost(tx);
       if (isMoved) await store.readAllAgain(id, { isMoved }, tx);
+      // After a lost key, the old location is unknown.
+      const mayBeMoved = isMoved || (before !== null && known === null && config !== undefined);
+      // A destination that no longer gets the database keeps its warning, because a replica has the backups, too.
+      if (mayBeMoved && getsDatabase(after)) await store.forgetBackup(id, tx);
       return { before, after };
     },
   };

@@ -4,7 +4,7 @@ export { companionsOf } from "./leftovers.ts";
 export { moveAside } from "./move-aside.ts";
 export { restoreBackup } from "./restore.ts";
 export { logRestored, readRestored } from "./restored.ts";
-export { backupKeyOf, createBackupStates } from "./state.ts";
+export { createBackupStates } from "./state.ts";
 export { createDestinationBackups, noBackups } from "./to-destinations.ts";
 export { countUnlistedArchives } from "./unlisted-archives.ts";
 export { type BackupOptions, writeBackup } from "./write.ts";

@@ -262,6 +262,33 @@ describe("a series", () => {
   });
 });
 
+it("a new address has no backup and no error of the old one, and gets a backup in the next round", async () => {
+  const world = openFixture();
+  const snapkeep = await world.start("data");
+  const id = await world.add(snapkeep, "disk");
+  const shown = async () => (await snapkeep.execute("copies.destinations", {})).destinations[0];
+  const moveTo = (name: string, more = {}) => {
+    const folder = path.join(world.fixture, name);
+    mkdirSync(folder, { recursive: true });
+    return world.add(snapkeep, "disk", { id, config: { kind: "folder", path: folder }, ...more });
+  };
+  await world.pass(snapkeep);
+  rmSync(world.backups, { recursive: true });
+  writeFileSync(world.backups, "in the way");
+  await world.pass(snapkeep);
+  await moveTo("disk");
+  expect((await shown())?.backup).toMatchObject({ lastAt: expect.any(String), fault: expect.any(String) });
+
+  await moveTo("second");
+  expect((await shown())?.backup).toMatchObject({ lastAt: null, fault: null });
+  await world.pass(snapkeep, 0);
+  expect((await shown())?.backup).toMatchObject({ lastAt: expect.any(String), fault: null });
+  expect(readdirSync(path.join(world.fixture, "second", "snapkeep-database"))).toHaveLength(1);
+
+  await moveTo("replica", { clusterId });
+  expect(await shown()).toMatchObject({ backup: null, databaseUse: "left" });
+});
+
 it("after an upgrade, a destination for one cluster gets the database until an administrator decides", async () => {
   const world = openFixture();
   const before = await world.start("data");

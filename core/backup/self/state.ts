@@ -1,28 +1,40 @@
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import type { createDrivers, DestinationRecord } from "#core/backup/destinations/index.ts";
-import { type DatabaseUse, getsDatabase } from "#core/backup/destinations/names.ts";
+import { backupKeyOf, type DatabaseUse, getsDatabase } from "#core/backup/destinations/names.ts";
 import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
+import { locationWords } from "#core/engine/storage/contract.ts";
 import type { Env } from "#core/kernel/env.ts";
 
 /** The state of the backups in one destination. */
 type BackupState = NonNullable<Destination["backup"]>;
-export const backupKeyOf = (id: string): string => `backup:${id}`;
 
 /** The state of the backups of Snapkeep's own database, by destination. */
 export function createBackupStates(deps: {
   db: Database;
   env: Env;
-  drivers: Pick<ReturnType<typeof createDrivers>, "isEncrypted">;
+  drivers: Pick<ReturnType<typeof createDrivers>, "isEncrypted" | "knownConfigOf">;
 }) {
   const { prisma } = deps.db;
   const hasSecret = deps.env.SNAPKEEP_SECRET !== undefined;
-  const faults = new Map<string, string>();
+  const faults = new Map<string, { text: string; destination: DestinationRecord }>();
   const lastAt = (id: string): Promise<string | null> => readSetting(prisma, backupKeyOf(id));
+
+  function locationOf(destination: DestinationRecord): string | null {
+    const config = deps.drivers.knownConfigOf(destination);
+    return config && locationWords(config);
+  }
+  /** Unchanged settings aren't parsed, because they can be unreadable. */
+  const isSameLocation = (one: DestinationRecord, other: DestinationRecord): boolean =>
+    one.sealedConfig === other.sealedConfig || locationOf(one) === locationOf(other);
+  function faultOf(destination: DestinationRecord): string | null {
+    const fault = faults.get(destination.id);
+    return fault !== undefined && isSameLocation(fault.destination, destination) ? fault.text : null;
+  }
 
   async function stateOf(destination: DestinationRecord): Promise<BackupState> {
     const { id } = destination;
     const needs = needsOf(deps.drivers.isEncrypted(destination), hasSecret);
-    return { lastAt: await lastAt(id), fault: faults.get(id) ?? null, needs };
+    return { lastAt: await lastAt(id), fault: faultOf(destination), needs };
   }
   async function databaseUseOf(destination: DestinationRecord): Promise<DatabaseUse> {
     const { id, databaseChoice } = destination;
@@ -34,11 +46,18 @@ export function createBackupStates(deps: {
     lastAt,
     stateOf,
     databaseUseOf,
-    noteDone(id: string, at: Date): Promise<void> {
+    /** The backup doesn't count if the address was changed while it was written. */
+    async noteDone(destination: DestinationRecord, at: Date): Promise<void> {
+      const { id } = destination;
       faults.delete(id);
-      return writeSetting(prisma, backupKeyOf(id), at.toISOString());
+      await deps.db.transaction(async (tx) => {
+        const current = await tx.destination.findUnique({ where: { id } });
+        if (current !== null && isSameLocation(current, destination))
+          await writeSetting(tx, backupKeyOf(id), at.toISOString());
+      });
     },
-    noteFault: (id: string, text: string): unknown => faults.set(id, text),
+    noteFault: (destination: DestinationRecord, text: string): unknown =>
+      faults.set(destination.id, { text, destination }),
     /** Call it when the destination has no backups any more. */
     async forget(id: string): Promise<void> {
       faults.delete(id);
@@ -51,7 +70,7 @@ export function createBackupStates(deps: {
     async standingOf(destination: DestinationRecord) {
       const { id, name, databaseChoice } = destination;
       const isRefused = databaseChoice === "refused";
-      return { id, name, isRefused, use: await databaseUseOf(destination), fault: faults.get(id) ?? null };
+      return { id, name, isRefused, use: await databaseUseOf(destination), fault: faultOf(destination) };
     },
   };
 }

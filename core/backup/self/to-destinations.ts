@@ -71,7 +71,7 @@ export function createDestinationBackups(deps: Deps) {
     const gets = getsDatabase(destination);
     const work = gets ? inDestination.backUp : inDestination.clear;
     if (!(await work({ destination, driver, owner }).finally(() => driver.close()))) return false;
-    await (gets ? states.noteDone(destination.id, new Date(clock.nowMs())) : states.forget(destination.id));
+    await (gets ? states.noteDone(destination, new Date(clock.nowMs())) : states.forget(destination.id));
     return true;
   }
 
@@ -91,7 +91,7 @@ export function createDestinationBackups(deps: Deps) {
       if (rounds.signal.aborted) return;
       // If objects can't be overwritten, the next series uses other names.
       if (toAppError(error).code === "conflict") inDestination.forget(id);
-      states.noteFault(id, toAppError(error).userMessage);
+      states.noteFault(destination, toAppError(error).userMessage);
       log.warn(
         { destination: name, reason: fullText(toAppError(error)) },
         "Snapkeep's database could not be backed up",

@@ -17,6 +17,8 @@ type BackupDeps = Parameters<typeof createDestinationBackups>[0];
 type VisitChange = {
   destination?: DestinationChange;
   ownership?: Partial<BackupDeps["ownership"]>;
+  /** The address changes after the backup has begun. */
+  isMoved?: true;
   around?: (driver: RemovableDriver) => RemovableDriver;
 };
 
@@ -30,9 +32,11 @@ const image = {
 };
 const unwantedFile = `${filesPrefix}restores/checks/r-1~0123456789abcdef`;
 const yesterday = daysAgo(1);
+const knownConfigOf = ({ sealedConfig }: { sealedConfig: string }) =>
+  ({ kind: "folder", path: sealedConfig }) as const;
 
 /** Runs a round for a folder that has a backup of yesterday and a file that no backup needs. */
-async function afterRound({ destination = {}, ownership, around }: VisitChange) {
+async function afterRound({ destination = {}, ownership, isMoved, around }: VisitChange) {
   const fixture = await newFixture();
   const { db, folder, copies: store } = fixture;
   await fixture.addDestinations({ a: destination });
@@ -43,9 +47,14 @@ async function afterRound({ destination = {}, ownership, around }: VisitChange) 
     await driver.put(name, Readable.from([content]), { bytes: content.length, lock: "none" });
 
   const env = readEnv({ SNAPKEEP_DATA: folder }, false);
-  const drivers = { open: () => fixture.open("a", around), isEncrypted: () => false, kitOf: () => null };
+  async function open() {
+    const opened = await fixture.open("a", around);
+    if (isMoved) await db.prisma.destination.update({ where: { id: "a" }, data: { sealedConfig: "/moved" } });
+    return opened;
+  }
+  const drivers = { open, isEncrypted: () => false, kitOf: () => null, knownConfigOf };
   const backupStates = createBackupStates({ db, env, drivers });
-  await backupStates.noteDone("a", yesterday);
+  await backupStates.noteDone(await fixture.destination("a"), yesterday);
   await createDestinationBackups({
     ...fixture,
     store,
@@ -95,6 +104,10 @@ it.each<[string, boolean, boolean, VisitChange]>([
     expect(await afterRound(change)).toEqual({ isDone, isFileDeleted, isBackupDeleted: false });
   },
 );
+
+it("a backup doesn't count for an address that was saved while it was written", async () => {
+  expect(await afterRound({ isMoved: true })).toMatchObject({ isDone: false });
+});
 
 it.each<[string, boolean, VisitChange]>([
   ["an administrator has decided so", true, {}],

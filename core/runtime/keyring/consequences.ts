@@ -1,8 +1,8 @@
 import { readdirSync } from "node:fs";
 import path from "node:path";
 import { readKeys } from "#core/backup/destinations/index.ts";
-import { getsDatabase } from "#core/backup/destinations/names.ts";
-import { backupKeyOf, databaseName } from "#core/backup/self/index.ts";
+import { backupKeyOf, getsDatabase } from "#core/backup/destinations/names.ts";
+import { databaseName } from "#core/backup/self/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import { keyFileOf, markInFile, markOf, oldKeyFiles } from "#core/engine/db/index.ts";
 import { hasSecret, locationWords, storedConfig } from "#core/engine/storage/contract.ts";

@@ -4,7 +4,7 @@ import { sortedByName } from "#core/kernel/compare-names.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import { type UnencryptedFiles, unencryptedFiles } from "../encryption/unencrypted.ts";
-import type { HeldFor } from "../names.ts";
+import { backupKeyOf, type HeldFor } from "../names.ts";
 
 const storedUnencrypted = storedJson("the list of unencrypted files in a destination", unencryptedFiles);
 
@@ -29,6 +29,7 @@ export function createDestinationStore({ prisma }: Pick<Database, "prisma">) {
     /** When archives were last lost with their folder. */
     archivesLostAt: async (): Promise<Date> => new Date((await readSetting(prisma, archivesLostKey)) ?? 0),
     forgetArchivesLost: (tx: Tx) => tx.setting.deleteMany({ where: { key: archivesLostKey } }),
+    forgetBackup: (id: string, tx: Tx) => tx.setting.deleteMany({ where: { key: backupKeyOf(id) } }),
     /** The id of this installation, which its markers carry. */
     async installation(make: () => string): Promise<string> {
       const known = await readSetting(prisma, installationKey);
