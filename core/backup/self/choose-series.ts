@@ -98,7 +98,7 @@ export async function chooseSeries(
         }
         const files = await readFiles(reading, read);
         const lines = [
-          `Backups found: ${timesOf(all.filter((one) => isSameOwner(one, series)))}.`,
+          foundLine(all, series, new Date(read.about.at)),
           ...othersLines(all, series),
           ...passedOver(series),
           ...faults,
@@ -122,6 +122,13 @@ const otherKeyText =
 
 const isSameOwner = ({ owner }: Series, other: Series): boolean =>
   owner === null || owner.instance === other.owner?.instance;
+
+/** A wrong clock, or a copy that didn't preserve the times of its files, gives one backup two different times. */
+function foundLine(all: readonly Series[], restored: Series, restoredAt: Date): string {
+  const found = `Backups found: ${timesOf(all.filter((one) => isSameOwner(one, restored)))}.`;
+  if (timesOf([restored]) === utc(restoredAt)) return found;
+  return `${found} The list shows when their files were last modified. The restored database is from the ${timesOf([restored])} backup. Its own time and --at use the clock of the Snapkeep host that wrote it.`;
+}
 
 function needsKit(where: string, faults: readonly string[], candidates: readonly Series[]): AppError {
   const plain = candidates.filter(({ isEncrypted }) => !isEncrypted);

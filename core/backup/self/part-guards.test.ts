@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { readdirSync } from "node:fs";
+import { readdirSync, utimesSync } from "node:fs";
 import path from "node:path";
 import { gunzipSync } from "node:zlib";
 import Sqlite from "better-sqlite3";
@@ -150,6 +150,8 @@ type BackupChange = {
   objects?: Record<string, Buffer | string>;
   choice?: Partial<SeriesChoice>;
   settings?: Record<string, string>;
+  /** The modification time of the parts. */
+  changedAt?: Date;
   /** Writing this file fails with this code. */
   writeFault?: [name: string, code: "storage_full" | "storage_failed"];
 };
@@ -170,10 +172,13 @@ const laterId = newSeries(new Date("2030-01-02T00:00:00Z"), {
 });
 
 /** @returns what the user is told. */
-async function restoreChosen({ parts = [{}], objects, choice, settings, writeFault }: BackupChange) {
+async function restoreChosen(backupChange: BackupChange) {
+  const { parts = [{}], objects, choice, settings, changedAt, writeFault } = backupChange;
   const packed: Record<string, Buffer> = {};
   for (const [at, change] of parts.entries()) packed[partName(id, at, false)] = await pack(at, change);
   const config = { kind: "folder", path: folderWith({ ...packed, ...objects }) } as const;
+  if (changedAt !== undefined)
+    for (const name of Object.keys(packed)) utimesSync(path.join(config.path, name), changedAt, changedAt);
   const env = readEnv({ SNAPKEEP_DATA: folderWith({}), SNAPKEEP_SECRET: secret, ...settings });
   const contents = await findBackups([config], createTargetPolicy(false));
   const chosen = await chooseSeries(contents, { env, identities: [], onBytes: () => {}, ...choice });
@@ -190,6 +195,12 @@ async function restoreChosen({ parts = [{}], objects, choice, settings, writeFau
 
 it.each<[string, string | RegExp, BackupChange]>([
   ["everything is intact", /^Backups found: .*$/, withAudit(database)],
+  ["both clocks agree", /^Backups found: 2030-01-01 00:00 UTC\.$/, { changedAt: now }],
+  [
+    "the host's clock was ahead",
+    /last modified\. The restored database is from the 2029-12-31 23:38 UTC backup\. .* --at use the clock/,
+    { changedAt: new Date("2029-12-31T23:38:00Z") },
+  ],
   ["a file is damaged", "jsonl.gz is damaged", withAudit(other)],
   ["a later part is unreadable", "couldn't be read", { parts: [{}, { signedBy: null }] }],
   ["a later part is damaged", "was damaged after", { parts: [{}, wrongSum, wrongSum] }],
