@@ -11,7 +11,7 @@ import {
   saveChannelInput,
   tryChannelInput,
 } from "./contract.ts";
-import type { AlertService } from "./service.ts";
+import { type AlertService, assertSmtpHost } from "./service.ts";
 
 /** Channels contain addresses of users and secrets of services, and report about every cluster. */
 const own = { kind: "channel", id: null, label: "channels", scopes: [everywhere] };
@@ -55,6 +55,8 @@ export function createAlertOperations({ alerts }: { alerts: AlertService }) {
       auditFields,
       target: (_, { id, name }) => (id === undefined ? { ...own, label: name } : targetOf(id)),
       run: async (context, input) => {
+        // The settings file must not keep Snapkeep from starting. There, each delivery names the cause.
+        if (context.caller.kind !== "system") assertSmtpHost(input.config);
         const { before, after } = await alerts.save(input, context.caller.name, context.tx);
         context.changed(before && alerts.toAudited(before), alerts.toAudited(after));
         return { id: after.id };

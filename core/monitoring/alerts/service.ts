@@ -8,7 +8,7 @@ import type { SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import type { ChannelConfig } from "#core/monitoring/channels/contract.ts";
-import { type Message, send } from "#core/monitoring/channels/index.ts";
+import { type Message, send, smtpHostFault } from "#core/monitoring/channels/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { type AlertListDeps, createAlertList } from "./alert-list.ts";
 import { toAudited } from "./audited.ts";
@@ -186,6 +186,12 @@ export function createAlertService(deps: Deps) {
       return { rows: rows.map(toDelivery), nextCursor };
     },
   };
+}
+
+/** Not part of the schema, which also reads stored channels. @throws AppError `invalid_input` */
+export function assertSmtpHost(config: ChannelConfig | undefined): void {
+  const userMessage = config?.kind === "email" ? smtpHostFault(config.host) : null;
+  if (userMessage !== null) throw new AppError({ code: "invalid_input", field: "config.host", userMessage });
 }
 
 /** @throws AppError `invalid_input` for an agent's address that can't be used. */

@@ -11,6 +11,7 @@ import { webhook } from "./webhook.ts";
 
 export { type AlertText, type Message, titleOf } from "./message.ts";
 export { postJson, sendHttp } from "./send-http.ts";
+export { smtpHostFault } from "./smtp-socket.ts";
 
 /**
  * Sends a message through one channel.

@@ -8,6 +8,15 @@ import { literalAddress, type TargetPolicy } from "#core/kernel/target-policy.ts
 /** For each address of a name but the last. Node's quarter of a second would give up on a distant server. */
 const attemptMs = 3_000;
 
+/** Says why a host can't be a mail server, or null. It doesn't quote the host, because a URL can contain a password. */
+export function smtpHostFault(host: string): string | null {
+  if (host.includes("://"))
+    return "The SMTP server can't be a URL. Enter only its name or IP address, such as smtp.example.com.";
+  if (host.includes(":") && literalAddress(host) === null)
+    return "The SMTP server can't include a port. Enter only its name or IP address, and set the port separately.";
+  return null;
+}
+
 /**
  * Connects to the first address of a mail server that accepts. Nodemailer would resolve the name itself, without the
  * rules for addresses.
@@ -18,6 +27,8 @@ export async function openSmtpSocket(
   targets: TargetPolicy,
   signal: AbortSignal | undefined,
 ): Promise<Socket> {
+  const hostFault = smtpHostFault(host);
+  if (hostFault !== null) throw conflict(hostFault);
   // Node doesn't look up an IP address.
   const literal = literalAddress(host);
   const refusal = literal === null ? null : targets.refusal(literal);

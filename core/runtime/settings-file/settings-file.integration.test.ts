@@ -139,6 +139,30 @@ it.each([
   await expect(start(settings)).rejects.toThrow(words);
 });
 
+it("an SMTP server with a port or a scheme is refused when it is entered, but doesn't stop the start", async () => {
+  const channel = (host: string) => ({
+    name: host,
+    enabled: false,
+    config: { kind: "email", host, from: "snapkeep@example.com", to: "ops@example.com" } as const,
+  });
+  await start({ channels: [{ ...channel("localhost:25"), enabled: true }] });
+  const { execute } = await start(null);
+  const id = (await execute("alerts.channels", {})).channels[0]?.id ?? "";
+  await expect(execute("alerts.test", { id })).rejects.toThrow("can't include a port");
+  await execute("alerts.saveChannel", { id, name: "renamed", enabled: false });
+
+  for (const [host, words] of [
+    ["localhost:25", "can't include a port"],
+    ["[::1]:25", "can't include a port"],
+    ["smtp://localhost", "can't be a URL"],
+  ] as const) {
+    await expect(execute("alerts.saveChannel", channel(host)), host).rejects.toThrow(words);
+    await expect(execute("alerts.tryChannel", channel(host)), host).rejects.toThrow(words);
+  }
+  for (const host of ["localhost", "::1", "[::1]"]) await execute("alerts.saveChannel", channel(host));
+  expect((await execute("alerts.channels", {})).channels).toHaveLength(4);
+});
+
 it("a renewed secret keeps missed runs due, and doesn't delay retention again", async () => {
   const hourMs = 3_600_000;
   // Ahead of every clock that runs this test.
