@@ -85,6 +85,19 @@ describe("the token of a restore", () => {
     });
   });
 
+  it("whose permissions are unknown doesn't count an unlisted node as removed", async () => {
+    const token = await createToken(dc1(), "maybe-blind", 'acl = "write" operator = "read"');
+    const fault = { kind: "answer-at-once", status: 500, text: "rpc error" } as const;
+    await fixture.proxy.use(fault, { path: "/v1/internal/acl/authorize" });
+    const found = await fixture.preflight({ token });
+    await fixture.proxy.clear();
+    expect(line(found, "nodes")).toMatchObject({
+      result: "warning",
+      title: "Current members unknown",
+      detail: expect.stringMatching(/^Consul didn't list 1 node .* whether the token can read that node\.$/),
+    });
+  });
+
   it("that a follower doesn't know yet: warns, and accepting that doesn't accept its loss", async () => {
     const token = await createToken(dc1(), "just-created", looking);
     const fault = { kind: "answer-at-once", status: 403, text: "ACL not found" } as const;

@@ -115,6 +115,11 @@ describe("into the same servers", { tags: ["linux"] }, () => {
 });
 
 describe("into another cluster", { tags: ["linux"] }, () => {
+  it("without ACLs, a node that Consul doesn't list is no member", async () => {
+    const { lines } = await words(snapshots.taken).preflight(staging);
+    expect(lines.find(({ name }) => name === "nodes")?.title).toContain("aren't members of the target");
+  });
+
   it.each<Row>([
     ["taken", "production", "same_cluster", null],
     ["rightly labelled", "production", "same_cluster", null],

@@ -5,6 +5,7 @@ import { countOf, formatCount, someOf } from "#core/kernel/words.ts";
 import { type DatacenterHealth, troubleOf } from "#core/platform/clusters/contract.ts";
 import { block, type CheckResult, pass, warning } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
+import { readTokenInUse } from "./token-lines.ts";
 
 /** Whether the target responds, has a leader, and has healthy servers. */
 export function healthLines(health: DatacenterHealth, label: string): CheckResult[] {
@@ -92,6 +93,12 @@ export async function nodesLine(
     { datacenter, token },
     missing.map((node) => ({ Resource: "node", Access: "read", Segment: node })),
   ).catch(nullIfExpected);
+  // Without ACLs, Consul reports no permissions either, but it hides nothing.
+  if (rights === null && (await readTokenInUse(client, datacenter, token)).acl)
+    return unseenLine(
+      `Consul didn't list ${countOf(missing.length, "node")} in the snapshot: ${someOf(missing)}. It didn't report whether the token can read ${missing.length === 1 ? "that node" : "those nodes"}.`,
+      "run the checks again",
+    );
   const hidden = missing.filter((_, at) => rights?.[at] === false);
   const gone = missing.filter((_, at) => rights?.[at] !== false);
   const unseen = `The token can't read ${countOf(hidden.length, "node")} in the snapshot: ${someOf(hidden)}.`;
