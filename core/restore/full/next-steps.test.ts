@@ -51,6 +51,18 @@ describe("steps after a restore", () => {
     expect(titlesOf(restored, [pass("sessions", "")])).toEqual([]);
   });
 
+  it.each<[boolean | null, PreflightName, string[]]>([
+    [false, "vault", []],
+    [true, "age", ["Start Vault again"]],
+    [null, "vault", ["If Vault uses this Consul as storage, start it again"]],
+    [null, "age", []],
+  ])("of a rollback follow its own data: Vault %s, after the warning %s", (hasVault, name, expected) => {
+    for (const copyRole of ["rollback", null] as const) {
+      const steps = titlesOf({ ...restored, returnOf: "r-1", copyRole, hasVault }, [warned(name)]);
+      expect(steps.filter((title) => title.includes("Vault"))).toEqual(expected);
+    }
+  });
+
   it("begin with the command for clients that can't find the servers", () => {
     const nodes = { ...warned("nodes"), stranded: ["10.0.0.7", "10.0.0.8"] };
     expect(nextStepsOf(restored, [warned("vault"), nodes])[0]?.command).toBe("consul join 10.0.0.7 10.0.0.8");

@@ -12,7 +12,7 @@ import { workloadSteps } from "./preflight/workloads-line.ts";
 type Ended = Pick<
   RestoreDetail,
   "state" | "verdict" | "openRepairs" | "origin" | "returnOf" | "isRolledBack" | "hasMetOtherServers"
-> & { copyRole?: CopyRole };
+> & { copyRole?: CopyRole; hasVault?: boolean | null };
 
 /**
  * The next steps after data was or may have been replaced. Empty if nothing was sent, or if the datacenter
@@ -20,10 +20,11 @@ type Ended = Pick<
  * @param lines the checks of its preflight, also those whose warnings the caller didn't have to accept.
  */
 export function nextStepsOf(
-  { state, verdict, openRepairs, origin, returnOf, isRolledBack, hasMetOtherServers, copyRole }: Ended,
+  ended: Ended,
   lines: readonly CheckResult[],
   workloads?: WorkloadImpact,
 ): RestoreDetail["nextSteps"] {
+  const { state, verdict, openRepairs, origin, returnOf, isRolledBack, hasMetOtherServers, copyRole } = ended;
   if (state !== "succeeded" && state !== "unknown") return [];
   if (verdict === "safety" || isRolledBack) return [];
   // The commands of the steps could reach the other servers, too.
@@ -32,6 +33,8 @@ export function nextStepsOf(
   const has = (...names: PreflightName[]): boolean => warnings.some(({ name }) => names.includes(name));
   const isTokenGone = state === "succeeded" ? openRepairs?.isTokenRejected === true : has("token");
   const replacing = toNextSteps({ snapkeepToken: isTokenGone && !has("primary") });
+  // The checks of a rollback are those of the restore that it undoes, so they don't tell what it has restored.
+  const hasVault = returnOf === null ? has("vault") : (ended.hasVault ?? null);
   const needed = {
     ...outsideSteps(warnings),
     // The rollback has removed the copied peerings.
@@ -39,7 +42,8 @@ export function nextStepsOf(
     leader: has("primary"),
     replicatedToken: has("token") && has("primary"),
     agentTokens: has("token", "administrators", "same_cluster", "origin") && !isWithoutAcls(lines),
-    vault: has("vault"),
+    vault: hasVault === true,
+    maybeVault: hasVault === null && has("vault"),
     watchers: true,
     mesh: warnings.some(({ reason }) => reason === otherTrustDomain),
     sessions: has("sessions"),
@@ -50,8 +54,8 @@ export function nextStepsOf(
       copyStep(origin),
       ...replacing,
       ...(needed.agentTokens ? [copiedTokensStep] : []),
-      ...(needed.vault ? [copiedVaultStep] : []),
-      ...toNextSteps({ ...needed, agentTokens: false, vault: false }),
+      ...(needed.vault || needed.maybeVault ? [copiedVaultStep] : []),
+      ...toNextSteps({ ...needed, agentTokens: false, vault: false, maybeVault: false }),
     ];
   const steps = toNextSteps(needed);
   if (copyRole === "rollback") return [...replacing, ...steps, copyRollbackStep];

@@ -74,6 +74,8 @@ export type DetailParts = RowParts & {
   lines: readonly CheckResult[];
   /** For a rollback, those of the restore that it undoes. The same tokens, certificates and locks change again. */
   undoneLines: readonly CheckResult[] | null;
+  /** For a rollback, whether its snapshot has Vault's storage. null: unknown, or another restore. */
+  hasVault: boolean | null;
   copyRole: CopyRole;
   tokenPlan: RestoreDetail["tokenPlan"];
   openRepairs: RestoreDetail["openRepairs"];
@@ -92,6 +94,7 @@ export function toDetail(
   const samples = parts.samples.map((sample) => toJson(restoreSample, sample));
   const { workloads, deletedTokens } = lateImpactOf(row, parts.lines);
   const whyNoReturn = whyNoRollback(row, parts.safety, parts);
+  const { openRepairs, copyRole, hasVault } = parts;
   return {
     ...shown,
     steps: parts.steps.flatMap(toStep),
@@ -119,7 +122,7 @@ export function toDetail(
     outages: outagesOf(samples.filter(({ at }) => at >= (shown.finishedAt ?? ""))),
     watch: watchOf(row, samples),
     nextSteps: nextStepsOf(
-      { ...shown, hasMetOtherServers, openRepairs: parts.openRepairs, copyRole: parts.copyRole },
+      { ...shown, hasMetOtherServers, openRepairs, copyRole, hasVault },
       withDeletedTokens(parts.undoneLines ?? parts.lines, deletedTokens),
       workloads,
     ),

@@ -18,6 +18,7 @@ import { createNewRows, type NewRowDeps, secretsFrom } from "./new-row.ts";
 import { isOtherConsul } from "./other-consul.ts";
 import { createPreparations } from "./preparations.ts";
 import { createRepairs } from "./repairs/service.ts";
+import { hasRestoredVault } from "./restored-vault.ts";
 import { toDetail, toRow } from "./rows.ts";
 import type { RunDeps } from "./run/deps.ts";
 import type { RestoreRecord } from "./store.ts";
@@ -115,6 +116,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
         authMethods: await authMethods.of(restore),
         lines,
         undoneLines: restore.returnOf === null ? null : await store.linesToShow(await firstOf(restore)),
+        hasVault: await hasRestoredVault(deps, restore),
         copyRole,
         tokenPlan: cluster && tokenPlanOf({ cluster, lines, secrets: jobs.typedSecrets.get(id) }),
         openRepairs: await repairs.openOf(restore),

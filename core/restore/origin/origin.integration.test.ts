@@ -3,11 +3,12 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vites
 import { type Datacenter, everywhere } from "#core/kernel/scope.ts";
 import { evidence } from "#core/monitoring/evidence/contract.ts";
 import { secretActions } from "#core/platform/audit/names.ts";
+import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { alwaysRequired } from "#core/restore/full/names.ts";
 import type { ConsulAgent } from "#testing/consul/consul-agent.ts";
 import { oldAddress } from "#testing/consul/rebuilt-cluster.ts";
 import { type SingleServer, startConsulClient, startConsulServer } from "#testing/consul-cluster.ts";
-import { writeKey } from "#testing/consul-http.ts";
+import { fetchArchive, writeKey } from "#testing/consul-http.ts";
 import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
@@ -291,4 +292,22 @@ it("a copy of a source that is down has advice for a disaster recovery, too", {
   const { nextSteps } = await restore({ ...staging, preflightId: id, accepted: [...alwaysRequired] });
   expect(nextSteps[0]?.title).toContain("Unless this datacenter takes the place of production/dc1");
   expect(JSON.stringify([lines, nextSteps])).not.toContain("live hosts");
+});
+
+it("the rollback of a copy only names Vault if the target had one", { tags: ["linux"] }, async () => {
+  await writeKey(servers.production.target(), "vault/core/keyring", "production");
+  const fileId = await uploadArchive(snapkeep, await fetchArchive(servers.production.target()), production);
+  const vaultSteps = ({ nextSteps }: RestoreDetail) =>
+    nextSteps.map(({ title }) => title).filter((title) => title.includes("Vault"));
+  async function copyAndRollBack(snapshotId: string): Promise<string[][]> {
+    const { restore, ended } = words(snapshotId);
+    const copy = await restore(staging);
+    const input = { id: copy.id, confirmDatacenter: "dc1", reason: "a test" };
+    const rollback = await ended((await snapkeep.execute("restores.returnToSafety", input)).id);
+    expect(rollback.state).toBe("succeeded");
+    return [vaultSteps(copy), vaultSteps(rollback)];
+  }
+  expect(await copyAndRollBack(fileId)).toEqual([[expect.stringContaining("source's Vault")], []]);
+  await writeKey(servers.staging.target(), "vault/core/keyring", "staging");
+  expect(await copyAndRollBack(snapshots.taken)).toEqual([[], ["Start Vault again"]]);
 });

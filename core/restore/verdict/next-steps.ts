@@ -53,6 +53,12 @@ const steps = {
     command: null,
     manual: "/manual/restores#next-steps",
   },
+  maybeVault: {
+    title: "If Vault uses this Consul as storage, start it again",
+    text: "Snapkeep can't tell whether the data of this rollback has Vault's storage. If it does, start each Vault server, then unseal it.",
+    command: null,
+    manual: "/manual/restores#next-steps",
+  },
   watchers: {
     title: "If an application still has a value from before the restore, restart it",
     text: "After a restore, indexes go backwards, so blocking queries can miss the change until they time out, usually after five minutes. Restart consul watch and similar programs. For the watches in an agent's configuration, reload that agent.",
