@@ -7,7 +7,7 @@ body:
       value: |
         **Never attach a snapshot, a database backup or a recovery kit.** A snapshot contains all ACL tokens, private keys and values of its datacenter, and this issue is public.
 
-        For a vulnerability, follow SECURITY.md instead.
+        For a vulnerability, follow [the security policy](../security/policy) instead.
   - type: input
     id: snapkeep
     attributes:
