@@ -142,7 +142,7 @@ async function afterLoss(stage, lose, bringBack) {
       const isLastTry = endedAt > 0;
       if ((await countKeys(stage)) === lostKeyCount) return performance.now() - startedAt;
       if (isLastTry) throw new Trouble("The deleted folder didn't come back.");
-      await sleep(20);
+      await sleep(40);
     }
   };
   const work = bringBack().finally(() => {
