@@ -8,6 +8,7 @@ export const formerAnchors: Readonly<Record<string, readonly string[]>> = {
   "docs/archive-format.md#the-archive-format": ["statebin", "records"],
   "docs/audit-log.md#audit-log": ["find-an-answer"],
   "docs/benchmarks.md#30000-keys": ["a-usual-datacenter"],
+  "docs/benchmarks.md#memory": ["memory-under-load"],
   "docs/benchmarks.md#the-method": [
     "other-measurements",
     "other-measurements-memory",
