@@ -285,7 +285,10 @@ it("a copy of a source that is down has advice for a disaster recovery, too", {
   tags: ["linux"],
 }, async () => {
   await servers.rebuilt.stop();
-  await snapkeep.execute("datacenters.check", production);
+  // A preflight doesn't ask the source, and goes by its last health check.
+  await expect
+    .poll(async () => (await snapkeep.execute("datacenters.check", production)).health.state)
+    .toBe("unreachable");
   const { preflight, restore } = words(snapshots.taken);
   const { id, lines } = await preflight(staging);
   expect(lines[0]).toMatchObject({ name: "same_cluster", todo: expect.stringContaining("takes its place") });
