@@ -135,19 +135,18 @@ export function createAddressComparisons(
         : (cluster.asideAddresses ?? []);
     },
 
-    /** The same without waiting. @returns null during the comparison. Ask again after `onCompared`. */
-    async asideIfCompared(
+    /** The same without waiting. @returns true during the comparison. Ask again after `onCompared`. */
+    async holdsBack(
       cluster: ClusterView,
       datacenter: string,
       servers: Servers,
       onCompared: () => void,
-    ): Promise<readonly string[] | null> {
+    ): Promise<boolean> {
       const key = keyOf({ clusterId: cluster.id, datacenter });
       const earlier = doubts.get(key);
       if (earlier?.hasEnded) doubts.delete(key);
-      if (!(await areUnexpected(cluster, datacenter, servers))) return cluster.asideAddresses ?? [];
-      if (earlier !== undefined && !areApart(earlier.servers, servers))
-        return earlier.hasEnded ? ((await clusters.get(cluster.id)).asideAddresses ?? []) : null;
+      if (!(await areUnexpected(cluster, datacenter, servers))) return false;
+      if (earlier !== undefined && !areApart(earlier.servers, servers)) return !earlier.hasEnded;
       const doubt = { servers, hasEnded: false };
       doubts.set(key, doubt);
       compare(cluster, datacenter).then(
@@ -160,7 +159,7 @@ export function createAddressComparisons(
           warn(cluster, error);
         },
       );
-      return null;
+      return true;
     },
   };
 }

@@ -133,6 +133,19 @@ it.each<[string, (dc: Datacenter, snapshotId: string) => Promise<unknown>]>([
   expect((await check(dc)).newServersSince).toBeUndefined();
 });
 
+it("a health round drops the leader from an address that is set aside between its requests", async () => {
+  const dc = await connect("shop", proxy.address, addressOf(own.secondary));
+  await afterRound(dc);
+  const leaderAnswer = await proxy.hold("answer", { path: "/v1/status/leader?dc=dc1", times: 1 });
+  proxy.retarget(addressOf(other));
+  const round = afterRound(dc);
+  await leaderAnswer.reached;
+  await snapkeep.take(dc);
+  leaderAnswer.release();
+  expect((await round)?.leader).toBe(own.primary.servers[0]?.serverAddress);
+  await expectAlertAbout(proxy.address);
+});
+
 it.each([
   ["every query", /./, "target", true],
   ["every query, and the servers' IDs are hidden", /./, "target", false],

@@ -41,6 +41,7 @@ export function createOwnServers(
         return check;
       }
       return async (datacenter: string): Promise<HealthReading | null> => {
+        const addressesBefore = client.addressesInOrder();
         const reading = await readHealth(client, datacenter);
         if (reading.state === "no_leader" && cluster.asideAddresses)
           return { ...reading, hasAsideAddresses: true };
@@ -53,11 +54,10 @@ export function createOwnServers(
         // Servers that the token can't list never become the known ones, and must not cause a comparison in every round.
         const leaderBefore = known.get(keyOf({ clusterId: cluster.id, datacenter }))?.leader;
         if (reading.raftServers === undefined && reading.leader === leaderBefore) return reading;
-        const aside = await (round === undefined
-          ? comparisons.asideAfterSeeing(cluster, datacenter, servers)
-          : comparisons.asideIfCompared(cluster, datacenter, servers, round.onCompared));
-        if (aside === null) return null;
-        const isOutdated = aside.some((address) => !cluster.asideAddresses?.includes(address));
+        if (round === undefined) await comparisons.asideAfterSeeing(cluster, datacenter, servers);
+        else if (await comparisons.holdsBack(cluster, datacenter, servers, round.onCompared)) return null;
+        // A snapshot can also set an address aside, after it has named its leader and before another lists the servers.
+        const isOutdated = addressesBefore.some((address) => !client.addressesInOrder().includes(address));
         return {
           ...(isOutdated ? await readHealth(client, datacenter) : reading),
           answeredBy: lastAddressOf(client, datacenter),
