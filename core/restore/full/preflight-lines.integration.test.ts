@@ -4,6 +4,7 @@ import { createToken } from "#testing/consul/consul-token.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
 import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
+import { takeWithGoneNode } from "#testing/fixtures/gone-node.ts";
 import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
 import {
   createLookingToken,
@@ -235,13 +236,7 @@ describe("other activity there", () => {
 describe("after a restore whose warnings were of agents, Vault and nodes", () => {
   it("the next steps name each, with its command", async () => {
     await writeKey(dc1(), "vault/core/seal-config", "{}");
-    await callConsul(dc1(), "PUT", "/v1/catalog/register", {
-      Node: "gone-1",
-      Address: "10.9.9.9",
-      Check: { CheckID: "serfHealth", Name: "Serf Health Status", Status: "passing" },
-    });
-    const { id: snapshotId } = await fixture.snapkeep().take();
-    await callConsul(dc1(), "PUT", "/v1/catalog/deregister", { Node: "gone-1" });
+    const snapshotId = await takeWithGoneNode(fixture, "gone-1");
     await callConsul(dc1(), "DELETE", "/v1/kv/vault?recurse");
     const later = await createLookingToken(dc1(), "later");
     const input = await fixture.input({ snapshotId, token: later, tokenAfter: typedToken });

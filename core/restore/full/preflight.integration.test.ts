@@ -7,6 +7,7 @@ import { type ConsulCluster, startConsulCluster, startConsulServer } from "#test
 import { callConsul, fetchArchive, writeKey } from "#testing/consul-http.ts";
 import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
 import { configEntry } from "#testing/data/record-samples.ts";
+import { takeWithGoneNode } from "#testing/fixtures/gone-node.ts";
 import {
   createLookingToken,
   endedPreflight,
@@ -247,18 +248,7 @@ describe("restored records", () => {
     });
     await writeKey(dc1(), "secret/vault/core/seal-config", "{}");
     await callConsul(dc1(), "PUT", `/v1/kv/secret/vault/core/lock?acquire=${session}`, "active");
-    // The leader removes such a node once a minute, possibly before the snapshot.
-    const snapshotId = await waitFor("a snapshot that holds the node", async () => {
-      await callConsul(dc1(), "PUT", "/v1/catalog/register", {
-        Node: "gone-1",
-        Address: "10.9.9.9",
-        Check: { CheckID: "serfHealth", Name: "Serf Health Status", Status: "passing" },
-      });
-      const { id } = await fixture.snapkeep().take();
-      const { rows } = await fixture.snapkeep().execute("contents.records", { id, kind: "node" });
-      return rows.some(({ identity }) => identity === "gone-1") ? id : null;
-    });
-    await callConsul(dc1(), "PUT", "/v1/catalog/deregister", { Node: "gone-1" });
+    const snapshotId = await takeWithGoneNode(fixture, "gone-1");
     const found = await look({ snapshotId });
     expect(line(found, "vault")).toMatchObject({
       result: "warning",
