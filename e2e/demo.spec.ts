@@ -37,13 +37,16 @@ async function expectStory(page: Page): Promise<void> {
 }
 
 async function restoreWithTwoClicks(page: Page, demo: Demo): Promise<void> {
-  await expect(tryItOf(page)).toContainText("clock that jumps");
+  await expect(tryItOf(page)).toContainText("a week of sample data");
   expect((await tryItOf(page).boundingBox())?.height).toBeLessThan(48);
   await expectStatuses(page, { dc1: "loss", dc2: "protected" });
   await expect.poll(demo.output).toContain("Alert: dc1 is missing 30 keys.");
   await tryItOf(page).getByRole("button", { name: "Restore it…" }).click();
   await page.getByRole("button", { name: "Restore 30 keys in dc1" }).click();
   await expect(page.getByRole("heading", { name: "30 keys restored in dc1" })).toBeVisible();
+  await expect(tryItOf(page)).toContainText("2 of 5");
+  await page.getByRole("link", { name: "Back to dc1" }).click();
+  await expect(partsOf(page).headline).toHaveText("dc1 is protected");
   await expectStatuses(page, { dc1: "protected", dc2: "protected" });
   await expect.poll(demo.output).toMatch(/Resolved: dc1 .* 30 keys/);
 }

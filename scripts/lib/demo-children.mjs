@@ -30,7 +30,7 @@ export function startConsul({ consulArguments }, binary, folder) {
  * the server can have the folder.
  */
 export function playStory(program, env, setting) {
-  return withStep("Playing a week on a clock that jumps", async (step) => {
+  return withStep("Creating a week of sample data", async (step) => {
     const story = start(process.execPath, [...nodeFlags, program], { ipc: true, env });
     story.child.send(setting);
     const { accounts } = await resultOf(story, "The demo's story", step);

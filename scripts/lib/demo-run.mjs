@@ -187,6 +187,7 @@ async function startDemo({ host, port, isOnce, folder }, programs) {
   const datacenters = consul === null ? undefined : Object.keys(consul.targets);
   const accounts = team ?? (await takeFirstSnapshots(url, setupToken, datacenters));
   printClosing({ url, accounts, folder: dataFolder });
-  if (!isOnce) say(`  ${team === null ? "" : "Alerts appear here. "}Press Ctrl-C to stop the demo.`);
+  const aboutAlerts = team === null ? "" : "Alerts take a few minutes, and appear here. ";
+  if (!isOnce) say(`  ${aboutAlerts}Press Ctrl-C to stop the demo.`);
   return server;
 }

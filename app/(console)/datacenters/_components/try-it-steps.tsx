@@ -3,6 +3,7 @@
 import { useRouter } from "next/navigation";
 import type { ReactNode } from "react";
 import { useAction } from "#app/_client/use-action.ts";
+import type { Permission } from "#app/_client/use-viewer.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
@@ -22,40 +23,56 @@ type Commands = Record<"remove" | "save" | "pause" | "resume", string>;
 export const lossOf = ({ kind, headline, actions: [action] }: DatacenterVerdict): Loss | null =>
   isLoss(kind) && action?.kind === "restorePart" ? { headline, action } : null;
 
-const aboutTheWeek = "The demo's week really happened, on a clock that jumps.";
+const aboutTheWeek = "The demo has a week of sample data.";
 
-export function stepsToTry(dc: Datacenter, loss: Loss | null, commands: Commands): ReactNode[] {
+/** A step only links to what the user's role allows. */
+export function stepsToTry(
+  dc: Datacenter,
+  loss: Loss | null,
+  commands: Commands,
+  may: (permission: Permission) => boolean,
+): ReactNode[] {
   const toDatacenter = <To href={datacenterHref(dc)}>{dc.datacenter}</To>;
   return [
     <>
       <p>
         {aboutTheWeek}{" "}
-        {loss === null ? "Step 3 deletes a folder for you to restore." : `Then ${loss.headline}.`}
+        {loss === null ? "Step 3 deletes a folder for you to restore." : `At its end, ${loss.headline}.`}
       </p>
       {loss !== null && <RestoreButton dc={dc} action={loss.action} />}
     </>,
     <p key="week">
-      {aboutTheWeek} See it in the <To href="/snapshots">history</To>, the <To href="/drills">drills</To> and
-      the <To href="/audit">audit log</To>.
+      {aboutTheWeek} See it in the <To href="/snapshots">history</To> and the <To href="/drills">drills</To>.{" "}
+      {may("audit.read") ? (
+        <>
+          The <To href="/audit">audit log</To> shows who did what.
+        </>
+      ) : (
+        "Sign in as admin to read the audit log."
+      )}
     </p>,
     <>
-      <p>Delete a folder yourself. Within a minute, {toDatacenter} offers to restore it.</p>
+      <p>Delete a folder, and {toDatacenter} offers to restore it. The alert takes a few minutes.</p>
       <Command text={commands.remove} label="Copy the command that deletes a folder" />
     </>,
     <>
       <p>
         Save a snapshot with curl, and{" "}
-        <Link className="link" href="/snapshots" onClick={openUpload}>
-          upload it
-        </Link>
+        {may("snapshot.upload") ? (
+          <Link className="link" href="/snapshots" onClick={openUpload}>
+            upload it
+          </Link>
+        ) : (
+          "sign in as admin to upload it"
+        )}
         .
       </p>
       <Command text={commands.save} label="Copy the command that saves an archive" />
     </>,
     <>
-      <p>Pause two servers, and watch {toDatacenter} lose its leader:</p>
+      <p>Pause two servers, and {toDatacenter} loses its leader. The alert takes a few minutes.</p>
       <Command text={commands.pause} label="Copy the command that pauses two servers" />
-      <p>Then resume them:</p>
+      <p>Resume them:</p>
       <Command text={commands.resume} label="Copy the command that resumes them" />
     </>,
   ];

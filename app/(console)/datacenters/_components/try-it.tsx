@@ -5,6 +5,7 @@ import { IconChevronLeft, IconChevronRight } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useStored } from "#app/_client/use-stored.ts";
 import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
+import { useMay } from "#app/_client/viewer.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import css from "./try-it.module.css";
@@ -22,18 +23,23 @@ function usePosition(servers: string): [Position | null, (position: Position) =>
   return [position?.[1] ?? null, (next) => store([servers, next])];
 }
 
-/**
- * Things to try in the demo, one at a time.
- * @param demo the commands of `SNAPKEEP_DEMO`
- */
-export function TryIt({ demo, dc: { clusterId, datacenter } }: { demo: string; dc: Datacenter }) {
-  const dc = { clusterId, datacenter };
+type Props = {
+  /** The commands of `SNAPKEEP_DEMO`. */
+  demo: string;
+  dc: Datacenter;
+  /** The status follows a restore with a delay, in which its loss must not be offered again. */
+  isAfterRestore: boolean;
+};
+
+/** Things to try in the demo, one at a time. */
+export function TryIt({ demo, dc, isAfterRestore }: Props) {
+  const may = useMay();
   const [remove = "", save = "", pause = "", resume = ""] = demo.split("\n");
   const [chosen, choose] = usePosition(pause);
   const { data: page } = useQuery(datacenterPageQuery(dc));
   if (chosen === "closed") return null;
-  const loss = page === undefined ? null : lossOf(page.verdict);
-  const steps = stepsToTry(dc, loss, { remove, save, pause, resume });
+  const loss = page === undefined || isAfterRestore ? null : lossOf(page.verdict);
+  const steps = stepsToTry(dc, loss, { remove, save, pause, resume }, may);
   // Until the user chooses a step, the first one ends with the loss.
   const at = chosen ?? (loss === null ? 1 : 0);
   return (

@@ -1,5 +1,6 @@
 import type { Metadata } from "next";
 import { Prefetch } from "#app/_server/prefetch.tsx";
+import { getRuntime } from "#app/_server/runtime.ts";
 import { approvalsQuery } from "../../schedules/index.ts";
 import { PartialRestoreDetail } from "../_components/partial-restore-detail.tsx";
 import { partialRestoreItemsQuery, partialRestoreQuery } from "../queries.ts";
@@ -14,7 +15,7 @@ export default async function PartialRestorePage({ params }: Props) {
   const { id } = await params;
   return (
     <Prefetch queries={[partialRestoreQuery(id), partialRestoreItemsQuery(id, ""), approvalsQuery]}>
-      <PartialRestoreDetail id={id} />
+      <PartialRestoreDetail id={id} demo={getRuntime().demo} />
     </Prefetch>
   );
 }

@@ -17,6 +17,7 @@ import { LoadError } from "#app/_ui/status/load-error.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { OnePartialRestore, PartialRestoreState } from "#core/restore/partial/contract.ts";
+import { LateTryIt } from "../../datacenters/index.ts";
 import { PendingApprovals } from "../../schedules/index.ts";
 import {
   isMoving,
@@ -32,7 +33,7 @@ import { PartialRestoreVerdict } from "./partial-restore-verdict.tsx";
 import { TokensPanel } from "./tokens-panel.tsx";
 
 /** A partial restore: the plan, its result, and how to undo it. */
-export function PartialRestoreDetail({ id }: { id: string }) {
+export function PartialRestoreDetail({ id, demo }: { id: string; demo: string | null }) {
   const query = useQuery(partialRestoreQuery(id));
   const row = isGone(query.error) ? undefined : query.data;
   return (
@@ -58,6 +59,7 @@ export function PartialRestoreDetail({ id }: { id: string }) {
       )}
       {row === undefined && !query.isError && <RestoreWaiting />}
       {row !== undefined && <Detail key={row.id} row={row} />}
+      {row?.state === "applied" && <LateTryIt demo={demo} datacenters={[row]} isAfterRestore />}
     </>
   );
 }

@@ -1,8 +1,12 @@
+import { Button } from "@mantine/core";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { Link } from "#app/_ui/controls/link.tsx";
 import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
 import { ResultPanel } from "#app/_ui/restores/result-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { checkHref } from "#core/kernel/manual.ts";
+import { datacenterHref } from "#core/platform/clusters/names.ts";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import {
   isMoving,
@@ -27,7 +31,12 @@ export function PartialRestoreVerdict({ row }: { row: PartialRestore }) {
       title={partialRestoreVerdict(row)}
       meaning={row.waitingText ?? partialRestoreMeaning(row)}
       errorText={saysItAll(row) ? null : row.outcomeText}
-      actions={<Undo row={row} />}
+      actions={
+        <>
+          <BackToDatacenter row={row} />
+          <Undo row={row} />
+        </>
+      }
     >
       <AppliedRequest row={row} />
       {isMoving(row) && <ProgressBar percent={percent} label={partialRestoreVerdict(row)} />}
@@ -50,6 +59,17 @@ export function PartialRestoreVerdict({ row }: { row: PartialRestore }) {
         </ul>
       )}
     </ResultPanel>
+  );
+}
+
+/** The datacenter's page says whether anything is still missing. */
+function BackToDatacenter({ row }: { row: PartialRestore }) {
+  const { clusterId, datacenter, state } = row;
+  if (clusterId === null || state === "planned" || isMoving(row)) return null;
+  return (
+    <Button variant="primary" component={Link} href={datacenterHref({ clusterId, datacenter })}>
+      Back to {datacenterLabel(row)}
+    </Button>
   );
 }
 

@@ -21,7 +21,6 @@ export function Undo({ row }: { row: PartialRestore }) {
           <GuardedButton
             permission="restore.run"
             scopes={[row]}
-            variant="danger-outline"
             leftSection={<IconArrowForwardUp aria-hidden />}
             onClick={() => dialog.open(row.id)}
           >

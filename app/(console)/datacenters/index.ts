@@ -1,0 +1,1 @@
+export { LateTryIt } from "./_components/late-try-it.tsx";
