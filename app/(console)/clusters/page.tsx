@@ -4,7 +4,7 @@ import { clustersQuery } from "#app/_client/cluster-queries.ts";
 import { Prefetch, prefetched } from "#app/_server/prefetch.tsx";
 import { approvalsQuery } from "../schedules/index.ts";
 import { ClustersView } from "./_components/clusters-view.tsx";
-import { emptyFoldersQuery } from "./queries.ts";
+import { folderCheckQuery } from "./queries.ts";
 
 export const metadata: Metadata = { title: "Clusters" };
 
@@ -12,7 +12,7 @@ async function folderQueries() {
   const clusters = (await prefetched(clustersQuery))?.clusters ?? [];
   return clusters
     .filter(({ watchedFolders }) => watchedFolders.length > 0)
-    .map(({ id, watchedFolders }) => emptyFoldersQuery(id, watchedFolders.join("\n")));
+    .map(({ id, watchedFolders }) => folderCheckQuery(id, watchedFolders.join("\n")));
 }
 
 export default function ClustersPage() {

@@ -105,13 +105,17 @@ export const suggestedFolders = z.object({
 });
 export type SuggestedFolders = z.infer<typeof suggestedFolders>;
 
-export const emptyFoldersInput = suggestFoldersInput.extend({
+export const folderCheckInput = suggestFoldersInput.extend({
   /** One per line. */
   folders: z.string().max(12_000),
 });
-/** Those without keys in the latest snapshot of every datacenter. Also empty if that is unknown. */
-export const emptyFolders = z.object({ folders: z.array(z.string()) });
-export type EmptyFolders = z.infer<typeof emptyFolders>;
+export const folderCheck = z.object({
+  /** Those without keys in the latest snapshot of every datacenter. Also empty if that is unknown. */
+  folders: z.array(z.string()),
+  /** Those with keys of Vault's storage in any of these snapshots. */
+  vaultFolders: z.array(z.string()),
+});
+export type FolderCheck = z.infer<typeof folderCheck>;
 
 export const changeInput = z.object({ id: z.string().min(1).max(60) });
 /** `change` is null for a few seconds until the snapshot has been compared, and for snapshots that aren't good. */

@@ -4,7 +4,7 @@ import { dayMs } from "#core/kernel/durations.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";
 import { writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
-import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { clusterId, startRuntime, type TestRuntime, type UserCaller, userWith } from "#testing/runtime.ts";
 
 let consul: SingleServer;
 let snapkeep: TestRuntime;
@@ -28,8 +28,15 @@ beforeAll(async () => {
     clock: { nowMs: () => begin + passedMs, monotonicMs: () => performance.now() + passedMs },
   });
   await snapkeep.execute("retention.save", { clusterId, last: 2 });
-  for (const [folder, count] of Object.entries({ "vault/logical/": 30, "vault/core/": 5, "config/": 12 }))
+  for (const [folder, count] of Object.entries({
+    "vault/logical/": 30,
+    "tiny/": 5,
+    "config/": 12,
+    "teams/a/": 10,
+  }))
     await fill(folder, count);
+  for (const storage of ["vault/", "teams/b/safe/"])
+    await callConsul(consul.target(), "PUT", `/v1/kv/${storage}core/keyring`, "sealed");
   for (let day = 0; day < 14; day += 2) {
     for (const role of ["web", "db"]) await fill(`vault/sys/expire/${role}-${day}/`, 20, 10_000);
     await callConsul(consul.target(), "DELETE", "/v1/kv/jobs/?recurse");
@@ -56,14 +63,23 @@ it("steady growth raises an alert that names the record type and the folder, alt
     title: expect.stringMatching(
       /^The snapshots of dc1 in default have grown from 1\.\d MB to 2\.\d MB since /,
     ),
-    detail: expect.stringMatching(/^Keys take up (99|100)% of the snapshot \(342 records\)/),
+    detail: expect.stringMatching(/^Keys take up (99|100)% of the snapshot \(354 records\)/),
     action: { label: "Open vault/sys/expire/" },
   });
 });
 
-it("suggests watching the folders that the leases hide, except for tiny ones and those that turn over", async () => {
+it("suggests watching the folders that the leases hide, except for Vault's, tiny ones and those that turn over", async () => {
   expect((await snapkeep.execute("changes.suggestFolders", { clusterId })).folders).toEqual([
-    { folder: "vault/logical/", keys: 30, hiddenBy: "vault/sys/" },
     { folder: "config/", keys: 12, hiddenBy: "vault/sys/" },
   ]);
+});
+
+it("names the watched folders that are in Vault's storage or contain one", async () => {
+  const vaultFolders = ["vault/logical/", "vault", " /vault/sys/expire/\r", "teams/"];
+  const folders = ["config/", "teams/a/", "vault/none/", ...vaultFolders].join("\n");
+  const checkAs = (user: UserCaller) =>
+    snapkeep.execute("changes.findEmptyFolders", { clusterId, folders }, user);
+  expect(await checkAs(userWith("viewer"))).toEqual({ folders: ["vault/none/"], vaultFolders });
+  const outsider = userWith("administrator", { clusterId, datacenter: "dc2" });
+  expect(await checkAs(outsider)).toEqual({ folders: [], vaultFolders: [] });
 });

@@ -5,9 +5,9 @@ import {
   changeInput,
   changesInput,
   changesPage,
-  emptyFolders,
-  emptyFoldersInput,
   findKeysInput,
+  folderCheck,
+  folderCheckInput,
   foundKeys,
   suggestedFolders,
   suggestFoldersInput,
@@ -51,15 +51,17 @@ export function createChangeOperations(deps: {
       run: (context, { clusterId }) => changes.suggestFolders(clusterId, context.reach),
     }),
     "changes.findEmptyFolders": operation({
-      api: ["GET /empty-folders", "Find out in which of these folders no datacenter of a cluster has keys"],
+      api: [
+        "GET /empty-folders",
+        "Find out which of these folders have no keys in a cluster, or have Vault's",
+      ],
       uses: "contents",
-      input: emptyFoldersInput,
-      output: emptyFolders,
+      input: folderCheckInput,
+      output: folderCheck,
       ...reading,
       target: () => ({ kind: "snapshot", id: null, label: "snapshots" }),
-      run: async ({ reach }, { clusterId, folders }) => ({
-        folders: await changes.findEmptyFolders(clusterId, folders.split("\n").filter(Boolean), reach),
-      }),
+      run: ({ reach }, { clusterId, folders }) =>
+        changes.checkFolders(clusterId, folders.split("\n").filter(Boolean), reach),
     }),
     "changes.findKeys": operation({
       api: ["GET /keys", "Find keys in the latest snapshots, removed ones included"],

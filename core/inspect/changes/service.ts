@@ -3,9 +3,9 @@ import type { Clock } from "#core/kernel/clock.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import { type Reach, touches } from "#core/platform/access/contract.ts";
+import { createFolderCheck } from "./check-folders.ts";
 import type { ChangesPage, changesInput, SnapshotChange } from "./contract.ts";
 import type { IndexAccess } from "./earlier-snapshots.ts";
-import { createEmptyFolderFinder } from "./empty-folders.ts";
 import { createKeyFinder } from "./key-search/find-keys.ts";
 import { toChange } from "./rows.ts";
 import { createStillMissing } from "./still-missing.ts";
@@ -35,7 +35,7 @@ export function createChangeService(
 
   return {
     findKeys,
-    findEmptyFolders: createEmptyFolderFinder(deps),
+    checkFolders: createFolderCheck(deps),
     suggestFolders: createFolderSuggestions(deps),
     async get(id: string): Promise<SnapshotChange | null> {
       const found = await store.find(id);

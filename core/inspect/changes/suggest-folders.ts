@@ -1,3 +1,4 @@
+import { overlapsVault } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex, KvChild } from "#core/engine/archive/contents-index/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
@@ -17,8 +18,8 @@ const suggestionsMax = 6;
 const turnoversLeast = 3;
 
 /**
- * Suggests folders to watch. If one folder has more than half of the keys, all others can be deleted without an alert:
- * Vault's leases hide its secrets in this way.
+ * Suggests folders to watch. If one folder has more than half of the keys, all others can be deleted without a critical
+ * alert. Vault's storage is left out, because Vault deletes keys as it works, such as the oldest version of a secret.
  */
 export function createFolderSuggestions(deps: IndexAccess & { store: ChangeStore; clock: Clock }) {
   const { store, clock } = deps;
@@ -36,7 +37,8 @@ export function createFolderSuggestions(deps: IndexAccess & { store: ChangeStore
         removals.filter((removed) => removed.some(({ text }) => text.startsWith(folder))).length >=
         turnoversLeast;
       for (const one of await hiddenIn(index))
-        if (!turnsOver(one) && !found.has(one.folder)) found.set(one.folder, one);
+        if (!turnsOver(one) && !found.has(one.folder) && !(await overlapsVault(index, one.folder)))
+          found.set(one.folder, one);
     }
     return { folders: [...found.values()].sort((a, b) => b.keys - a.keys).slice(0, suggestionsMax) };
   };

@@ -1,3 +1,4 @@
+import { vaultsIn } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { vaultStorageOf } from "#core/engine/archive/index.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
@@ -35,15 +36,4 @@ export async function surveyDifferences(
     }
   }
   return { folders, added, vaults: [...vaults], records: await records.read() };
-}
-
-async function vaultsIn({ kv }: ContentsIndex): Promise<Set<string>> {
-  const paths = new Set<string>();
-  let after: string | undefined;
-  do {
-    const page = await kv.search({ pattern: "*core/?e*", limit: 200, after });
-    for (const path of page.items.flatMap(({ text }) => vaultStorageOf(text) ?? [])) paths.add(path);
-    after = page.next ?? undefined;
-  } while (after !== undefined);
-  return paths;
 }

@@ -18,8 +18,8 @@ import { PendingApprovals } from "../../schedules/index.ts";
 import { AddressNotes } from "./address-notes.tsx";
 import type { ClusterAct } from "./cluster-menu.tsx";
 import { ClusterTable } from "./cluster-table.tsx";
-import { EmptyFoldersNote } from "./empty-folders-note.tsx";
 import { useEditLink } from "./use-edit-link.ts";
+import { WatchedFolderNotes } from "./watched-folder-notes.tsx";
 
 // Each has its own boundary, because next/dynamic would otherwise hide the whole page while loading.
 const AddClusterDialog = lazy(() =>
@@ -62,7 +62,7 @@ export function ClustersView() {
       <PendingApprovals />
       <AddressNotes />
       {rows?.map(({ id, name, watchedFolders }) => (
-        <EmptyFoldersNote key={id} clusterId={id} clusterName={name} folders={watchedFolders.join("\n")} />
+        <WatchedFolderNotes key={id} clusterId={id} clusterName={name} folders={watchedFolders.join("\n")} />
       ))}
       {clusters.error !== null && rows === undefined && (
         <ErrorPanel

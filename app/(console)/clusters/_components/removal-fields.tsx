@@ -6,8 +6,8 @@ import { WholeNumber } from "#app/_ui/controls/whole-number.tsx";
 import type { ClusterDraft } from "./cluster-draft.ts";
 import type { FieldErrors } from "./cluster-fields.tsx";
 import css from "./cluster-form.module.css";
-import { EmptyFoldersNote } from "./empty-folders-note.tsx";
 import { SuggestedFolders } from "./suggested-folders.tsx";
+import { WatchedFolderNotes } from "./watched-folder-notes.tsx";
 
 type Props = {
   /** undefined: the cluster is new. */
@@ -55,7 +55,7 @@ export function RemovalFields({ clusterId, draft, onChange, errors }: Props) {
         classNames={{ input: css.pem ?? "" }}
         onChange={(event) => onChange({ ...draft, watchedFolders: event.currentTarget.value })}
       />
-      {clusterId !== undefined && <EmptyFoldersNote clusterId={clusterId} folders={typedFolders} />}
+      {clusterId !== undefined && <WatchedFolderNotes clusterId={clusterId} folders={typedFolders} />}
       {clusterId !== undefined && removalPercent > 0 && (
         <SuggestedFolders
           field={folders}

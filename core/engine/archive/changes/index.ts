@@ -23,3 +23,4 @@ export { outlineArchive } from "./outline-archive.ts";
 export { compareRecords } from "./record-changes.ts";
 export { isLasting, recordsOf, versionOf } from "./records.ts";
 export { summarizeChanges } from "./summarize.ts";
+export { overlapsVault, vaultsIn } from "./vault-paths.ts";
