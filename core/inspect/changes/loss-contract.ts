@@ -69,7 +69,7 @@ export const loss = z.object({
   missingIn: heldBy.nullable(),
   /** By what is still missing. */
   severity: z.enum(["notice", "warning", "critical"]),
-  /** Whether the verdict names it: a critical loss always, and a warning or a notice of ten records for three days. */
+  /** Whether the verdict names it: always if critical. For three days if a warning, or a notice of ten records or a big key. */
   leads: z.boolean(),
   /** Its ID in `/removals` if it is large. */
   removalId: z.string().nullable(),

@@ -16,6 +16,7 @@ export type ListedKey = {
   start: number;
   end: number;
   isLock: boolean;
+  valueBytes: number;
   createIndex: number;
   modifyIndex: number;
 };
@@ -45,6 +46,7 @@ export async function* listKeys(
         start: block.ends[at] ?? 0,
         end: block.ends[at + 1] ?? 0,
         isLock: locks[at] === 1,
+        valueBytes: block.valueBytesBefore(at + 1) - block.valueBytesBefore(at),
         createIndex: createIndexes[at] ?? 0,
         modifyIndex: modifyIndexes[at] ?? 0,
       };

@@ -100,6 +100,42 @@ describe("a channel", () => {
     expect(await usual()).toMatchObject(raised("critical"));
   });
 
+  it("gets nothing when twelve runs of Terraform end in a watched folder, but gets a deleted state", async () => {
+    const usual = await channel("usual");
+    await save({ watchedFolders: ["terraform/"] });
+    await take(6 * dayMs);
+    await fill("terraform/state-", 1);
+    for (const at of dozen) await call("PUT", `kv/terraform/new-${at}/.lockinfo`, "held");
+    await take(2 * dayMs);
+    await take(4 * hourMs);
+    await remove("terraform/new-");
+    await checkTwice();
+    await take();
+    expect(await usual()).toEqual([]);
+    await remove("terraform/");
+    await checkTwice();
+    expect(await usual()).toMatchObject(raised("critical"));
+  });
+
+  it("gets the third deleted application of one big key, and the status offers to restore the first", async () => {
+    const usual = await channel("usual");
+    const write = (name: string) => call("PUT", `kv/config/${name}/data`, "x".repeat(1_000));
+    for (const name of ["cart", "mail", "orders", "users"]) await write(name);
+    await take(8 * dayMs);
+    await remove("config/cart/");
+    await checkTwice();
+    const { verdict } = await snapkeep.execute("datacenters.get", { clusterId, datacenter: "dc1" });
+    expect(verdict.actions.map(({ label }) => label)).toContain("Restore 1 key…");
+    await remove("config/mail/");
+    expect((await checkTwice()).losses).toMatchObject([{ count: 2, severity: "notice", leads: true }]);
+    expect(await usual()).toEqual([]);
+    await remove("config/orders/");
+    await checkTwice();
+    expect(await usual()).toMatchObject(raised("warning"));
+    await write("cart");
+    expect((await check()).losses).toMatchObject([{ count: 2, severity: "notice" }]);
+  });
+
   it("isn't told that records are back which were written and deleted again between two snapshots", async () => {
     const usual = await channel("usual");
     await save({ watchedFolders: ["payments/"] });

@@ -8,8 +8,8 @@ import { itemsOf, presentNames } from "./record-names.ts";
 
 type Change = Partial<StoredLoss>;
 const at = new Date(0);
-const inFolder = (folder: string): Change => ({
-  parts: [{ kind: "kv", place: toFolder(folder), count: 1, of: 1, names: [], selections: [] }],
+const inFolder = (folder: string, count = 10): Change => ({
+  parts: [{ kind: "kv", place: toFolder(folder), count, of: count, names: [], selections: [] }],
 });
 const lossOf = (change: Change): StoredLoss => ({
   ...newLoss({ clusterId: "c", clusterName: "c", datacenter: "dc1" }, { at, seenAt: at }),
@@ -19,6 +19,7 @@ const lossOf = (change: Change): StoredLoss => ({
 });
 const sent = { isSeenTwice: true };
 const later = { startedAt: new Date(secondLookMs) };
+const few: Change = { ...later, ...inFolder("a/", 3), currentLevel: "small" };
 const token: Change = {
   ...later,
   parts: [{ kind: "acl-token", place: null, count: 1, of: 1, names: [], selections: [] }],
@@ -28,7 +29,9 @@ const large: Change = { currentLevel: "critical", lostCounts: [{ name: "keys", u
 it.each<[string, Change, Change, boolean]>([
   ["the loss waits for its second look", {}, { ...large, ...inFolder("b/") }, true],
   ["its deletion is still running", sent, {}, true],
-  ["the folder of a notice loses a few more", sent, { ...later, currentLevel: "small" }, true],
+  ["the folder of a notice loses a few more", sent, few, true],
+  ["one of those few is big", sent, { ...few, currentLevel: "notice" }, true],
+  ["those few are a warning", sent, { ...few, currentLevel: "warning" }, false],
   ["the second look at a warning finds a token", { currentLevel: "warning" }, token, true],
   ["a token goes after a warning was sent", { ...sent, currentLevel: "warning" }, token, false],
   ["a token goes after a notice", {}, token, false],
@@ -38,7 +41,7 @@ it.each<[string, Change, Change, boolean]>([
   ["it was sent, and they are in another folder", sent, inFolder("b/"), false],
   ["it was sent, and they are worse", sent, { currentLevel: "warning" }, false],
   ["it was sent as critical, and only they are large", { ...sent, currentLevel: "critical" }, large, false],
-  ["the folder of a critical loss loses a few more", large, { ...later, currentLevel: "small" }, false],
+  ["the folder of a critical loss loses a few more", large, few, false],
 ])("decides whether newly missing records join an existing loss if %s", (_name, loss, next, joins) => {
   expect(continues(lossOf(loss), lossOf(next))).toBe(joins);
 });

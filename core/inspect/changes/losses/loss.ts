@@ -5,7 +5,7 @@ import { newLossId } from "#core/kernel/ids.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { MissingPart } from "../contract.ts";
 import { type LossKind, type LossLevel, lossLevels } from "../names.ts";
-import type { Explanation, Lost } from "../rule/counts.ts";
+import { type Explanation, fewerLeast, type Lost } from "../rule/counts.ts";
 import type { LossRecord } from "../store.ts";
 import { countOfParts } from "./lost-counts.ts";
 import type { Missing } from "./missing.ts";
@@ -104,7 +104,8 @@ export function continues(loss: StoredLoss, next: StoredLoss): boolean {
     !isNotice(loss.currentLevel) && next.parts.some(({ kind }) => unlistedKinds.includes(kind));
   if (!loss.isSeenTwice && (isRunning || isCompleted)) return true;
   if (!next.parts.every((part) => loss.parts.some((one) => areaOf(one) === areaOf(part)))) return false;
-  if (next.currentLevel === "small" && isNotice(loss.currentLevel)) return true;
+  const isFew = isNotice(next.currentLevel) && countOfParts(next.parts) < fewerLeast;
+  if (isFew && isNotice(loss.currentLevel)) return true;
   return (
     isRunning && rankOf(next.currentLevel) <= rankOf(loss.currentLevel) && (isLarge(loss) || !isLarge(next))
   );

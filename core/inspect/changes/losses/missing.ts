@@ -40,10 +40,11 @@ export const nameHashes = z
   .transform((text): Buffer => Buffer.from(text, "base64"))
   .refine(({ length }) => length % hashBytes === 0);
 const recordSet = z.object({
-  /** The hashes of the keys' names. The next two lists are parts of it. */
+  /** The hashes of the keys' names. The next three lists are parts of it. */
   keys: nameHashes,
   watchedKeys: nameHashes,
   excusedKeys: nameHashes.prefault(""),
+  bigKeys: nameHashes.prefault(""),
   records: z.array(missingRecord),
   shortfalls: z.array(shortfall),
 });
@@ -59,6 +60,7 @@ const toStored = ({
   keys,
   watchedKeys,
   excusedKeys,
+  bigKeys,
   records,
   shortfalls,
   back,
@@ -67,6 +69,7 @@ const toStored = ({
   keys: keys.toString("base64"),
   watchedKeys: watchedKeys.toString("base64"),
   excusedKeys: excusedKeys.toString("base64"),
+  bigKeys: bigKeys.toString("base64"),
   records: records.map((record) => missingRecord.parse(record)),
   shortfalls,
   back: back && toStored(back),
@@ -90,6 +93,7 @@ export const together = (all: readonly Missing[]): Missing => ({
   keys: Buffer.concat(all.map(({ keys }) => keys)),
   watchedKeys: Buffer.concat(all.map(({ watchedKeys }) => watchedKeys)),
   excusedKeys: Buffer.concat(all.map(({ excusedKeys }) => excusedKeys)),
+  bigKeys: Buffer.concat(all.map(({ bigKeys }) => bigKeys)),
   records: all.flatMap(({ records }) => records),
   shortfalls: all.flatMap(({ shortfalls }) => shortfalls),
 });
@@ -117,6 +121,7 @@ export function without(all: Missing, part: Missing): Missing {
     keys: keys.lacking(all.keys),
     watchedKeys: keys.lacking(all.watchedKeys),
     excusedKeys: keys.lacking(all.excusedKeys),
+    bigKeys: keys.lacking(all.bigKeys),
     records: all.records.filter((one) => !records.has(missingRecordKey(one))),
     shortfalls: [],
   };
@@ -144,7 +149,7 @@ export async function stillMissing(
 ): Promise<{ left: Missing; seen: Missing }> {
   const [left, seen] = [together([]), together([])];
   const present = missing.keys.length === 0 ? null : await inventory.names("kv");
-  for (const list of ["keys", "watchedKeys", "excusedKeys"] as const) {
+  for (const list of ["keys", "watchedKeys", "excusedKeys", "bigKeys"] as const) {
     left[list] = present?.lacking(missing[list]) ?? missing[list];
     if (present !== null) seen[list] = left[list];
   }

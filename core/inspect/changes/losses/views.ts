@@ -1,6 +1,5 @@
 import type { Loss, MissingPart } from "../contract.ts";
-import { fewerLeast } from "../rule/counts.ts";
-import { isNews, isNotice, originalPartsOf, rankOf, type StoredLoss, wasLarge } from "./loss.ts";
+import { isNews, originalPartsOf, rankOf, type StoredLoss, wasLarge } from "./loss.ts";
 import { countOfParts } from "./lost-counts.ts";
 import { commonFolder } from "./missing-parts.ts";
 
@@ -66,7 +65,7 @@ function toLoss(loss: ShownLoss, nowMs: number): Loss | null {
     firstSeenAt: startedAt.toISOString(),
     missingIn: heldBy(loss.missingInId, loss.missingInAt),
     severity: level === "small" ? "notice" : level,
-    leads: isNews(loss, nowMs) && (!isNotice(level) || count >= fewerLeast),
+    leads: isNews(loss, nowMs) && level !== "small",
     removalId: wasLarge(loss) ? loss.id : null,
   };
 }

@@ -17,10 +17,13 @@ const old = (name: string, more: Partial<MadeDeleted> = {}): MadeDeleted => ({
 });
 const young = (name: string, more: Partial<MadeDeleted> = {}) =>
   old(name, { age: 1, isYoung: true, ...more });
-const many = (count: number, make: typeof old) =>
-  [...Array(count).keys()].map((at) => make(`config/shop/${at}`));
+const many = (count: number, make: typeof old, more: Partial<MadeDeleted> = {}) =>
+  [...Array(count).keys()].map((at) => make(`config/shop/${at}`, more));
 const entry = { kind: "config-entry" } as const;
 const source = { kind: "intention", record: { isItem: true, identity: "db" } } as const;
+const big = { valueBytes: 1_000 };
+const watching = { watchedFolders: ["config/"] };
+const chunks = `config/state/tfstate.${"0f".repeat(16)}`;
 const claimed = { isClaimed: true };
 
 const counts = { added: 0, changed: 0, removed: 10 };
@@ -84,6 +87,12 @@ it.each<[string, string | undefined, MadeDeleted[], Partial<Deletion>?, Falls?]>
   ["more young keys", "notice", many(21, young)],
   ["nine old keys", "small", many(9, old)],
   ["ten old keys", "warning", many(10, old)],
+  ["three old keys of 1,000 bytes", "warning", many(3, old, big)],
+  ["three old keys of 999 bytes", "small", many(3, old, { valueBytes: 999 })],
+  ["one big key", "notice", many(1, old, big)],
+  ["two big keys with a young one", "notice", [...many(2, old, big), young("config/shop/db", big)]],
+  ["two big keys after another loss", "notice", [...many(2, old, big), old("db", { ...big, ...claimed })]],
+  ["three young big keys", undefined, many(3, young, big)],
   ["nine old keys with a young one", "notice", [...many(9, old), young("config/shop/db")]],
   ["ten old keys in the week after an upgrade from 1.1", undefined, many(10, old), { firstLessonAt: null }],
   ["an old entry", "warning", [old("db", entry)]],
@@ -98,7 +107,11 @@ it.each<[string, string | undefined, MadeDeleted[], Partial<Deletion>?, Falls?]>
     "small",
     [old("unused", { kind: "acl-role", record: { isNeeded: false } })],
   ],
-  ["a young key in a watched folder", "critical", many(1, young), { watchedFolders: ["config/"] }],
+  ["a young key in a watched folder", "critical", many(1, young), watching],
+  ["Terraform's lock description there", undefined, [young("config/state/.lockinfo")], watching],
+  ["a chunk of its state there", undefined, [young(`${chunks}/12`)], watching],
+  ["another key beside the chunks", "critical", [young(`${chunks}/12a`)], watching],
+  ["a state with a similar name", "critical", [young("config/tfstate.prod/1")], watching],
   ["young keys that were most of the datacenter's keys", "critical", many(20, young), {}, fall(19)],
   ["young keys that are the last step of a gradual drop", "notice", many(20, young), {}, fall(20)],
 ])("the deletion of %s has the level %s", async (_, level, deleted, facts = {}, falls = noFalls) => {

@@ -21,6 +21,7 @@ import { toFolder } from "../losses/missing-parts.ts";
 import { type Aged, type AgeFacts, type Batches, judgeAges, type Named } from "./ages.ts";
 import { createRoutine, type Summary } from "./amounts.ts";
 import { isLargeFall } from "./counts.ts";
+import { isBig, isWatchable } from "./keys.ts";
 import { levelsOf } from "./level.ts";
 
 /** `isClaimed`: another loss has it. */
@@ -106,24 +107,29 @@ export async function judgeDeletion(deletion: Deletion, falls: Falls) {
 type Tests = { isExcused: (deleted: Deleted) => boolean; isTooMany: (named: Named) => boolean };
 
 async function judgeKeys({ keys, watchedFolders, survives }: Deletion, { isExcused, isTooMany }: Tests) {
-  const isWatched = within(watchedFolders.map(toFolder));
-  const [lost, watched, unexcusedKeys] = [createNameSet(), createNameSet(), createNameSet()];
+  const isInWatchedFolder = within(watchedFolders.map(toFolder));
+  const isWatched = (key: Named): boolean => isInWatchedFolder(key) && isWatchable(key.name);
+  const [lost, watched, big] = [createNameSet(), createNameSet(), createNameSet()];
+  function addLost(deleted: DeletedKey): void {
+    if (deleted.isClaimed) return;
+    addKey(lost, deleted.key);
+    if (isWatched(deleted)) addKey(watched, deleted.key);
+    if (isBig(deleted.key)) addKey(big, deleted.key);
+  }
+
+  const unexcusedKeys = createNameSet();
   const emptiedFolders = new Set<string | null>();
   for await (const batch of keys())
     for (const deleted of batch) {
       if (!isExcused(deleted)) addKey(unexcusedKeys, deleted.key);
       else if (!isTooMany(deleted) && !isWatched(deleted)) continue;
       emptiedFolders.add(emptiedFolderOf(deleted, survives));
-      if (deleted.isClaimed) continue;
-      addKey(lost, deleted.key);
-      if (isWatched(deleted)) addKey(watched, deleted.key);
+      addLost(deleted);
     }
   emptiedFolders.delete(null);
   for await (const batch of emptiedFolders.size === 0 ? [] : keys())
-    for (const deleted of batch)
-      if (!deleted.isClaimed && emptiedFolders.has(emptiedFolderOf(deleted, survives)))
-        addKey(lost, deleted.key);
-  return { keys: lost.hashes(), watchedKeys: watched.hashes(), unexcusedKeys };
+    for (const deleted of batch) if (emptiedFolders.has(emptiedFolderOf(deleted, survives))) addLost(deleted);
+  return { keys: lost.hashes(), watchedKeys: watched.hashes(), bigKeys: big.hashes(), unexcusedKeys };
 }
 
 function emptiedFolderOf({ name }: Named, survives: Deletion["survives"]): string | null {

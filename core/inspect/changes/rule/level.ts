@@ -1,27 +1,33 @@
 import { hashBytes } from "#core/engine/archive/changes/index.ts";
 import { type Followed, isLarge, isNotice, rankOf } from "../losses/loss.ts";
-import { type Missing, shownRecords, sizeOf, together } from "../losses/missing.ts";
+import { type Missing, shownRecords, sizeOf, together, toNameSet } from "../losses/missing.ts";
 import type { LossLevel } from "../names.ts";
 import { fewerLeast } from "./counts.ts";
+
+/** One or two big keys go in ordinary life, with each retired host, certificate or application. */
+const bigKeysLeast = 3;
 
 const highest = (...levels: LossLevel[]): LossLevel =>
   levels.reduce((a, b) => (rankOf(b) > rankOf(a) ? b : a));
 
 /**
- * How severe a loss is by what it lacks. Ten keys or one needed record without an excuse are a warning. Excuses only lower
- * `currentLevel`, which is shown and sent. `level` decides what is kept: a young config entry is a notice, but its
- * snapshot stays as long as that of an old one.
+ * How severe a loss is by what it lacks. Ten keys, three big keys or one needed record without an excuse are a warning.
+ * Excuses only lower `currentLevel`, which is shown and sent. `level` decides what is kept: a young config entry is a
+ * notice, but its snapshot stays as long as that of an old one.
  */
 export function levelsOf(
   missing: Missing,
   hasFallen: boolean,
 ): { currentLevel: LossLevel; level: LossLevel } {
-  const { keys, watchedKeys, excusedKeys, records } = missing;
+  const { keys, watchedKeys, excusedKeys, bigKeys, records } = missing;
   const needed = records.filter(({ isNeeded }) => isNeeded);
   const unexcusedKeys = (keys.length - excusedKeys.length) / hashBytes;
+  const unexcusedBigKeys = toNameSet(excusedKeys).lacking(bigKeys).length / hashBytes;
   const currentLevel = highest(
     hasFallen || watchedKeys.length > 0 ? "critical" : "small",
     unexcusedKeys >= fewerLeast || needed.some(({ isExcused }) => !isExcused) ? "warning" : "small",
+    unexcusedBigKeys >= bigKeysLeast ? "warning" : "small",
+    unexcusedBigKeys > 0 ? "notice" : "small",
     sizeOf({ ...missing, records: shownRecords(records) }) >= fewerLeast ? "notice" : "small",
   );
   return { currentLevel, level: highest(currentLevel, needed.length > 0 ? "warning" : "small") };

@@ -12,6 +12,7 @@ import { foldersOf, isCountedIn } from "../losses/lost-counts.ts";
 import { type Missing, type Shortfall, together, toNameSet } from "../losses/missing.ts";
 import { toFolder } from "../losses/missing-parts.ts";
 import type { LossKind } from "../names.ts";
+import { isBig, isWatchable } from "../rule/keys.ts";
 import { type AbsentRecord, findAbsentRecords } from "./absent-records.ts";
 import type { Observation } from "./observation.ts";
 import { findShortfalls } from "./shortfalls.ts";
@@ -65,11 +66,13 @@ export async function absentWithin(
   const isWithin = (one: { kind: LossKind }) =>
     isCountedIn(lostCounts, one) || parts.some(({ kind }) => kind === one.kind);
   const keys = await absent.keys.hashes(keyPaths);
-  const unwatched = toNameSet(await absent.keys.hashes(watchedFolders.map(toFolder))).lacking(keys);
+  const watchable = absent.keys.where((key) => isWatchable(rawName(key)));
+  const unwatched = toNameSet(await watchable.hashes(watchedFolders.map(toFolder))).lacking(keys);
   return {
     ...together([]),
     keys,
     watchedKeys: toNameSet(unwatched).lacking(keys),
+    bigKeys: await absent.keys.where(isBig).hashes(keyPaths),
     records: absent.records.filter(isWithin),
     shortfalls: absent.shortfalls.filter(isWithin),
   };

@@ -47,6 +47,7 @@ const weightOf = (missing: Missing): string =>
     sizeOf(missing),
     missing.watchedKeys.length,
     missing.excusedKeys.length,
+    missing.bigKeys.length,
     missing.records.filter(({ isNeeded }) => isNeeded).length,
   ].join();
 

@@ -1,9 +1,13 @@
 // Finds the counts of which a datacenter has lost a large part.
-import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
+import { isAmong, listKeys, type NameSet, type RecordCounts } from "#core/engine/archive/changes/index.ts";
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { countedFolder } from "../losses/lost-counts.ts";
+import { toFolder } from "../losses/missing-parts.ts";
 import { countForeign } from "../losses/owners.ts";
 import { type Explanation, findLost, isLargeFall, type Lost, referencesAt, scaling } from "../rule/counts.ts";
+import { isWatchable } from "../rule/keys.ts";
 import type { UsualCounts } from "../usual-counts.ts";
+import { rawName } from "./find-absent.ts";
 import type { Observation } from "./observation.ts";
 
 /** @returns `restoreId`: the restore by Snapkeep that explains other low counts */
@@ -54,7 +58,8 @@ export async function lostBesidePeers(
 async function isOwn(lost: Lost, observation: Observation, usualCounts: UsualCounts): Promise<boolean> {
   const { name, usual, left } = lost;
   const { snapshot, primary, percent } = observation;
-  if (countedFolder(name) !== null) return true;
+  const folder = countedFolder(name);
+  if (folder !== null) return folder === "" || isWatchedFall(lost, folder, observation, usualCounts);
   // Besides keys, the live check only counts types that a primary replicates.
   if (snapshot === null) return primary === null;
   const full = await usualCounts.findBefore(observation, [lost], observation.at);
@@ -63,4 +68,33 @@ async function isOwn(lost: Lost, observation: Observation, usualCounts: UsualCou
   if (foreign === 0) return true;
   const ownLeft = Math.max(0, left - (await countForeign(snapshot.index, name, primary)));
   return isLargeFall((full?.counts[name] ?? usual) - foreign, ownLeft, percent);
+}
+
+/** The stored count of a watched folder includes the keys that are never watched, so its other keys have to show the fall. */
+async function isWatchedFall(
+  lost: Lost,
+  folder: string,
+  observation: Observation,
+  usualCounts: UsualCounts,
+): Promise<boolean> {
+  const full = await usualCounts.findBefore(observation, [lost], observation.at);
+  const index = await observation.open(full?.id ?? null);
+  const present = await observation.inventory.names("kv");
+  if (index === null || present === null) return true;
+  const counts = await countWatched(index, folder, present).catch(() => null);
+  return (
+    counts === null || counts.unwatched === 0 || isLargeFall(counts.had, counts.left, observation.percent)
+  );
+}
+
+async function countWatched(index: ContentsIndex, folder: string, present: NameSet) {
+  const counts = { unwatched: 0, had: 0, left: 0 };
+  for await (const batch of listKeys(index, toFolder(folder))) {
+    const keys = batch.filter(({ isLock }) => !isLock);
+    const watchedKeys = keys.filter((key) => isWatchable(rawName(key)));
+    counts.unwatched += keys.length - watchedKeys.length;
+    counts.had += watchedKeys.length;
+    counts.left += watchedKeys.filter((key) => isAmong(present, key)).length;
+  }
+  return counts;
 }
