@@ -5,7 +5,7 @@ import { createTransport } from "nodemailer";
 import { readCaFile } from "#core/kernel/ca-file.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
-import { type AppError, conflict, isAppError } from "#core/kernel/errors.ts";
+import { AppError, conflict, isAppError } from "#core/kernel/errors.ts";
 import { foreignFailure, withoutSecrets } from "#core/kernel/foreign-text.ts";
 import { connectionFault } from "#core/kernel/network-faults.ts";
 import { sentence } from "#core/kernel/sentence.ts";
@@ -14,6 +14,7 @@ import { readTlsFault } from "#core/kernel/tls-faults.ts";
 import { noteOtherCa, secureContextOf } from "#core/kernel/trust.ts";
 import { mailboxesIn } from "./mailboxes.ts";
 import { headline, lines, linkLines, type Message, type Try } from "./message.ts";
+import { recordSmtpReplies } from "./smtp-replies.ts";
 import { openSmtpSocket } from "./smtp-socket.ts";
 
 /**
@@ -58,9 +59,34 @@ export async function email(
   targets: TargetPolicy,
   { signal }: Pick<Try, "signal">,
 ): Promise<string | null> {
+  const domain = domainOf(config.from);
+  const greeting = !isFullName(os.hostname()) && isFullName(domain) ? domain : null;
+  const first = await attempt(config, message, { targets, signal, greeting });
+  if (first.isSent) return first.refusedText;
+  if (greeting === null || !first.mayRefuseGreeting) throw first.failure;
+  // As a rule against spam, some servers refuse a client that greets with one of their own domains.
+  const second = await attempt(config, message, { targets, signal, greeting: null });
+  if (second.isSent) return second.refusedText;
+  throw withFirstRefusal(second.failure, first.failure, greeting);
+}
+
+type Attempt =
+  | { isSent: true; refusedText: string | null }
+  | { isSent: false; failure: AppError; mayRefuseGreeting: boolean };
+
+/** @param options.greeting null: the hostname, or `[127.0.0.1]` if that has no dot. */
+async function attempt(
+  config: EmailConfig,
+  message: Message,
+  {
+    targets,
+    signal,
+    greeting,
+  }: { targets: TargetPolicy; signal: AbortSignal | undefined; greeting: string | null },
+): Promise<Attempt> {
   const { host, port, encryption, username, password, from, to } = config;
   const ca = readCaFile(config.caFile);
-  const domain = domainOf(from);
+  const replies = recordSmtpReplies();
   const mayAwaitTls = port === tlsPort.port && encryption !== "tls";
   let socket: Socket | undefined;
   const transport = createTransport({
@@ -71,7 +97,8 @@ export async function email(
         socket = connection;
         done(null, { connection });
       }, done),
-    ...(!isFullName(os.hostname()) && isFullName(domain) && { name: domain }),
+    ...(greeting !== null && { name: greeting }),
+    ...replies.transportOptions,
     secure: encryption === "tls",
     requireTLS: encryption === "starttls",
     ignoreTLS: encryption === "none",
@@ -84,7 +111,7 @@ export async function email(
   });
   try {
     const text = [headline(message), ...lines(message, textBytesMax), "", ...linkLines(message)].join("\n");
-    const messageId = `<${message.id}@${domain || "snapkeep.invalid"}>`;
+    const messageId = `<${message.id}@${domainOf(from) || "snapkeep.invalid"}>`;
     const sent = await transport.sendMail({
       from: mailboxesIn(from)[0] ?? from,
       to: mailboxesIn(to),
@@ -93,13 +120,22 @@ export async function email(
       messageId,
       ...(signal === undefined ? {} : { signal }),
     });
-    return refusedIn(sent, config);
+    return { isSent: true, refusedText: refusedIn(sent, config) };
   } catch (cause) {
     if (isAppError(cause)) throw cause;
-    throw mayAwaitTls && socket?.bytesRead === 0 ? noGreeting(config) : failed(config, cause, ca);
+    const failure = mayAwaitTls && socket?.bytesRead === 0 ? noGreeting(config) : failed(config, cause, ca);
+    return { isSent: false, failure, mayRefuseGreeting: replies.mayRefuseGreeting(cause as SmtpFault) };
   } finally {
     transport.close();
   }
+}
+
+/** Either refusal can be the one that the user has to fix. */
+function withFirstRefusal(second: AppError, first: AppError, greeting: string): AppError {
+  if (!first.said || first.said === second.said) return second;
+  const { code, userMessage, cause } = second;
+  const said = `${second.said ?? ""} (first attempt, greeting as ${greeting}: ${first.said})`.trim();
+  return new AppError({ code, userMessage, cause, said });
 }
 
 /** @returns "" if the sender has none. */
