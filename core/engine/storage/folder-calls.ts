@@ -18,6 +18,7 @@ type Call = {
   folder: string;
   /** It has used up its patience, and still blocks its thread. */
   isOverdue: boolean;
+  continuesTransfer: boolean;
   start(): void;
   /** Stops waiting for it. */
   giveUp(): void;
@@ -71,6 +72,11 @@ async function inThread<T>(call: Call, work: () => Promise<T>): Promise<T> {
 type CallOptions<T> = {
   /** For a call that can take long although the folder works. */
   extraMs?: number;
+  /**
+   * It only fails at its own deadline. Some mounts serve one call at a time, so another call can be overdue merely
+   * because it waits for this transfer's flush.
+   */
+  continuesTransfer?: boolean;
   /** Gets a result that nobody waits for anymore. */
   onLate?: (result: T) => void;
   /** It keeps its place in the queue when nobody waits for it anymore. */
@@ -83,19 +89,25 @@ export type FolderCalls = ReturnType<typeof createFolderCalls>;
 export function createFolderCalls(root: string, signal?: AbortSignal) {
   const folder = path.resolve(root);
 
-  /** @throws AppError for which `isNoResponse` is true, after a minute, or at once while the folder doesn't respond. */
-  const run = <T>(work: () => Promise<T>, { extraMs = 0, onLate, mustRun }: CallOptions<T> = {}) =>
+  /** @throws AppError for which `isNoResponse` is true, after a minute. New work fails at once while the folder doesn't respond. */
+  const run = <T>(
+    work: () => Promise<T>,
+    { extraMs = 0, continuesTransfer = false, onLate, mustRun }: CallOptions<T> = {},
+  ) =>
     new Promise<T>((resolve, reject) => {
       let isLate = false;
       let hurry: NodeJS.Timeout | undefined;
       const deadline = setTimeout(() => {
-        if (!running.has(call)) return call.giveUp();
+        call.giveUp();
+        if (!running.has(call)) return;
         call.isOverdue = true;
-        for (const other of [...running.keys(), ...waiting]) if (other.folder === folder) other.giveUp();
+        for (const other of [...running.keys(), ...waiting])
+          if (other.folder === folder && !other.continuesTransfer) other.giveUp();
       }, patienceMs + extraMs).unref();
       const call: Call = {
         folder,
         isOverdue: false,
+        continuesTransfer,
         start() {
           deadline.refresh();
           inThread(call, work)
@@ -119,7 +131,7 @@ export function createFolderCalls(root: string, signal?: AbortSignal) {
       if (signal?.aborted) onAbort();
       else signal?.addEventListener("abort", onAbort);
       waiting.add(call);
-      if (isSilent(folder)) call.giveUp();
+      if (isSilent(folder) && !continuesTransfer) call.giveUp();
       else startWaiting();
     });
 
