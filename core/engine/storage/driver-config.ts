@@ -18,9 +18,10 @@ const toAddress = (text: string): string =>
 
 /**
  * Anything that can be one part of an address. The services have their own rules: Google allows underscores, and
- * Backblaze capitals. The SDK would send the requests for an ARN to another host.
+ * Backblaze capitals. The SDK would send the requests for an ARN to another host. It is no pattern of the schema,
+ * because Python and Go couldn't compile it from the OpenAPI document.
  */
-const bucketName = /^(?!arn:|\.\.?$)[^\s\p{C}/\\?#%]+$/u;
+const isBucketName = (name: string): boolean => /^(?!arn:|\.\.?$)[^\s\p{C}/\\?#%]+$/u.test(name);
 
 /** A destination of copies, with the settings of its kind. */
 export const driverConfig = z.discriminatedUnion("kind", [
@@ -34,7 +35,7 @@ export const driverConfig = z.discriminatedUnion("kind", [
   }),
   z.object({
     kind: z.literal("s3"),
-    bucket: text("A bucket").regex(bucketName, "Enter only the bucket name, e.g. acme-consul"),
+    bucket: text("A bucket").refine(isBucketName, "Enter only the bucket name, e.g. acme-consul"),
     region: text("A region").default("us-east-1"),
     /** If empty, AWS. */
     endpoint: z

@@ -41,6 +41,16 @@ describe("the JSON API", () => {
       expect(operationNames.some((name) => which.test(name))).toBe(true);
   });
 
+  it("publishes no pattern with a lookaround, a backreference or \\p, which Go or Python can't compile", () => {
+    const patterns: string[] = [];
+    JSON.stringify(document(), (key, value: unknown) => {
+      if (key === "pattern" && typeof value === "string") patterns.push(value);
+      return value;
+    });
+    expect(patterns).toContain("^\\S+$");
+    expect(patterns.filter((pattern) => /\(\?[=!<]|\\[pPk1-9]/.test(pattern))).toEqual([]);
+  });
+
   it("has no two endpoints at one route, and finds each at its own", () => {
     const routes = endpoints.map(({ method, path }) => `${method} ${path}`);
     expect(new Set(routes).size).toBe(routes.length);
