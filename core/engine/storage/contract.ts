@@ -86,7 +86,7 @@ export type Driver = {
   /** Aborts all running operations. */
   signal: AbortSignal;
   /**
-   * Writes an object of exactly this size, and replaces an existing one.
+   * Writes an object of exactly this size, and replaces an existing one. Destroys the source, however it ends.
    * @throws AppError `conflict` if the existing one is locked and objects have no versions.
    */
   put(name: string, source: Readable, options: PutOptions): Promise<Stored>;

@@ -49,6 +49,14 @@ function testContract({ suffix, objects, severalParts, start }: DriverUnderTest)
     expect((await read("dc1/whole"))?.equals(content)).toBe(true);
   });
 
+  it("destroys the source of a put that fails before it has read all of it", async () => {
+    const missing = await fixture.openMissing();
+    const source = new Readable({ read: () => source.push(Buffer.alloc(1024 * 1024)) });
+    await expect(missing.put(`dc1/refused${suffix}`, source, { bytes: 1024 ** 3 })).rejects.toThrow();
+    missing.close();
+    expect(source.destroyed).toBe(true);
+  });
+
   it("has nothing where nothing was put, or was removed, once or twice", async () => {
     expect(await read("dc1/never")).toBeNull();
     const { version } = await put("dc1/gone", Buffer.from("x"));

@@ -1,6 +1,7 @@
 import { Readable } from "node:stream";
 import { decrypt, encrypt, encryptedBytes } from "./age.ts";
 import type { RemovableDriver } from "./contract.ts";
+import { destroyingSource } from "./destroying-source.ts";
 
 export type DriverKeys = {
   /** Who can decrypt new copies. */
@@ -39,11 +40,11 @@ export function createEncryptingDriver(
 ): RemovableDriver {
   return {
     ...driver,
-    put(name, source, options) {
+    put: destroyingSource((name, source, options) => {
       if (!name.endsWith(encryptedSuffix)) return driver.put(name, source, options);
       const encrypted = streamOf(source, encrypt(source, recipients));
       return driver.put(name, encrypted, { ...options, bytes: encryptedBytes(options.bytes) });
-    },
+    }),
     async open(name, version) {
       const source = await driver.open(name, version);
       if (source === null || !name.endsWith(encryptedSuffix)) return source;

@@ -74,3 +74,13 @@ it.each<[string, (driver: RemovableDriver) => Promise<unknown>]>([
   expect(driver.tidyUp).toBeUndefined();
   expect(readdirSync(folder)).toEqual(["copy"]);
 });
+
+it("a read-only destination destroys the source that it refuses", async () => {
+  const driver = createReadOnlyDriver(
+    createFolderDriver(folderWith({}), signal),
+    () => new Error("read-only"),
+  );
+  const source = Readable.from(["a"]);
+  await expect(driver.put("new", source, { bytes: 1 })).rejects.toThrow("read-only");
+  expect(source.destroyed).toBe(true);
+});

@@ -1,12 +1,18 @@
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { DriverConfig, RemovableDriver } from "./contract.ts";
+import { destroyingSource } from "./destroying-source.ts";
 import { createFolderDriver } from "./folder-driver.ts";
 
-/** Opens a destination for copies. A cloud's SDK is only loaded if it is used. */
-export async function openDriver(
-  config: DriverConfig,
-  { targets, signal }: { targets: TargetPolicy; signal: AbortSignal },
-): Promise<RemovableDriver> {
+type Connection = { targets: TargetPolicy; signal: AbortSignal };
+
+/** Opens a destination for copies. */
+export async function openDriver(config: DriverConfig, connection: Connection): Promise<RemovableDriver> {
+  const driver = await createDriver(config, connection);
+  return { ...driver, put: destroyingSource(driver.put) };
+}
+
+/** A cloud's SDK is only loaded if it is used. */
+async function createDriver(config: DriverConfig, { targets, signal }: Connection): Promise<RemovableDriver> {
   switch (config.kind) {
     case "folder":
       return createFolderDriver(config.path, signal);

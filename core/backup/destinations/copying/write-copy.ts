@@ -142,8 +142,7 @@ export function createCopyWriter(
     const options = await locks.first(destination, copy);
     let stored: Stored = { version: null, lockedUntil: null };
     const put = async (source: Readable): Promise<void> => {
-      // If the destination refuses immediately, the source is still open.
-      stored = await copyTo(deletion, driver, copy, source, options).finally(() => source.destroy());
+      stored = await copyTo(deletion, driver, copy, source, options);
     };
     await from(put);
     await removeReplacedObjects(deletion, driver, copy, stored);

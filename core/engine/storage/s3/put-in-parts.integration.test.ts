@@ -97,7 +97,6 @@ describe("an object in parts", () => {
     await proxy.use({ kind: "answer-at-once", status: 403, text }, { path: /partNumber=2&/ });
     const source = Readable.from(chunks(randomBytes(9 * partBytes)));
     await expect(put("refused", source)).rejects.toThrow(expect.objectContaining({ name: "AccessDenied" }));
-    expect(source.destroyed).toBe(true);
     await expectNothing("refused");
   });
 

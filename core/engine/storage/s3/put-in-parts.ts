@@ -25,29 +25,25 @@ export async function putInParts(
 ): Promise<{ VersionId?: string | undefined }> {
   const untilStopped = { abortSignal: signal };
   const fill = createFiller(addAbortSignal(signal, source));
+  const first = await fill(Buffer.allocUnsafeSlow(partBytes));
+  if (first.length < partBytes)
+    return await client.send(new PutObjectCommand({ ...object, Body: first }), untilStopped);
+  const { UploadId } = await client.send(new CreateMultipartUploadCommand(object), untilStopped);
+  const { Bucket, Key, ChecksumAlgorithm } = object;
+  const upload = { Bucket, Key, UploadId };
+  const sendPart = async (PartNumber: number, Body: Buffer, abortSignal: AbortSignal) => {
+    const part = new UploadPartCommand({ ...upload, ChecksumAlgorithm, PartNumber, Body });
+    const { ETag, ChecksumCRC32, $metadata } = await client.send(part, { abortSignal });
+    return { done: { PartNumber, ETag, ChecksumCRC32 }, wasRetried: $metadata.attempts !== 1 };
+  };
   try {
-    const first = await fill(Buffer.allocUnsafeSlow(partBytes));
-    if (first.length < partBytes)
-      return await client.send(new PutObjectCommand({ ...object, Body: first }), untilStopped);
-    const { UploadId } = await client.send(new CreateMultipartUploadCommand(object), untilStopped);
-    const { Bucket, Key, ChecksumAlgorithm } = object;
-    const upload = { Bucket, Key, UploadId };
-    const sendPart = async (PartNumber: number, Body: Buffer, abortSignal: AbortSignal) => {
-      const part = new UploadPartCommand({ ...upload, ChecksumAlgorithm, PartNumber, Body });
-      const { ETag, ChecksumCRC32, $metadata } = await client.send(part, { abortSignal });
-      return { done: { PartNumber, ETag, ChecksumCRC32 }, wasRetried: $metadata.attempts !== 1 };
-    };
-    try {
-      const Parts = await sendAll({ first, fill, sendPart, source, signal });
-      const whole = new CompleteMultipartUploadCommand({ ...upload, MultipartUpload: { Parts } });
-      return await client.send(whole, untilStopped);
-    } catch (error) {
-      const tidyUp = { abortSignal: AbortSignal.timeout(tidyUpMs) };
-      await client.send(new AbortMultipartUploadCommand(upload), tidyUp).catch(() => undefined);
-      throw error;
-    }
-  } finally {
-    source.destroy();
+    const Parts = await sendAll({ first, fill, sendPart, source, signal });
+    const whole = new CompleteMultipartUploadCommand({ ...upload, MultipartUpload: { Parts } });
+    return await client.send(whole, untilStopped);
+  } catch (error) {
+    const tidyUp = { abortSignal: AbortSignal.timeout(tidyUpMs) };
+    await client.send(new AbortMultipartUploadCommand(upload), tidyUp).catch(() => undefined);
+    throw error;
   }
 }
 
