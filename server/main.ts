@@ -16,6 +16,7 @@ import {
 } from "#core/runtime/index.ts";
 import { loadBuiltSettings } from "./built-settings.ts";
 import { offerCommandAccess } from "./command-access.ts";
+import { exitWithoutWaiting } from "./exit-without-waiting.ts";
 import { createListener, type PageHandler, serverWith } from "./http-server.ts";
 import { listen } from "./listen.ts";
 import { listenForMetrics } from "./metrics.ts";
@@ -167,9 +168,8 @@ function stopOnSignal(next: () => Promise<void>): void {
   }
 }
 
-// At its very end, Node waits for its file threads, which a file server that hangs never releases. A signal doesn't wait.
-process.on("exit", () => {
-  if (isAnyFolderBlocked()) process.removeAllListeners("SIGTERM").kill(process.pid, "SIGTERM");
+process.on("exit", (exitCode) => {
+  if (isAnyFolderBlocked()) exitWithoutWaiting(exitCode);
 });
 
 main().catch((error: unknown) => {
