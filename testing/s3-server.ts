@@ -31,7 +31,7 @@ export type S3Server = {
   hide(bucket: string, ending?: string): Promise<void>;
   /** Deletes the hidden versions, as a lifecycle rule does. */
   expireHidden(bucket: string): Promise<void>;
-  /** Every stored version by name, including hidden ones. */
+  /** Every stored version by name, including hidden ones. @throws if the foreign object, which it leaves out, is gone. */
   versions(bucket: string): Promise<string[]>;
   /** Locks all versions until a time, earlier than before too: by the right to do so. */
   lockAll(bucket: string, until: Date): Promise<void>;
@@ -47,6 +47,9 @@ export const hasS3 = Boolean(process.env.S3_BIN || process.env.S3_TEST_ENDPOINT)
 export const hasOwnS3 = !process.env.S3_TEST_ENDPOINT;
 /** versitygw gives no temporary keys. */
 export const hasTemporaryKeys = async (): Promise<boolean> => isMinio(await pathOfProgram("s3"));
+
+/** Each bucket also has another team's object, which no listing of a prefix may show. */
+const foreignObject = "another-team/report.txt";
 
 type Options = {
   /** The server refuses requests that are signed for another one. */
@@ -78,6 +81,7 @@ export async function startS3Server({ domain, tls, region }: Options = {}): Prom
   });
   const createBucket: S3Server["createBucket"] = async (Bucket, { isLocked = false, lockDays = 0 } = {}) => {
     await client.send(new CreateBucketCommand({ Bucket, ObjectLockEnabledForBucket: isLocked }));
+    await put(Bucket, foreignObject, Buffer.from("x"));
     if (lockDays === 0) return;
     const Rule = { DefaultRetention: { Mode: "GOVERNANCE", Days: lockDays } } as const;
     const ObjectLockConfiguration = { ObjectLockEnabled: "Enabled", Rule } as const;
@@ -88,7 +92,12 @@ export async function startS3Server({ domain, tls, region }: Options = {}): Prom
   };
   const versionsIn = async (Bucket: string) => {
     const { Versions = [] } = await client.send(new ListObjectVersionsCommand({ Bucket }));
-    return Versions.map(({ Key = "", VersionId }) => ({ Key, VersionId }));
+    if (!Versions.some(({ Key, IsLatest }) => Key === foreignObject && IsLatest))
+      throw new Error(`${foreignObject} isn't Snapkeep's, but was deleted from ${Bucket}.`);
+    return Versions.filter(({ Key }) => Key !== foreignObject).map(({ Key = "", VersionId }) => ({
+      Key,
+      VersionId,
+    }));
   };
   await waitFor("the S3 server to answer", async () => {
     await client.send(new ListBucketsCommand());
@@ -119,7 +128,8 @@ export async function startS3Server({ domain, tls, region }: Options = {}): Prom
     async hide(Bucket, ending = "") {
       const { Contents = [] } = await client.send(new ListObjectsV2Command({ Bucket }));
       for (const { Key } of Contents)
-        if (Key?.endsWith(ending)) await client.send(new DeleteObjectCommand({ Bucket, Key }));
+        if (Key !== foreignObject && Key?.endsWith(ending))
+          await client.send(new DeleteObjectCommand({ Bucket, Key }));
     },
     async expireHidden(Bucket) {
       const { Versions = [] } = await client.send(new ListObjectVersionsCommand({ Bucket }));

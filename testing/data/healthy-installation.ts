@@ -20,6 +20,9 @@ export const disk = {
   datacenter: null,
 };
 
+/** Another cluster also has a dc1, and its outage must change nothing for this one. */
+const foreignAlert = { key: "c-2/dc1/no-leader", since: new Date(ago(0.5)) };
+
 /** What differs from an installation in which all is well. Rows have only the fields that their condition reads. */
 export type Change = { facts?: object; health?: object; own?: object; ask?: object; datacenters?: object[] };
 
@@ -38,7 +41,7 @@ export function knownWith({ facts, health, own, ask, datacenters }: Change): Con
     health: { state: "ok", since: ago(0.1), problem: null, serversHealthy: 3, serversTotal: 3, ...health },
   };
   const lists = { certificates: [], tokens: [], unreached: [], destinations: [], listings: [] };
-  return {
+  const known = {
     nowMs,
     datacenters: datacenters ?? [{ ...well, ...facts }],
     own: { store: { state: "ok", freeBytes: 1e12 }, recordsFault: null, unlisted: 0, ...lists, ...own },
@@ -51,6 +54,9 @@ export function knownWith({ facts, health, own, ask, datacenters }: Change): Con
       ...ask,
     },
   } as ConditionContext;
+  const { alerts } = known.ask;
+  const openAlerts = async () => [foreignAlert, ...(await alerts.openAlerts())];
+  return { ...known, ask: { ...known.ask, alerts: { ...alerts, openAlerts } } } as ConditionContext;
 }
 
 export const asked = (source: keyof ConditionContext["ask"], answers: object): Change => ({

@@ -65,3 +65,19 @@ it.each(["a change", "an archive"])("the next address is checked before it gets 
   expect(await refusal(sending)).toBe("conflict: Not sent.");
   expect(second.requests.filter(({ method }) => method === "PUT")).toEqual([]);
 });
+
+it("a change goes to the address that reaches its datacenter, although the other one responds, too", async () => {
+  const { proxy: cutOff } = await consul.behindProxy();
+  const { proxy: own, connection } = await consul.behindProxy();
+  await cutOff.use(
+    { kind: "answer-at-once", status: 500, text: "No path to datacenter" },
+    { path: /dc=dc1/ },
+  );
+  const client = connectTo(cutOff.address, own.address);
+  onTestFinished(client.close);
+  await client.getJson("/v1/catalog/datacenters");
+  await client.getJson("/v1/status/leader?dc=dc1");
+  const checked = withAddressCheck(client, { monotonicMs: () => 0 }, async () => {});
+  const answer = await checked.change("/v1/kv/a?dc=dc1", { method: "PUT", token: connection.token });
+  expect(answer.status).toBe(200);
+});
