@@ -7,9 +7,15 @@ const integration = "**/*.integration.test.{ts,mjs}";
 /** Too slow for every commit. Only `npm test -- --long` runs them. */
 const long = "**/*.long.integration.test.ts";
 
-/** Integration tests that CI also runs on PostgreSQL: the guards, and those about what the databases do differently. */
+/** Integration tests that CI also runs on PostgreSQL: those about SQL, and the guards for deleting and for access. */
 const onBoth = [
-  "core/**/*guards",
+  "core/{engine/db,runtime/database,platform/audit}/**/*guards",
+  "core/backup/snapshots/{history,queries}/*guards",
+  "core/**/{store,copy-list}-guards",
+  "core/backup/{deletion,retention,self,destinations/expiry,destinations/local-archives}/*guards",
+  "core/**/{state,cleanup,temporary,hold}-guards",
+  "core/{platform/access,platform/approvals,runtime/api,runtime/callers}/*guards",
+  "core/**/{access,viewer,provider-change}-guards",
   "core/platform/audit/{feeds,hosts,odd-texts,pages,segments,service,verify}",
   "core/backup/snapshots/history/{large-history,trends}",
   "core/runtime/database/moved-database",
@@ -19,6 +25,7 @@ const onBoth = [
 
 /** CI runs these on SQLite, and `npm test -- --long` repeats them on PostgreSQL. */
 const repeatedOnPostgresql = [
+  "core/**/*guards",
   "core/platform/access/policy",
   "core/inspect/changes/{changes,growth}",
   "core/inspect/changes/losses/large",
@@ -81,7 +88,7 @@ const integrationTests = {
   execArgv: nodeFlags,
   // Files share the modules that their process has loaded, and nothing else.
   isolate: false,
-  setupFiles: ["testing/seed.ts", "testing/each-file.ts"],
+  setupFiles: ["testing/seed.ts", "testing/each-file.ts", "testing/pause-rounds.ts"],
   tags,
   // Transforming the sources again would be a third of the time for one test file.
   experimental: { fsModuleCache: true },
@@ -90,7 +97,6 @@ const integrationTests = {
   hookTimeout: 240_000,
   // A probe often costs dozens of statements, on the same processor as the work that it waits for.
   expect: { poll: { timeout: 90_000, interval: 150 } },
-  retry: process.env.CI ? 1 : 0,
 };
 
 export default defineConfig({
@@ -134,8 +140,6 @@ export default defineConfig({
           ...integrationTests,
           exclude: [...excluded, ...onlyOnPostgresql],
           env: { ...withoutBuild },
-          // A newcomer gets no second try, so CI must not hide a failure of these.
-          retry: 0,
         },
       },
       {
@@ -184,6 +188,7 @@ export default defineConfig({
           include: repeatedOnPostgresql,
           globalSetup: ["testing/on-postgresql.ts"],
           ...integrationTests,
+          exclude: [...excluded, ...onBoth.filter((files) => files.includes("guards"))],
           env: { ...withoutBuild, TEST_LONG: "1" },
         },
       },

@@ -14,6 +14,7 @@ import { buildRuntime, type Operations, type RuntimeOptions } from "#core/runtim
 import { keepLog, noteSecret } from "./evidence.ts";
 import { layFreshRecords, migrationsFolder } from "./fresh-records.ts";
 import { makeTempFolder, removeTempFolder } from "./leftovers.ts";
+import { runPeriodically } from "./periodic-rounds.ts";
 import { createTestDatabase, databaseUrlOf, isOnPostgresql } from "./test-records.ts";
 import { waitFor } from "./wait-for.ts";
 
@@ -108,9 +109,19 @@ export function newDataFolder(): string {
   return folder;
 }
 
+/** A test that chooses a worker's interval also asks for its rounds. */
+function runChosenWorkers(options: TestRuntimeOptions): void {
+  if (options.scheduleEveryMs) runPeriodically("schedules");
+  if (options.drillScheduleEveryMs) runPeriodically("drills");
+  if (options.archiveChecksEveryMs) runPeriodically("archive checks");
+  if (options.liveChecksEveryMs) runPeriodically("live checks", "second looks");
+  if (options.backupsEveryMs) runPeriodically("database backups");
+}
+
 /** The whole of Snapkeep in this process, on a data folder of its own, without a server in front. */
 export async function startRuntime(options: TestRuntimeOptions) {
   const dataFolder = options.dataFolder ?? newDataFolder();
+  runChosenWorkers(options);
   const logLines: string[] = [];
   const runtime = await buildRuntime({
     env: readEnv(testEnv(options, dataFolder)),
@@ -214,7 +225,7 @@ export function createAsk(
     waitForSnapshot,
     /** Starts a snapshot of dc1 by default. @returns its ID. */
     beginTake,
-    /** A user's snapshot. The background reads its archive within 15 seconds, to create the index. */
+    /** A user's snapshot. The next round of summaries reads its archive, to create the index. */
     take,
     /** A user's snapshot that has been looked into, so that the background has no reason to read its archive. */
     async takeIndexed(input: Partial<TakeInput> = {}): Promise<SnapshotDetail> {

@@ -1,8 +1,8 @@
 import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
-import { expect, it, vi } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { createLogger } from "./logger.ts";
-import { createRounds } from "./rounds.ts";
+import { createRounds, pausedWorkers } from "./rounds.ts";
 
 const options = {
   name: "retention" as const,
@@ -42,4 +42,22 @@ it("a stop aborts the running round, and logs no failure", async () => {
   rounds.start();
   await rounds.stop();
   expect(warn).not.toHaveBeenCalled();
+});
+
+it("a paused worker only runs its round at the start, until it is resumed", async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => {
+    pausedWorkers.clear();
+    vi.useRealTimers();
+  });
+  pausedWorkers.add(options.name);
+  const work = vi.fn();
+  const rounds = createRounds(work, options);
+  rounds.start();
+  await vi.advanceTimersByTimeAsync(10 * options.everyMs);
+  expect(work).toHaveBeenCalledTimes(1);
+  pausedWorkers.clear();
+  await vi.advanceTimersByTimeAsync(options.everyMs);
+  expect(work).toHaveBeenCalledTimes(2);
+  await rounds.stop();
 });

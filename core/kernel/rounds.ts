@@ -19,6 +19,9 @@ export const abandoned = (): AppError =>
 
 export const isAbandoned = (error: unknown): boolean => isAppError(error) && error.code === "stopping";
 
+/** Only tests add names. These workers still run their round at the start, but their timers start no further one. */
+export const pausedWorkers = new Set<WorkerName>();
+
 /** Repeats work at an interval. If the last round is still running, the next one is skipped. */
 export function createRounds(work: () => unknown, { name, everyMs, firstAfterMs, log, failure }: Options) {
   const stopping = new AbortController();
@@ -43,6 +46,10 @@ export function createRounds(work: () => unknown, { name, everyMs, firstAfterMs,
     });
   }
 
+  function onTimer(): void {
+    if (!pausedWorkers.has(name)) begin();
+  }
+
   return {
     /** Aborted by `stop`. A long round then returns or throws the reason, which isn't a failure. */
     signal: stopping.signal,
@@ -50,9 +57,9 @@ export function createRounds(work: () => unknown, { name, everyMs, firstAfterMs,
     start(): void {
       if (interval !== undefined) return;
       runRound = supervision.getStore()?.enroll?.(name) ?? runRound;
-      interval = setInterval(begin, everyMs).unref();
+      interval = setInterval(onTimer, everyMs).unref();
       if (firstAfterMs === 0) begin();
-      else if (firstAfterMs !== undefined) first = setTimeout(begin, firstAfterMs).unref();
+      else if (firstAfterMs !== undefined) first = setTimeout(onTimer, firstAfterMs).unref();
     },
     /** Starts no further round, aborts the running one, and waits for it. */
     async stop(): Promise<void> {

@@ -1,6 +1,8 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { workerNames } from "#core/kernel/worker-names.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { runPeriodically } from "#testing/periodic-rounds.ts";
 import { type S3Server, startS3Server } from "#testing/s3-server.ts";
 import { isSoaking } from "#testing/seed.ts";
 import { bucketStory, checkAllArchives } from "#testing/simulation/bucket-steps.ts";
@@ -11,6 +13,8 @@ import { stories } from "#testing/simulation/ordinary-steps.ts";
 import { newModel } from "#testing/simulation/ordinary-truths.ts";
 import { startOrdinaryWorld } from "#testing/simulation/ordinary-world.ts";
 import { isOnPostgresql } from "#testing/test-records.ts";
+
+runPeriodically(...workerNames);
 
 /** CI plays one story on PostgreSQL. `npm test -- --long` runs the whole file there. */
 const playsAll = !isOnPostgresql || process.env.TEST_LONG === "1";

@@ -24,9 +24,12 @@ import { writeZip } from "#testing/data/zip-writer.ts";
 import { startKillableServer } from "#testing/faults/killable-server.ts";
 import { makeFileLimit } from "#testing/faults/small-disk.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
+import { runPeriodically } from "#testing/periodic-rounds.ts";
 import { startRecordsCommand } from "#testing/records-command.ts";
 import { newDataFolder, startRuntime, storeMark, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
+
+runPeriodically("summaries");
 
 let consul: SingleServer;
 /** The archives that remain of the lost Snapkeep. */

@@ -12,9 +12,12 @@ import { writeArchive } from "#testing/data/archive-writer.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { openRestoreFixture, quickRestores, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
+import { runPeriodically } from "#testing/periodic-rounds.ts";
 import { administrator, clusterId, startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
+
+runPeriodically("health", "outages");
 
 const secret = `whsec_${Buffer.from("a secret of at least 24 bytes").toString("base64")}`;
 

@@ -6,9 +6,12 @@ import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from "vitest";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
+import { runPeriodically } from "#testing/periodic-rounds.ts";
 import { startRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { AuditEntry } from "./contract.ts";
+
+runPeriodically("audit feed");
 
 const authorization = "Splunk 0b9c2f4e-a-secret";
 let status: number;

@@ -4,8 +4,11 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
+import { runPeriodically } from "#testing/periodic-rounds.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
+
+runPeriodically("health");
 
 let consul: SingleServer;
 /** Connects to a server that responds but has no connection to its leader. */

@@ -1,13 +1,17 @@
 import { existsSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { AppError } from "#core/kernel/errors.ts";
+import { workerNames } from "#core/kernel/worker-names.ts";
 import { seedKeys } from "#testing/consul/consul-seed.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { createHold } from "#testing/faults/hold.ts";
 import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
+import { runPeriodically } from "#testing/periodic-rounds.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
 import { waitFor } from "#testing/wait-for.ts";
+
+runPeriodically(...workerNames);
 
 let consul: SingleServer;
 let snapkeep: TestRuntime;

@@ -136,7 +136,8 @@ describe("into another cluster", { tags: ["linux"] }, () => {
 
   it("the wrongly labelled file shows no changes in the target's history", async () => {
     const changes = () => snapkeep.execute("changes.list", staging);
-    await expect.poll(async () => (await changes()).waiting).toBe(0);
+    await snapkeep.runtime.summarize();
+    expect((await changes()).waiting).toBe(0);
     const { rows } = await changes();
     expect(rows.length).toBeGreaterThan(0);
     expect(JSON.stringify(rows)).not.toContain(snapshots["wrongly labelled"]);

@@ -3,11 +3,15 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished,
 import { minuteMs } from "#core/kernel/durations.ts";
 import { type RunRound, supervision } from "#core/kernel/round-state.ts";
 import type { WorkerName } from "#core/kernel/worker-names.ts";
+import { workerNames } from "#core/kernel/worker-names.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { hideTable, refuseWrites } from "#testing/faults/refuse-writes.ts";
+import { runPeriodically } from "#testing/periodic-rounds.ts";
 import { clusterId, startRuntime } from "#testing/runtime.ts";
 import { startWebhookReceiver } from "#testing/servers/webhook-receiver.ts";
 import { waitFor } from "#testing/wait-for.ts";
+
+runPeriodically(...workerNames);
 
 const title = "Snapkeep can't keep its alerts up to date.";
 let consul: SingleServer;

@@ -9,6 +9,7 @@ import { rehearsalName } from "#core/kernel/rehearsal.ts";
 import { workerNames } from "#core/kernel/worker-names.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { createHold } from "#testing/faults/hold.ts";
+import { runPeriodically } from "#testing/periodic-rounds.ts";
 import {
   clusterId,
   newDataFolder,
@@ -18,6 +19,8 @@ import {
 } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
 import { waitFor } from "#testing/wait-for.ts";
+
+runPeriodically(...workerNames);
 
 let consul: SingleServer;
 const auditReceiver = createServer((request, response) => request.resume().on("end", () => response.end()));

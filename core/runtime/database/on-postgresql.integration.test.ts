@@ -16,6 +16,7 @@ import { startTcpProxy } from "#testing/faults/tcp-proxy.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { readCommands } from "#testing/manual.ts";
+import { runPeriodically } from "#testing/periodic-rounds.ts";
 import { pathOfProgram } from "#testing/programs/find-program.mjs";
 import { clusterId, startRuntime, type TestRuntimeOptions } from "#testing/runtime.ts";
 import { askPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
@@ -24,6 +25,8 @@ import { openBase } from "../base.ts";
 import { checkPostgresql } from "../doctor/check-postgresql.ts";
 import { becomeActive } from "../instances/active-instance.ts";
 import { hasUsedPostgresql, postgresqlSource } from "./postgresql-marks.ts";
+
+runPeriodically("schedules");
 
 let warnings = "";
 const log = createLogger("warn", {

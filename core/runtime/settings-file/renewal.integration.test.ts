@@ -10,11 +10,14 @@ import { createLogger } from "#core/kernel/logger.ts";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
+import { runPeriodically } from "#testing/periodic-rounds.ts";
 import { startRuntime, testEnv } from "#testing/runtime.ts";
 import { startAzureServer } from "#testing/servers/azure-server.ts";
 import { createAuthority } from "#testing/servers/certificates.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { openLocal } from "../commands/local.ts";
+
+runPeriodically("audit feed", "health");
 
 const folder = makeTempFolder("snapkeep-renewal-");
 afterAll(() => removeTempFolder(folder));
