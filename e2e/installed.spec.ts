@@ -32,13 +32,10 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => removeTempFolder(folder));
 
-test("the npm package, installed offline by an unprivileged user, takes and drills snapshots, even while npm replaces it", async ({
-  browser,
-  world,
-}) => {
-  test.slow();
-  const home = path.join(folder, "home");
-  const consul = path.join(folder, "consul");
+/** Installs the package offline, as an unprivileged user. */
+async function installInto(name: string) {
+  const home = path.join(folder, name);
+  const consul = path.join(home, "consul");
   mkdirSync(home);
   copyFileSync(process.env.CONSUL_BIN ?? "consul", consul);
   if (nobody !== undefined) chownSync(home, nobody, nobody);
@@ -50,6 +47,25 @@ test("the npm package, installed offline by an unprivileged user, takes and dril
     cwd: home,
     env,
   });
+  const command = path.join(home, "node_modules", ".bin", "snapkeep");
+  const installed = { ...as, ...timeLimit, cwd: home, env: { ...env, CONSUL_BIN: consul } };
+  return { home, consul, command, installed };
+}
+
+test("the package's demo plays its week, and alerts about the lost folder", { tag: "@long" }, async () => {
+  test.slow();
+  const { command, installed } = await installInto("demo-home");
+  const demo = await startDemo({ ...installed, timeout: 0 }, [command, "demo"]);
+  await expect.poll(demo.output).toContain("Alert: dc1 is missing 30 keys.");
+  await demo.stop();
+});
+
+test("the npm package, installed offline by an unprivileged user, takes and drills snapshots, even while npm replaces it", async ({
+  browser,
+  world,
+}) => {
+  test.slow();
+  const { home, consul, command, installed } = await installInto("home");
 
   // Its SBOM has the packages of the server, the pages and the driver, and none of the tools.
   const sbom = readFileSync(path.join(home, "node_modules/snapkeep/dist/app/sbom.cdx.json"), "utf8");
@@ -66,13 +82,8 @@ test("the npm package, installed offline by an unprivileged user, takes and dril
   expect(listed.filter((name) => !noticed.has(name))).toEqual([]);
   expect(names.filter((name) => /vitest|playwright|typescript/.test(name))).toEqual([]);
 
-  const command = path.join(home, "node_modules", ".bin", "snapkeep");
-  const installed = { ...as, ...timeLimit, cwd: home, env: { ...env, CONSUL_BIN: consul } };
   const head = (await run("git", ["rev-parse", "--short=12", "HEAD"])).stdout.trim();
   expect((await run(command, ["--version"], installed)).stdout).toContain(`+${head}`);
-  const demo = await startDemo({ ...as, cwd: home, env: installed.env }, [command, "demo"]);
-  await expect.poll(demo.output).toContain("Alert: dc1 is missing 30 keys.");
-  await demo.stop();
 
   const args = [command, "serve"];
   const snapkeep = await startSnapkeep(

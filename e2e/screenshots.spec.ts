@@ -125,9 +125,9 @@ async function takeWithoutLeader(page: Page, demo: Demo, commands: { pause: stri
   expect(await take(page, "consistent", "after the outage")).toBe("verified");
 }
 
-test("a small laptop shows twelve snapshots in one line each, a deleted folder, and who restored it", async ({
-  browser,
-}) => {
+test("a small laptop shows twelve snapshots in one line each, a deleted folder, and who restored it", {
+  tag: "@long",
+}, async ({ browser }) => {
   test.slow();
   // More snapshots take longer, so a test run has those of the demo.
   const more = process.env.SCREENSHOTS === undefined ? {} : { DEMO_EVERY_HOURS: "2" };

@@ -1,7 +1,7 @@
 // npm test: runs the static checks, the unit tests, the guards and the main job, whatever the state of the checkout.
 // Continues after a failure; the last line has the result.
 // --all             what CI runs for every commit
-// --long            the rest: *.long.integration.test.ts, and more files on PostgreSQL
+// --long            the rest: *.long.integration.test.ts, more files on PostgreSQL, and browser tests tagged @long
 // --all 2/5         the second of five parts, for jobs that run side by side. --long has parts, too
 // --fast            format, lint, types, architecture, dead code, migrations, wording, unit (npm run check)
 // --only <step>     a single step by its ID, with optional filters: --only unit core/engine/archive
@@ -9,6 +9,7 @@
 import { checkNode, ensureDownloaded, ensureGenerated, ensurePackages } from "./lib/bootstrap.mjs";
 import { checks } from "./lib/checks.mjs";
 import { runInLanes } from "./lib/lanes.mjs";
+import { totalProcessorMs, withProcessorTime } from "./lib/processor-time.mjs";
 import { endOnSignals, stopAll } from "./lib/run.mjs";
 import { formatDuration, progress, say } from "./lib/say.mjs";
 import { checkSecrets } from "./lib/secrets-check.mjs";
@@ -23,19 +24,23 @@ import { runMain, Trouble } from "./lib/trouble.mjs";
 /** Runs a check, catches all errors, and prints its failures immediately. */
 async function runCheck(check, context) {
   const step = progress.begin(check.name);
-  let result;
-  try {
-    result = await check.run(check.name, context, step);
-  } catch (error) {
-    result = failedOnce(check.name, error instanceof Trouble ? error.message : String(error?.stack ?? error));
-  }
+  const { result, processorMs } = await withProcessorTime(async () => {
+    try {
+      return await check.run(check.name, context, step);
+    } catch (error) {
+      return failedOnce(check.name, error instanceof Trouble ? error.message : String(error?.stack ?? error));
+    }
+  });
   const count = result.passed + result.failed + result.skipped;
-  const note = count > 1 ? totalLine(result) : "";
+  const note = [processorText(processorMs), count > 1 && totalLine(result)].filter(Boolean).join(", ");
   if (result.failed === 0) step.done(note);
   else step.fail(note);
   for (const failure of result.failures) say(indent(`${failure.name}\n${firstLines(failure.text, 130)}`));
-  return { name: check.name, durationMs: step.elapsedMs(), result };
+  return { name: check.name, durationMs: step.elapsedMs(), processorMs, result };
 }
+
+/** @param {number | null} processorMs */
+const processorText = (processorMs) => (processorMs === null ? "" : `${formatDuration(processorMs)} CPU`);
 
 function indent(text) {
   return text.replace(/^/gm, "    ");
@@ -74,9 +79,10 @@ function printSlowest(outcomes) {
 
 function printSummary(outcomes, total, startedAt) {
   say();
-  for (const { name, durationMs, result } of outcomes) {
+  for (const { name, durationMs, processorMs = null, result } of outcomes) {
     const mark = result.failed === 0 ? progress.paint("green", "✓") : progress.paint("red", "✗");
-    say(`${mark} ${name.padEnd(28)}${formatDuration(durationMs).padStart(12)}   ${totalLine(result)}`);
+    const times = formatDuration(durationMs).padStart(12) + processorText(processorMs).padStart(18);
+    say(`${mark} ${name.padEnd(28)}${times}   ${totalLine(result)}`);
   }
   printSlowest(outcomes);
   for (const name of total.skips) say(`  skipped: ${name}`);
@@ -87,7 +93,8 @@ function printSummary(outcomes, total, startedAt) {
   for (const { name, text } of total.failures) {
     say(`${progress.paint("red", "✗")} ${name}\n${indent(firstLines(text, 12))}`);
   }
-  say(`\nTotal time: ${formatDuration(Date.now() - startedAt)}.`);
+  const totalTimes = [formatDuration(Date.now() - startedAt), processorText(totalProcessorMs())];
+  say(`\nTotal time: ${totalTimes.filter(Boolean).join(", ")}.`);
 }
 
 /**

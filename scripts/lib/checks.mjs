@@ -1,101 +1,13 @@
-import { mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
-import { nodeFlags } from "../../testing/node-flags.mjs";
-import { filesOfPart } from "../../testing/parts.mjs";
 import { pathOfProgram } from "../../testing/programs/find-program.mjs";
 import { ensureBuilt } from "../build.mjs";
 import { addFallbacks } from "../package/fallback-drivers.mjs";
 import { ensurePackages } from "./bootstrap.mjs";
 import { runCheckCommands } from "./check-commands.mjs";
 import { codeFolders, inRepo, repoRoot } from "./paths.mjs";
-import { say } from "./say.mjs";
-import { failedOnce, judgeRun, passedOnce, readPlaywrightReport, readVitestReport } from "./test-reports.mjs";
-import { runTestRunner } from "./test-runner.mjs";
-import { playwrightTimes, vitestTimes } from "./test-times.mjs";
-import { lastLines } from "./text.mjs";
+import { passedOnce } from "./test-reports.mjs";
+import { runBrowserTests, runVitest } from "./test-steps.mjs";
 
 const tool = (...parts) => inRepo("node_modules", ...parts);
-const resultFolder = inRepo("test-results");
-
-function readReport(file) {
-  try {
-    return JSON.parse(readFileSync(file, "utf8"));
-  } catch {
-    return null;
-  }
-}
-
-/** Runs a test runner that leaves a JSON report; failures show at once, and the step says how many files are left. */
-async function runTests(name, { file, node, args, env, read, times }, step) {
-  mkdirSync(resultFolder, { recursive: true });
-  rmSync(file, { force: true });
-  const ended = await runTestRunner(args, {
-    node,
-    env,
-    onProgress: (line) => step.detail(line),
-    onFailed: (line) => say(`  ${line.trim()}`),
-  });
-  const report = readReport(file);
-  if (report === null || ended.hung !== null) {
-    const why = ended.hung ?? `It left no report and ended with code ${ended.code}.`;
-    return failedOnce(name, `${why}\n${lastLines(ended.output, 60)}`);
-  }
-  return { ...judgeRun(name, read(report), ended), times: times(report) };
-}
-
-function runVitest(name, projects, { environment, filters, part }, step, node = process.execPath) {
-  const file = inRepo("test-results", `${projects[0]}.json`);
-  const reporters = [
-    "--reporter=verbose",
-    "--reporter=./scripts/lib/vitest-progress.mjs",
-    "--reporter=json",
-    `--outputFile.json=${file}`,
-  ];
-  return runTests(
-    name,
-    {
-      file,
-      node,
-      args: [
-        ...(node === process.execPath ? nodeFlags : []),
-        tool("vitest/vitest.mjs"),
-        "run",
-        ...projects.map((project) => `--project=${project}`),
-        "--allowOnly=false",
-        ...reporters,
-        ...(part ? [`--shard=${part.index}/${part.count}`] : []),
-        ...filters,
-      ],
-      env: environment,
-      read: (report) => readVitestReport(report, repoRoot),
-      times: (report) => vitestTimes(report, repoRoot),
-    },
-    step,
-  );
-}
-
-/** Playwright's own shards follow the order of the projects, so the first would get all the longest files. */
-function browserFilesOf(part) {
-  const names = readdirSync(inRepo("e2e"), { recursive: true, encoding: "utf8" });
-  const files = names.filter((name) => /\.(?:spec|test)\./.test(name)).map((name) => `e2e/${name}`);
-  return filesOfPart(files.sort(), part);
-}
-
-async function runBrowserTests(name, { environment, filters, part }, step) {
-  await ensureBuilt();
-  const files = part ? browserFilesOf(part) : filters;
-  return runTests(
-    name,
-    {
-      file: inRepo("test-results", "e2e.json"),
-      node: process.execPath,
-      args: [...nodeFlags, tool("@playwright/test/cli.js"), "test", ...files],
-      env: environment,
-      read: readPlaywrightReport,
-      times: playwrightTimes,
-    },
-    step,
-  );
-}
 
 /** A check of the sources, which counts as one test. */
 function sourceCheck(id, name, commands, after = []) {
@@ -232,5 +144,12 @@ export const checks = [
     programs: ["consul", "postgresql", ...s3],
     hasFiles: true,
     run: vitest("long", "long-postgresql"),
+  },
+  {
+    id: "long-e2e",
+    name: "long browser tests",
+    after: ["drivers"],
+    programs: ["consul", "chromium"],
+    run: (name, context, step) => runBrowserTests(name, { ...context, filters: ["--grep=@long"] }, step),
   },
 ];

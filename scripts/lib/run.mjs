@@ -2,6 +2,7 @@ import { spawn } from "node:child_process";
 import { setTimeout as sleep } from "node:timers/promises";
 import { stripVTControlCharacters } from "node:util";
 import { repoRoot } from "./paths.mjs";
+import { chargeProcessorTime } from "./processor-time.mjs";
 
 const isPosix = process.platform !== "win32";
 const outputCharsMax = 4 * 1024 * 1024;
@@ -41,6 +42,7 @@ function waitForEnd(child, output) {
       if (child.pid === undefined) resolve({ code: 127, signal: null, output: output.text });
     });
     child.once("exit", (code, signal) => {
+      chargeProcessorTime();
       signalGroup(child, "SIGKILL");
       const finish = () => resolve({ code, signal, output: output.text.slice(-outputCharsMax) });
       // A process outside of the group can keep the pipes open, which must not block this one.

@@ -7,7 +7,7 @@ const slowSteps = ["postgresql-migrations", "build", "integration", "e2e", "post
 const runs = new Map([
   [undefined, ["packages", "quick", ...sourceSteps]],
   ["--all", ["packages", "drivers", ...sourceSteps, ...slowSteps]],
-  ["--long", ["packages", "long"]],
+  ["--long", ["packages", "drivers", "long", "long-e2e"]],
   ["--fast", ["packages", ...sourceSteps]],
 ]);
 

@@ -20,7 +20,7 @@ it("a later part has all steps with test files and the build, and no check of th
   expect(idsOf("--all", "2/5").join(" ")).toBe(
     "packages drivers unit build integration e2e postgresql other-driver",
   );
-  expect(idsOf("--long", "2/2")).toEqual(idsOf("--long"));
+  expect(idsOf("--long", "2/2")).toEqual(["packages", "long"]);
 });
 
 it.each([1, 2, 5, 9])("each file is in exactly one of %i parts", (count) => {

@@ -70,9 +70,8 @@ export function readVitestReport(report, root = "", platform = process.platform)
     const failedBefore = result.failed;
     for (const test of file.assertionResults ?? []) {
       const name = `${fileName} › ${test.fullName || test.title}`;
-      // Vitest keeps the errors of earlier tries.
       const errors = (test.failureMessages ?? []).join("\n");
-      if (test.status === "passed") addPass(result, name, errors);
+      if (test.status === "passed") addPass(result, name, "");
       else if (test.status === "failed") addFailure(result, name, errors);
       else addSkip(result, name, platform !== "linux" && test.tags?.includes("linux") ? "needs Linux" : "");
     }

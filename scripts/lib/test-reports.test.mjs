@@ -18,7 +18,7 @@ const vitestReport = {
       status: "failed",
       assertionResults: [
         { status: "passed", fullName: "a works" },
-        { status: "passed", fullName: "a races", failureMessages: ["expected 3 to be 4"] },
+        { status: "passed", fullName: "a works, too" },
         { status: "failed", fullName: "a fails", failureMessages: ["expected 1 to be 2"] },
         { status: "skipped", fullName: "a waits" },
         { status: "todo", fullName: "a will" },
@@ -60,7 +60,7 @@ const playwrightReport = {
 };
 
 describe("the counts of a test run", () => {
-  it("counts Vitest's tests, names those that needed a second try, and counts a file that can't be loaded as one failure", () => {
+  it("counts Vitest's tests, and counts a file that can't be loaded as one failure", () => {
     expect(readVitestReport(vitestReport, "/repo")).toEqual({
       passed: 2,
       failed: 2,
@@ -70,7 +70,7 @@ describe("the counts of a test run", () => {
         { name: "core/b.test.ts", text: "Cannot find module" },
       ],
       skips: ["core/a.test.ts › a waits", "core/a.test.ts › a will"],
-      retried: [{ name: "core/a.test.ts › a races", text: "expected 3 to be 4" }],
+      retried: [],
     });
   });
 

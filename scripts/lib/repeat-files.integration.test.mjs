@@ -1,0 +1,46 @@
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import { expect, it } from "vitest";
+import { folderWith } from "../../testing/fixtures/folder-fixture.ts";
+import { inRepo } from "./paths.mjs";
+import { repeatFailedFiles } from "./repeat-files.mjs";
+import { runNode } from "./run.mjs";
+
+/** Its first run fails, and spoils the process. */
+const racing = `import { existsSync, writeFileSync } from "node:fs";
+  it("prepares", () => {});
+  it("races", () => {
+    const mark = new URL(import.meta.url + ".ran");
+    globalThis.isSpoiled ||= !existsSync(mark);
+    writeFileSync(mark, "");
+    expect(globalThis.isSpoiled).toBe(false);
+  });`;
+const leaking = `it("leaks", () => new Promise((resolve) => { Promise.reject(new Error("leaked")); setTimeout(resolve); }));`;
+
+it("a race passes in a new process and is named, but a fault, a race in quick and a leak stay failures", async () => {
+  const projects = ["integration", "quick"];
+  const config = {
+    projects: projects.map((name) => ({ test: { name, globals: true, include: [`${name}/*.mjs`] } })),
+  };
+  const root = folderWith({
+    "vitest.config.mjs": `export default ${JSON.stringify({ test: config })};`,
+    "integration/race.mjs": racing,
+    "integration/fault.mjs": `it("fails", () => expect.unreachable());`,
+    "integration/leak.mjs": leaking,
+    "quick/race.mjs": racing,
+  });
+  async function run(names, ...files) {
+    const reporters = ["--reporter=verbose", "--reporter=json", "--outputFile.json=report.json"];
+    const args = ["run", ...names.map((name) => `--project=${name}`), ...reporters, ...files];
+    const ended = await runNode([inRepo("node_modules/vitest/vitest.mjs"), ...args], { cwd: root });
+    return { ...ended, report: JSON.parse(readFileSync(path.join(root, "report.json"), "utf8")) };
+  }
+
+  const result = await repeatFailedFiles(await run(projects), { name: "the step", root, projects, run });
+  expect(result).toMatchObject({ passed: 4, retried: [{ name: "integration/race.mjs › races" }] });
+  expect(result.failures.map(({ name }) => name).sort()).toEqual([
+    "integration/fault.mjs › fails",
+    "quick/race.mjs › races",
+    "the step",
+  ]);
+});
