@@ -154,6 +154,7 @@ test("a closed key stays closed until it is revealed with a reason, and the audi
   await expect(reader(page)).toContainText(/fingerprint/);
   await expect(reader(page)).toContainText("Redacted because the key name matches");
   expect(await page.content()).not.toContain("sk_live_");
+  await page.getByRole("button", { name: "Reveal…" }).click();
   await expect(page.getByRole("button", { name: "Reveal" })).toBeDisabled();
   await page.getByRole("textbox", { name: "Reason" }).fill("INC-77 wrong provider");
   await page.getByRole("button", { name: "Reveal" }).click();

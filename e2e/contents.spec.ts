@@ -153,6 +153,8 @@ test("a closed value is closed, and is revealed with a reason that the audit log
   expect(await page.content()).not.toContain(closedValue);
   expect(answers.join("\n")).not.toContain(closedValue);
 
+  await value.getByRole("button", { name: "Reveal…" }).click();
+  await expect(value.getByRole("textbox", { name: "Reason" })).toBeFocused();
   await expect(value.getByRole("button", { name: "Reveal" })).toBeDisabled();
   await value.getByRole("textbox", { name: "Reason" }).fill("INC-4821 payment outage");
   await value.getByRole("button", { name: "Reveal" }).click();
@@ -192,6 +194,7 @@ test("revealed values are hidden after a minute", async ({ page }) => {
   await page.clock.install();
   await page.goto(`/snapshots/${id}?key=${keyId("checkout/config/payment_provider_key")}`);
   const value = page.getByRole("region", { name: "Value" });
+  await value.getByRole("button", { name: "Reveal…" }).click();
   await value.getByRole("textbox", { name: "Reason" }).fill("INC-4822");
   await value.getByRole("button", { name: "Reveal" }).click();
   await expect(value.getByRole("tabpanel")).toContainText(closedValue);

@@ -1,5 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { cutLine, firstLines, linesBefore, type TextDiffLine, toSplitRows } from "./text-diff-rows.ts";
+import {
+  cutMiddle,
+  firstLines,
+  foldLines,
+  linesBefore,
+  type TextDiffLine,
+  toSplitRows,
+} from "./text-diff-rows.ts";
 
 const same = (before: number, after: number): TextDiffLine => line("same", before, after);
 const removed = (before: number): TextDiffLine => line("removed", before, null);
@@ -52,18 +59,13 @@ describe("long texts", () => {
     expect(firstLines(hunks, 2).map(({ lines }) => lines.length)).toEqual([2]);
   });
 
-  it("is cut within a line, and says by how much", () => {
-    const parts = [
-      { text: "abcd", marked: false },
-      { text: "efgh", marked: true },
-    ];
-    expect(cutLine(parts, 6)).toEqual({
-      parts: [
-        { text: "abcd", marked: false },
-        { text: "ef", marked: true },
-      ],
-      more: 2,
-    });
-    expect(cutLine(parts, 8)).toEqual({ parts, more: 0 });
+  it("are folded to the lines around each change", () => {
+    const lines = [same(1, 1), same(2, 2), removed(3), same(4, 3), same(5, 4), same(6, 5), added(6)];
+    expect(foldLines({ lines }, 1)).toEqual([{ lines: lines.slice(1, 4) }, { lines: lines.slice(5) }]);
+  });
+
+  it("lose the middle of a line, and say how much", () => {
+    expect(cutMiddle("a🦊cdefg", 2)).toEqual({ head: "a🦊", hidden: 3, tail: "fg" });
+    expect(cutMiddle("abcd", 2)).toEqual({ head: "abcd", hidden: 0, tail: "" });
   });
 });

@@ -5,6 +5,8 @@ export type TextDiffLine = {
   afterLine: number | null;
   /** Parts of the line; the marked ones changed. */
   parts: readonly { text: string; marked: boolean }[];
+  /** True for a last line without a line end, if the other side ends with one. */
+  lacksLineEnd?: boolean;
 };
 export type TextDiffHunk = { lines: readonly TextDiffLine[] };
 export type SplitRow = { before: TextDiffLine | null; after: TextDiffLine | null };
@@ -55,18 +57,25 @@ export function firstLines(hunks: readonly TextDiffHunk[], linesMax: number): re
   return shown;
 }
 
-type Part = TextDiffLine["parts"][number];
-
-/** The start of a line, and the number of hidden characters. A very long line is as slow as many lines. */
-export function cutLine(parts: readonly Part[], charsMax: number): { parts: readonly Part[]; more: number } {
-  const length = parts.reduce((sum, part) => sum + part.text.length, 0);
-  if (length <= charsMax) return { parts, more: 0 };
-  const shown: Part[] = [];
-  let left = charsMax;
-  for (const part of parts) {
-    if (left <= 0) break;
-    shown.push({ text: part.text.slice(0, left), marked: part.marked });
-    left -= part.text.length;
+/** Leaves out the equal lines that are more than `contextLines` away from a change. */
+export function foldLines({ lines }: TextDiffHunk, contextLines: number): TextDiffHunk[] {
+  const isShown = Array<boolean>(lines.length).fill(false);
+  for (const [at, { kind }] of lines.entries()) {
+    if (kind !== "same") isShown.fill(true, Math.max(0, at - contextLines), at + contextLines + 1);
   }
-  return { parts: shown, more: length - charsMax };
+  const hunks: { lines: TextDiffLine[] }[] = [];
+  for (const [at, line] of lines.entries()) {
+    if (!isShown[at]) continue;
+    if (!isShown[at - 1]) hunks.push({ lines: [] });
+    hunks.at(-1)?.lines.push(line);
+  }
+  return hunks;
+}
+
+/** Both ends of a long text, and the number of characters between them. A very long line is as slow as many lines. */
+export function cutMiddle(text: string, endChars: number): { head: string; hidden: number; tail: string } {
+  const characters = [...text];
+  const hidden = characters.length - 2 * endChars;
+  if (hidden <= 0) return { head: text, hidden: 0, tail: "" };
+  return { head: characters.slice(0, endChars).join(""), hidden, tail: characters.slice(-endChars).join("") };
 }

@@ -1,92 +1,95 @@
 "use client";
-import { type ReactNode, useState } from "react";
+import { Fragment, useRef, useState } from "react";
 import { countOf } from "#core/kernel/words.ts";
 import { showUnseenInLine } from "./show-unseen.ts";
 import css from "./text-diff.module.css";
 import {
-  cutLine,
+  cutMiddle,
   firstLines,
+  foldLines,
   linesBefore,
   type TextDiffHunk,
   type TextDiffLine,
   toSplitRows,
 } from "./text-diff-rows.ts";
+import { VisibleText } from "./visible-text.tsx";
 
-export type TextDiffView = "unified" | "split";
+/** `whole` is like `unified`, but only numbers the lines of the later text. */
+export type TextDiffView = "unified" | "split" | "whole";
 
 type Props = {
   hunks: readonly TextDiffHunk[];
   view: TextDiffView;
   /** The accessible name. */
   label: string;
+  /** Folds the equal lines that are further from a change, until the user opens them. */
+  contextLines?: number;
 };
 
 const linesMax = 500;
-const lineCharsMax = 4_000;
+const partCharsMax = 2_000;
+/** How much of a longer part is shown at each of its ends. */
+const endChars = 120;
 
 /** Compares two texts line by line, with the line numbers of both and marked changes. */
-export function TextDiff({ hunks, view, label }: Props) {
+export function TextDiff({ hunks, view, label, contextLines }: Props) {
+  const frame = useRef<HTMLElement>(null);
   const [all, setAll] = useState(false);
-  const count = hunks.reduce((sum, hunk) => sum + hunk.lines.length, 0);
-  const shown = all ? hunks : firstLines(hunks, linesMax);
+  const isFolded = !all && contextLines !== undefined;
+  const folded = isFolded ? hunks.flatMap((hunk) => foldLines(hunk, contextLines)) : hunks;
+  const count = folded.reduce((sum, hunk) => sum + hunk.lines.length, 0);
+  const shown = all ? folded : firstLines(folded, linesMax);
+  function showAll(): void {
+    setAll(true);
+    // The button that has the focus disappears.
+    frame.current?.focus({ preventScroll: true });
+  }
+  const onOpen = isFolded ? showAll : null;
   return (
-    <section className={css.diff} data-view={view} aria-label={`Diff of ${label}`}>
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
+    <section ref={frame} className={css.diff} data-view={view} aria-label={`Diff of ${label}`} tabIndex={0}>
       {shown.map((hunk, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: hunks have no other name and never move
         <div key={index} className={css.hunk}>
-          <Gap lines={linesBefore(hunk, shown[index - 1])} />
-          {view === "unified" ? <Unified lines={hunk.lines} /> : <Split lines={hunk.lines} />}
+          <Gap lines={linesBefore(hunk, shown[index - 1])} onOpen={onOpen} />
+          {view === "split" ? <Split lines={hunk.lines} /> : <Unified lines={hunk.lines} view={view} />}
         </div>
       ))}
-      {!all && count > linesMax && (
-        <button type="button" className={css.all} onClick={() => setAll(true)}>
+      {!all && count > linesMax ? (
+        <button type="button" className={css.all} onClick={showAll}>
           Show {countOf(count - linesMax, "more line")}
         </button>
+      ) : (
+        <Gap lines={lastNumber(hunks) - lastNumber(folded)} onOpen={onOpen} />
       )}
     </section>
   );
 }
 
-function Gap({ lines }: { lines: number }) {
+const lastNumber = (hunks: readonly TextDiffHunk[]): number => hunks.at(-1)?.lines.at(-1)?.afterLine ?? 0;
+
+function Gap({ lines, onOpen }: { lines: number; onOpen: (() => void) | null }) {
   if (lines === 0) return null;
-  return <div className={css.gap}>{countOf(lines, "unchanged line")}</div>;
-}
-
-function Unified({ lines }: { lines: readonly TextDiffLine[] }) {
-  return lines.map((line) => (
-    <DiffRow
-      key={`${line.kind} ${line.beforeLine} ${line.afterLine}`}
-      kind={line.kind}
-      beforeLine={line.beforeLine}
-      afterLine={line.afterLine}
-    >
-      <Words line={line} />
-    </DiffRow>
-  ));
-}
-
-type RowProps = {
-  kind: TextDiffLine["kind"];
-  beforeLine: number | null;
-  afterLine: number | null;
-  children: ReactNode;
-};
-
-/** One line of the unified view, also for lines without text, such as a hidden secret. */
-export function DiffRow({ kind, beforeLine, afterLine, children }: RowProps) {
+  const words = countOf(lines, "unchanged line");
+  if (onOpen === null) return <div className={css.gap}>{words}</div>;
   return (
-    <div className={css.line} data-kind={kind}>
-      <span className={css.number}>{beforeLine}</span>
-      <span className={css.number}>{afterLine}</span>
-      <Sign kind={kind} />
-      <code dir="ltr">{children}</code>
-    </div>
+    <button type="button" className={css.gap} title="Show all lines" onClick={onOpen}>
+      {words}
+    </button>
   );
 }
 
-/** The frame for custom lines. */
-export function DiffRows({ children }: { children: ReactNode }) {
-  return <div className={css.diff}>{children}</div>;
+function Unified({ lines, view }: { lines: readonly TextDiffLine[]; view: TextDiffView }) {
+  return lines.map((line) => (
+    <div key={`${line.kind} ${line.beforeLine} ${line.afterLine}`} className={css.line} data-kind={line.kind}>
+      {view === "unified" && <span className={css.number}>{line.beforeLine}</span>}
+      <span className={css.number}>{line.afterLine}</span>
+      <Sign kind={line.kind} />
+      <code dir="ltr">
+        <Words line={line} />
+      </code>
+    </div>
+  ));
 }
 
 function Sign({ kind }: { kind: TextDiffLine["kind"] }) {
@@ -100,16 +103,34 @@ function Sign({ kind }: { kind: TextDiffLine["kind"] }) {
 }
 
 function Words({ line }: { line: TextDiffLine }) {
-  const { parts, more } = cutLine(line.parts, lineCharsMax);
   return (
     <>
-      {parts.map((part, index) => {
-        const text = showUnseenInLine(part.text);
-        if (!part.marked) return text;
-        // biome-ignore lint/suspicious/noArrayIndexKey: the words of a line never move
-        return <mark key={index}>{text}</mark>;
+      {line.parts.map(({ text, marked }, index) => {
+        const Frame = marked ? "mark" : Fragment;
+        return (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the words of a line never move
+          <Frame key={index}>
+            <Part text={text} />
+          </Frame>
+        );
       })}
-      {more > 0 && <em>… {countOf(more, "more character")}</em>}
+      {line.lacksLineEnd && <em>no line end</em>}
+    </>
+  );
+}
+
+function Part({ text }: { text: string }) {
+  const [shownChars, setShownChars] = useState(text.length > partCharsMax ? endChars : partCharsMax);
+  const { head, hidden, tail } = cutMiddle(text, shownChars);
+  return (
+    <>
+      <VisibleText text={showUnseenInLine(head)} />
+      {hidden > 0 && (
+        <button type="button" className={css.more} onClick={() => setShownChars(shownChars + partCharsMax)}>
+          … {countOf(hidden, "more character")} …
+        </button>
+      )}
+      <VisibleText text={showUnseenInLine(tail)} />
     </>
   );
 }
@@ -133,22 +154,5 @@ function Half({ line, number }: { line: TextDiffLine | null; number: number | nu
         <Words line={line} />
       </code>
     </div>
-  );
-}
-
-type SwitchProps = { view: TextDiffView; onChange: (view: TextDiffView) => void };
-
-const views = { unified: "Unified", split: "Split" } as const satisfies Record<TextDiffView, string>;
-
-/** Plain buttons, because Mantine's control measures itself in every layout. */
-export function TextDiffSwitch({ view, onChange }: SwitchProps) {
-  return (
-    <fieldset className={css.switch} aria-label="Diff layout">
-      {(["unified", "split"] as const).map((name) => (
-        <button key={name} type="button" aria-pressed={name === view} onClick={() => onChange(name)}>
-          {views[name]}
-        </button>
-      ))}
-    </fieldset>
   );
 }

@@ -2,43 +2,92 @@
 import { type ReactNode, useMemo, useRef } from "react";
 import { useWidth } from "#app/_client/use-width.ts";
 import { useWindow } from "#app/_client/use-window.ts";
+import { formatBytes } from "../text/format.ts";
 import { showUnseenInLine } from "./show-unseen.ts";
+import type { ShownValue } from "./value-pair.ts";
 import css from "./value-view.module.css";
-import { hexLine, toLines } from "./value-view-text.ts";
+import { fromBase64, hexLine, prettyJson, toLines, toText, type ValueForm } from "./value-view-text.ts";
 import { VisibleText } from "./visible-text.tsx";
 
-const lineHeightPx = 18;
+const lineHeightPx = 22;
 /** Up to here a text is laid out as a whole, and its long lines wrap. Beyond, only the visible lines exist. */
 const wholeCharsMax = 20_000;
-const lineCharsMax = 400;
+const charWidthPx = 7.1;
+/** The line numbers, the padding and a scroll bar. */
+const marginsPx = 90;
 
-export function TextLines({ text }: { text: string }) {
-  if (text.length <= wholeCharsMax) {
+type Props = {
+  shown: ShownValue;
+  /** Also true if only the value next to it is a secret. */
+  isRedacted: boolean;
+  /** By default, hex for a binary value, and otherwise the text as it is stored. */
+  form?: ValueForm;
+};
+
+/** One value, without a comparison. */
+export function ValueLines({ shown: { entry, value }, isRedacted, form }: Props) {
+  const bytes = useMemo(() => fromBase64(value.state === "open" ? value.base64 : ""), [value]);
+  const text = useMemo(() => (form === "json" ? prettyJson(toText(bytes)) : toText(bytes)), [bytes, form]);
+  if (isRedacted || value.state === "closed") {
     return (
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
-      <pre className={css.whole} tabIndex={0}>
-        <VisibleText text={text.split("\n").map(showUnseenInLine).join("\n")} />
-      </pre>
+      <p className={css.said}>
+        <span className="mono" aria-hidden>
+          ••••••••••••••••
+        </span>{" "}
+        {formatBytes(entry.valueBytes)}
+        {value.state === "closed" && `, fingerprint ${value.fingerprint}`}
+      </p>
     );
   }
-  return <LongText text={text} />;
-}
-
-function LongText({ text }: { text: string }) {
-  const lines = useMemo(() => toLines(text, lineCharsMax), [text]);
+  if (bytes.length === 0) {
+    return <p className={css.said}>{value.isNil ? "This key has no value." : "Empty value (0 bytes)."}</p>;
+  }
   return (
-    <Lines count={lines.length}>
-      {(at) => (
-        <>
-          <span className={css.number}>{lines[at]?.number}</span>
-          <VisibleText text={showUnseenInLine(lines[at]?.text ?? "")} />
-        </>
+    <>
+      {value.isCut && (
+        <p className={css.note}>
+          First {formatBytes(bytes.length)} of {formatBytes(entry.valueBytes)} shown.
+        </p>
       )}
-    </Lines>
+      {(form ?? value.form) === "binary" ? <HexLines bytes={bytes} /> : <TextLines key={form} text={text} />}
+    </>
   );
 }
 
-export function HexLines({ bytes }: { bytes: Uint8Array }) {
+function TextLines({ text }: { text: string }) {
+  if (text.length > wholeCharsMax) return <LongText text={text} />;
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
+    <pre className={css.whole} tabIndex={0}>
+      {text.split(/(?<=\n)/).map((line, at) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: the lines of a text never move
+        <span key={at} data-number={at + 1}>
+          <VisibleText text={showUnseenInLine(line)} />
+        </span>
+      ))}
+    </pre>
+  );
+}
+
+function LongText({ text }: { text: string }) {
+  const frame = useRef<HTMLDivElement>(null);
+  const lineChars = Math.max(20, Math.floor((useWidth(frame) - marginsPx) / charWidthPx));
+  const lines = useMemo(() => toLines(text, lineChars), [text, lineChars]);
+  return (
+    <div ref={frame} className={css.frame}>
+      <Lines count={lines.length}>
+        {(at) => (
+          <>
+            <span className={css.number}>{lines[at]?.number}</span>
+            <VisibleText text={showUnseenInLine(lines[at]?.text ?? "")} />
+          </>
+        )}
+      </Lines>
+    </div>
+  );
+}
+
+function HexLines({ bytes }: { bytes: Uint8Array }) {
   const frame = useRef<HTMLDivElement>(null);
   // A row of 16 bytes has 79 characters of 7 px, one of 8 bytes has 43.
   const width = useWidth(frame) < 590 ? 8 : 16;

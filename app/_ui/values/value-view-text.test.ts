@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { showUnseen, showUnseenInLine } from "./show-unseen.ts";
-import { fromBase64, hexLine, prettyJson, toLines, toText } from "./value-view-text.ts";
+import { fileNameOf, fromBase64, hexLine, prettyJson, toLines, toText } from "./value-view-text.ts";
 
 describe("JSON", () => {
   it("is indented", () => {
@@ -38,6 +38,7 @@ describe("text", () => {
       { text: "fg", number: null },
       { text: "", number: 3 },
     ]);
+    expect(toLines("ab🦊c", 3).map(({ text }) => text)).toEqual(["ab🦊", "c"]);
   });
 
   it("accepts invalid UTF-8", () => {
@@ -49,4 +50,12 @@ it("bytes are shown in rows of hex", () => {
   const bytes = new Uint8Array([0x7b, 0x22, 0xff, 0x00]);
   expect(hexLine(bytes, 0, 8)).toBe('000000  7b 22 ff 00              {"··');
   expect(hexLine(new Uint8Array(20), 16, 16)).toBe(`000010  00 00 00 00${" ".repeat(39)}····`);
+});
+
+it("the file name for a key's value has no path and no control characters", () => {
+  expect(fileNameOf("app/config.json")).toBe("config.json");
+  expect(fileNameOf("a/../..")).toBe("_");
+  expect(fileNameOf("..\\x\0\u202egpj.exe")).toBe("x__gpj.exe");
+  expect(fileNameOf("")).toBe("value");
+  expect(fileNameOf("folder/")).toBe("folder");
 });

@@ -15,11 +15,11 @@ export function toText(bytes: Uint8Array): string {
 /** Splits text into lines, and long lines into parts: the layout of a megabyte in one line takes minutes. */
 export function toLines(text: string, charsMax: number): { text: string; number: number | null }[] {
   const lines: { text: string; number: number | null }[] = [];
+  const pieces = new RegExp(`.{1,${charsMax}}`, "gsu");
   for (const [at, whole] of text.split("\n").entries()) {
     const line = whole.endsWith("\r") ? whole.slice(0, -1) : whole;
-    lines.push({ text: line.slice(0, charsMax), number: at + 1 });
-    for (let from = charsMax; from < line.length; from += charsMax) {
-      lines.push({ text: line.slice(from, from + charsMax), number: null });
+    for (const [part, piece] of (line.match(pieces) ?? [""]).entries()) {
+      lines.push({ text: piece, number: part === 0 ? at + 1 : null });
     }
   }
   return lines;
@@ -61,4 +61,11 @@ export function hexLine(bytes: Uint8Array, offset: number, width: number): strin
     if (byte !== undefined) text += byte >= 0x20 && byte < 0x7f ? String.fromCharCode(byte) : "·";
   }
   return `${offset.toString(16).padStart(6, "0")}  ${hex}  ${text}`;
+}
+
+/** The last part of a key as a safe file name: no path separators and no hidden extension. */
+export function fileNameOf(text: string): string {
+  const last = text.split(/[/\\]/).findLast((part) => part !== "") ?? "";
+  const safe = last.replace(/[^\p{L}\p{N}._ -]/gu, "_").replace(/^[. ]+/, "_");
+  return safe.slice(0, 100) || "value";
 }

@@ -3,6 +3,7 @@ import type { RecordTypeCount, SnapshotServer } from "./inspect/contract.ts";
 // The browser-safe types of the archive engine, such as the result of a verification. Don't import node: modules here.
 // Pages and the command line share these types.
 
+export { diffTexts } from "./compare/text-differences.ts";
 export type * from "./inspect/contract.ts";
 export type * from "./loadable/contract.ts";
 export * from "./records/visitor.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { ancestorsOf, fileNameOf, opensOf } from "./key-path.ts";
+import { ancestorsOf, opensOf } from "./key-path.ts";
 
 const id = (bytes: string | number[]) => Buffer.from(bytes as string).toString("base64url");
 
@@ -20,14 +20,6 @@ describe("the folders above a key", () => {
   it("are empty for an invalid key ID", () => {
     expect(ancestorsOf("%%%")).toEqual([]);
   });
-});
-
-it("the file name for a key's value has no path and no control characters", () => {
-  expect(fileNameOf("app/config.json")).toBe("config.json");
-  expect(fileNameOf("a/../..")).toBe("_");
-  expect(fileNameOf("..\\x\0\u202egpj.exe")).toBe("x__gpj.exe");
-  expect(fileNameOf("")).toBe("value");
-  expect(fileNameOf("folder/")).toBe("folder");
 });
 
 it("opens at most 64 of a key's folders", () => {

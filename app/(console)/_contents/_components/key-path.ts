@@ -21,13 +21,6 @@ export function opensOf(folderId: string): string[] {
   return folderId === "" ? [] : [...ancestorsOf(folderId), folderId];
 }
 
-/** The last part of a key as a safe file name: no path separators and no hidden extension. */
-export function fileNameOf(text: string): string {
-  const last = text.split(/[/\\]/).findLast((part) => part !== "") ?? "";
-  const safe = last.replace(/[^\p{L}\p{N}._ -]/gu, "_").replace(/^[. ]+/, "_");
-  return safe.slice(0, 100) || "value";
-}
-
 function toBytes(keyId: string): Uint8Array {
   try {
     const binary = atob(keyId.replaceAll("-", "+").replaceAll("_", "/"));

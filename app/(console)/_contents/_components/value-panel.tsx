@@ -10,14 +10,11 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import { KeyName, keyWords } from "#app/_ui/values/key-name.tsx";
-import { RevealedBar, RevealForm } from "#app/_ui/values/reveal-form.tsx";
-import { useReveal } from "#app/_ui/values/reveal-form-timer.ts";
 import { ValueView } from "#app/_ui/values/value-view.tsx";
-import type { KeyEntry, KeyValue, RevealedValue } from "#core/inspect/contents/contract.ts";
+import type { KeyEntry, KeyValue } from "#core/inspect/contents/contract.ts";
 import { namespaceWords } from "#core/inspect/contents/names.ts";
 import { revealValue } from "../actions.ts";
 import { keyValueQuery } from "../queries.ts";
-import { fileNameOf } from "./key-path.ts";
 import css from "./keys.module.css";
 import { useLater } from "./use-later.ts";
 
@@ -130,67 +127,21 @@ function Reading() {
   );
 }
 
-function Value({ id, keyId, value: { entry, value } }: { id: string; keyId: string; value: KeyValue }) {
-  if (value.state === "open") return <OpenValue entry={entry} value={value} />;
-  return <ClosedValue id={id} keyId={keyId} entry={entry} value={value} />;
-}
-
-function OpenValue({ entry, value }: { entry: KeyEntry; value: RevealedValue }) {
-  if (value.base64 === "") {
-    return <p className="t3 fs12">{value.isNil ? nilWords : emptyWords}</p>;
-  }
+function Value({ id, keyId, value }: { id: string; keyId: string; value: KeyValue }) {
+  const scope = useSnapshotScope(id);
   return (
     <ValueView
-      base64={value.base64}
-      form={value.form}
-      isCut={value.isCut}
-      totalBytes={entry.valueBytes}
-      fileName={fileNameOf(entry.text)}
+      name={value.entry.text}
+      values={{ before: null, after: value }}
+      layout="whole"
+      scopes={scope === undefined ? [] : [scope]}
+      onReveal={async (reason) => ({
+        before: null,
+        after: {
+          ...value,
+          value: { state: "open", ...(await unwrapped(revealValue({ id, keyId, reason }))) },
+        },
+      })}
     />
-  );
-}
-
-const nilWords = "This key has no value.";
-const emptyWords = "Empty value (0 bytes).";
-
-type ClosedProps = {
-  id: string;
-  keyId: string;
-  entry: KeyEntry;
-  value: Extract<KeyValue["value"], { state: "closed" }>;
-};
-
-function ClosedValue({ id, keyId, entry, value }: ClosedProps) {
-  const scope = useSnapshotScope(id);
-  const reveal = useReveal((reason) => unwrapped(revealValue({ id, keyId, reason })));
-  if (reveal.value !== null) {
-    return (
-      <>
-        <RevealedBar secondsLeft={reveal.secondsLeft} onHide={reveal.hide} />
-        <OpenValue entry={entry} value={reveal.value} />
-      </>
-    );
-  }
-  return (
-    <>
-      <p className={css.dots}>
-        <span aria-hidden>••••••••••••••••</span>{" "}
-        <span className="t2">
-          {formatBytes(value.bytes)}, fingerprint <span className="mono">{value.fingerprint}</span>
-        </span>
-      </p>
-      <RevealForm
-        title={
-          <>
-            Redacted because the key name matches <span className="mono">{value.rule}</span>
-          </>
-        }
-        what="the value"
-        {...(scope === undefined ? {} : { scopes: [scope] })}
-        pending={reveal.pending}
-        error={reveal.error}
-        onReveal={reveal.reveal}
-      />
-    </>
   );
 }

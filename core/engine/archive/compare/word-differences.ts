@@ -27,7 +27,7 @@ function withoutEnd(line: string): string {
 
 /**
  * Marks the changed words of replaced lines: the first removed line is compared with the first added one, and so on.
- * Lines without a partner, and lines that are too long or too different, get no marked words.
+ * Lines without a partner, and lines that are too different, get no marked words.
  *
  * @param budget the remaining number of changed words for the whole text; this function reduces it
  */
@@ -49,11 +49,13 @@ function markPair(lineBefore: string, lineAfter: string | undefined, budget: { e
   const before = withoutEnd(lineBefore);
   const after = withoutEnd(lineAfter ?? "");
   const unmarked = { before: wholeLine(before, false), after: wholeLine(after, false) };
-  if (
-    lineAfter === undefined ||
-    budget.edits <= 0 ||
-    Math.max(before.length, after.length) > lineCharactersMax
-  ) {
+  if (lineAfter === undefined) {
+    return unmarked;
+  }
+  if (Math.max(before.length, after.length) > lineCharactersMax) {
+    return markMiddle([...before], [...after]);
+  }
+  if (budget.edits <= 0) {
     return unmarked;
   }
   const maxEditLength = Math.min(lineEditsMax, budget.edits);
@@ -75,4 +77,18 @@ function markPair(lineBefore: string, lineAfter: string | undefined, budget: { e
       .filter(({ removed }) => !removed)
       .map(({ value, added }) => ({ text: value, changed: added })),
   };
+}
+
+/** Marks all from the first to the last different character, which is quick for a line of any length. */
+function markMiddle(before: readonly string[], after: readonly string[]): MarkedPair {
+  const shorter = Math.min(before.length, after.length);
+  let head = 0;
+  while (head < shorter && before[head] === after[head]) head += 1;
+  let tail = 0;
+  while (head + tail < shorter && before.at(-1 - tail) === after.at(-1 - tail)) tail += 1;
+  const toParts = (line: readonly string[]): TextPart[] =>
+    [line.slice(0, head), line.slice(head, line.length - tail), line.slice(line.length - tail)]
+      .map((characters, at) => ({ text: characters.join(""), changed: at === 1 }))
+      .filter(({ text }) => text !== "");
+  return { before: toParts(before), after: toParts(after) };
 }

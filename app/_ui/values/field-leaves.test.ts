@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { FieldDifference } from "#core/inspect/comparisons/contract.ts";
-import { toLeaves } from "./fields.ts";
+import { toLeaves } from "./field-leaves.ts";
 
 it("splits a record into its values and skips empty ones", () => {
   const service = {

@@ -1,9 +1,9 @@
-import { formatBytes, formatDigest } from "#app/_ui/text/format.ts";
-import { showUnseenInLine } from "#app/_ui/values/show-unseen.ts";
-import { fromBase64 } from "#app/_ui/values/value-view-text.ts";
 import { virtualAddress } from "#core/engine/archive/contract.ts";
 import type { FieldDifference } from "#core/inspect/comparisons/contract.ts";
 import type { RedactedValue } from "#core/inspect/contents/contract.ts";
+import { formatBytes, formatDigest } from "../text/format.ts";
+import { showUnseenInLine } from "./show-unseen.ts";
+import { fromBase64 } from "./value-view-text.ts";
 
 type Value = NonNullable<FieldDifference["before"]> | null;
 

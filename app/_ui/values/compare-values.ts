@@ -1,0 +1,100 @@
+import { diffTexts } from "#core/engine/archive/contract.ts";
+import type { RevealedValue } from "#core/inspect/contents/contract.ts";
+import { formatBytes, formatNumber } from "../text/format.ts";
+import type { TextDiffLine } from "./text-diff-rows.ts";
+import { isSameValue, type ShownValue, type ValuePair } from "./value-pair.ts";
+import { fromBase64, prettyJson, toText } from "./value-view-text.ts";
+
+type Comparison = {
+  /** Sentences about what the lines don't show. */
+  notes: string[];
+  /** All lines of both values. null if there are none to compare. */
+  lines: TextDiffLine[] | null;
+};
+
+const withoutLines = (...notes: string[]): Comparison => ({ notes, lines: null });
+
+/** How two values of a key differ. */
+export function compareValues({ before, after }: ValuePair): Comparison {
+  if (before === null || after === null) return withoutLines();
+  const { notes, lines } = compareContents(before, after);
+  const [from, to] = [before.entry.flags, after.entry.flags];
+  return { notes: from === to ? notes : [...notes, `Flags change from ${from} to ${to}.`], lines };
+}
+
+function compareContents(before: ShownValue, after: ShownValue): Comparison {
+  if (isSameValue({ before, after })) return withoutLines("The value is the same.");
+  const [a, b] = [before.value, after.value];
+  if (a.state === "closed" && b.state === "closed") return withoutLines("The values differ.");
+  if (a.state === "closed" || b.state === "closed") return withoutLines();
+  if (a.isCut || b.isCut) return withoutLines("The values are too large to compare.");
+  if (a.form !== "binary" && b.form !== "binary") return compareTexts(a, b);
+  const [from, to] = [formatBytes(before.entry.valueBytes), formatBytes(after.entry.valueBytes)];
+  const sizes = from === to ? `${to} each` : `${from} and ${to}`;
+  const offset = firstDifference(fromBase64(a.base64), fromBase64(b.base64));
+  return withoutLines(
+    `Binary values differ (${sizes}).`,
+    `The first difference is at offset 0x${offset.toString(16)}.`,
+  );
+}
+
+function compareTexts(before: RevealedValue, after: RevealedValue): Comparison {
+  const [a, b] = [toText(fromBase64(before.base64)), toText(fromBase64(after.base64))];
+  const spacing = spacingNote(a, b);
+  const isJson = before.form === "json" && after.form === "json";
+  const notes = spacing !== null ? [spacing] : isJson && isSameJson(a, b) ? [sameJsonNote] : [];
+  if (isJson && notes.length === 0 && [a, b].some((text) => !text.trim().includes("\n"))) {
+    const lines = diffLines(prettyJson(a), prettyJson(b));
+    if (lines !== null) return { notes: ["The JSON is indented to show the changes."], lines };
+  }
+  const lines = diffLines(a, b);
+  if (lines !== null) return { notes, lines: spacing === null ? lines : lines.map(showSpaces) };
+  const line = formatNumber(firstDifference(a.split("\n"), b.split("\n")) + 1);
+  return withoutLines(
+    ...notes,
+    `There are too many lines to compare. The first difference is in line ${line}.`,
+  );
+}
+
+function diffLines(before: string, after: string): TextDiffLine[] | null {
+  const diff = diffTexts(before, after, { contextLines: Number.POSITIVE_INFINITY });
+  if (diff.kind !== "lines") return null;
+  const doEndsDiffer = before.endsWith("\n") !== after.endsWith("\n");
+  return diff.hunks
+    .flatMap(({ lines }) => lines)
+    .map((line) => ({
+      kind: line.kind,
+      beforeLine: line.before,
+      afterLine: line.after,
+      parts: line.parts.map(({ text, changed }) => ({ text, marked: changed })),
+      lacksLineEnd: line.open && doEndsDiffer,
+    }));
+}
+
+function spacingNote(a: string, b: string): string | null {
+  const isSameWithout = (pattern: RegExp): boolean => a.replace(pattern, "") === b.replace(pattern, "");
+  // JavaScript counts a byte order mark as a space.
+  if (!isSameWithout(/[^\S\ufeff]/g)) return null;
+  if (isSameWithout(/[\r\n]/g)) return "Only line ends differ.";
+  return isSameWithout(/[^\S\r\n]/g) ? "Only spaces or tabs differ." : "Only spaces and line ends differ.";
+}
+
+const sameJsonNote = "Only the formatting or the order of fields differs.";
+
+/** The limit of zero stops before the lines of different texts are compared. */
+const isSameJson = (a: string, b: string): boolean =>
+  diffTexts(a, b, { pretty: true, charactersMax: 0 }).kind === "lines";
+
+const spaceSymbols: Record<string, string> = { " ": "·", "\t": "→", "\u00a0": "°" };
+
+function showSpaces(line: TextDiffLine): TextDiffLine {
+  if (line.kind === "same") return line;
+  const toSymbols = (text: string): string => text.replace(/\s/g, (space) => spaceSymbols[space] ?? space);
+  return { ...line, parts: line.parts.map((part) => ({ ...part, text: toSymbols(part.text) })) };
+}
+
+function firstDifference<Item>(a: ArrayLike<Item>, b: ArrayLike<Item>): number {
+  let at = 0;
+  while (at < a.length && a[at] === b[at]) at += 1;
+  return at;
+}

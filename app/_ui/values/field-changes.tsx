@@ -1,0 +1,87 @@
+"use client";
+import { IconArrowRight } from "@tabler/icons-react";
+import { Fragment, useMemo, useState } from "react";
+import type { FieldDifference } from "#core/inspect/comparisons/contract.ts";
+import { countOf } from "#core/kernel/words.ts";
+import classes from "./field-changes.module.css";
+import { toLeaves } from "./field-leaves.ts";
+import { FieldValue, isShort } from "./field-value.tsx";
+import { showUnseen } from "./show-unseen.ts";
+
+type Props = {
+  fields: readonly FieldDifference[];
+  /** The record was written again, so at least its index has changed. */
+  isRewritten?: boolean;
+};
+
+/** The different fields of a record, with automatic changes last. */
+export function FieldChanges({ fields, isRewritten = false }: Props) {
+  const [all, setAll] = useState(false);
+  const leaves = useMemo(() => toLeaves(fields), [fields]);
+  const told = leaves.filter((field) => !field.churn);
+  const churn = leaves.filter((field) => field.churn);
+  const shown = all || told.length === 0 ? [...told, ...churn] : told;
+  return (
+    <>
+      {told.length === 0 && (
+        <p className={`${classes.said} t2`}>
+          {isRewritten || churn.length > 0
+            ? "Only fields that Consul updates automatically changed."
+            : "No fields changed."}
+        </p>
+      )}
+      <dl className={classes.fields}>
+        {shown.map((field) => (
+          <Field key={field.path} field={field} />
+        ))}
+      </dl>
+      {told.length > 0 && churn.length > 0 && (
+        <button type="button" className={classes.moreFields} aria-expanded={all} onClick={() => setAll(!all)}>
+          {all ? "Hide" : "Show"} {countOf(churn.length, "field")} that Consul updates automatically
+        </button>
+      )}
+    </>
+  );
+}
+
+function Field({ field }: { field: FieldDifference }) {
+  const { before, after } = field;
+  const short = (before === undefined || isShort(before)) && (after === undefined || isShort(after));
+  return (
+    <div className={classes.field} data-churn={field.churn || undefined} data-short={short || undefined}>
+      <dt className="mono t2">
+        <Path path={field.path} />
+      </dt>
+      <dd>
+        {before !== undefined && (
+          <del>
+            <span className="sr-only">Before: </span>
+            <FieldValue value={before} />
+          </del>
+        )}
+        {short && before !== undefined && after !== undefined && (
+          <IconArrowRight size={12} aria-hidden className="t3" />
+        )}
+        {after !== undefined && (
+          <ins>
+            <span className="sr-only">After: </span>
+            <FieldValue value={after} />
+          </ins>
+        )}
+      </dd>
+    </div>
+  );
+}
+
+/** Long paths break between their steps. */
+function Path({ path }: { path: string }) {
+  return showUnseen(path)
+    .split(/(?=[.[])/)
+    .map((step, index) => (
+      // biome-ignore lint/suspicious/noArrayIndexKey: the steps of a path never move
+      <Fragment key={index}>
+        {index > 0 && <wbr />}
+        {step}
+      </Fragment>
+    ));
+}
