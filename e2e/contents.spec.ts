@@ -174,7 +174,8 @@ test("a folder is downloaded with a reason, after a warning about the import", a
   await openRow(page, /^checkout\//);
   await page.getByRole("button", { name: "Download folder…" }).click();
   const dialog = page.getByRole("dialog", { name: "Download folder" });
-  await expect(dialog).toContainText(/no undo.*overwrites existing keys.*Vault/);
+  await expect(dialog).toContainText(/no undo.*overwrites existing keys.*locks that are held/);
+  await expect(dialog).not.toContainText("Vault");
   await dialog.getByRole("button", { name: "Download" }).click();
   await expect(dialog).toContainText("Enter a reason");
   await expectGoodLooks(page, "the dialog that downloads a folder");

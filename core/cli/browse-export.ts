@@ -1,4 +1,4 @@
-import { exportKeys } from "#core/engine/archive/index.ts";
+import { exportKeys, mixedPartitionsFault } from "#core/engine/archive/index.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { type ExitCode, exitCodes } from "./exit.ts";
@@ -15,11 +15,13 @@ export async function writeExport(archive: ArchiveFile, prefix: string, io: Comm
   const leftOutLines: string[] = [];
   const refusedLines: string[] = [];
   const counts = { keys: 0, leftOut: 0, refused: 0 };
+  const partitions = new Set<string>();
   let isIntact = false;
   // Consul ignores a slash at the start, too.
   const pieces = exportKeys(archive.open(), prefix.replace(/^\//, ""), {
-    onKey(key, fault) {
+    onKey(key, fault, partition) {
       counts.keys += 1;
+      if (fault === null) partitions.add(partition);
       if (fault !== null && counts.leftOut++ < namedMax) leftOutLines.push(`  ${visible(key)}: ${fault}`);
       if (fault === null && isRefusedByNewerConsul(key) && counts.refused++ < namedMax)
         refusedLines.push(`  "${visible(key)}"`);
@@ -35,6 +37,11 @@ export async function writeExport(archive: ArchiveFile, prefix: string, io: Comm
   if (!isIntact) return exitCodes.found;
   await heldOutput.release();
   if (counts.keys === 0) await complain(io, "No keys found. The export is empty.");
+  const mixed = mixedPartitionsFault(partitions);
+  if (mixed !== null) {
+    const todo = 'Split it by the field "partition", and import each part into its own partition.';
+    await complain(io, `The export ${visible(mixed)}. ${todo}`);
+  }
   if (counts.refused > 0) {
     const warning = `The export has ${countOf(counts.refused, "key")} that Consul 1.22 and later reject, as do recent patch releases of earlier versions. The import stops at the first such key, unless the agent has disable_kv_key_validation.`;
     await complain(io, withNames(warning, refusedLines, counts.refused));

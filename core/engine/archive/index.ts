@@ -5,7 +5,7 @@ export { ArchiveFormatError } from "./format-error.ts";
 export { toConsulInspectJson, toConsulInspectTable } from "./inspect/consul-output.ts";
 export { inspectArchive } from "./inspect/inspect-archive.ts";
 export { inspectState } from "./inspect/inspect-state.ts";
-export { exportKeys, importFault } from "./kv-export.ts";
+export { exportKeys, importFault, mixedPartitionsFault } from "./kv-export.ts";
 export { fieldsOf, listIn, textOf } from "./records/identity.ts";
 export { isFields } from "./records/msgpack-reader.ts";
 export { ownerOf, type RecordOwner } from "./records/owners.ts";

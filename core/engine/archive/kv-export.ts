@@ -1,4 +1,6 @@
 import { isUtf8 } from "node:buffer";
+import { cleanText } from "#core/kernel/clean-text.ts";
+import { someOf } from "#core/kernel/words.ts";
 import { defaultArchiveLimits, type VerifyReport } from "./contract.ts";
 import type { KvRecord } from "./records/visitor.ts";
 import { createArchiveVerifier } from "./verify/verifier.ts";
@@ -8,7 +10,7 @@ const pieceBytes = 16 * 1024;
 
 type Listener = {
   /** Gets each key with the prefix. A key with a `fault` is left out, and throwing ends the export. */
-  onKey: (key: string, fault: string | null) => void;
+  onKey: (key: string, fault: string | null, partition: string) => void;
   /** Gets the result after the last byte of the archive. @returns whether the archive is good */
   onReport: (report: VerifyReport) => boolean | Promise<boolean>;
 };
@@ -30,7 +32,7 @@ export async function* exportKeys(
     if (!prefixBytes.equals(record.key.subarray(0, prefixBytes.length))) return;
     const key = Buffer.from(record.key).toString("utf8");
     const fault = importFault(record);
-    onKey(key, fault);
+    onKey(key, fault, record.partition);
     if (fault === null) entries.push(`${written++ === 0 ? "[" : ","}\n${toEntry(key, record)}`);
   };
   const verifier = createArchiveVerifier({ values: true, visitor: { kv } });
@@ -57,6 +59,13 @@ export function importFault({ key, bytes }: Pick<KvRecord, "key" | "bytes">): st
   if (!isUtf8(key) || /[^\p{L}\p{M}\p{N}\p{P}\p{S} ]/u.test(name)) return "its name isn't printable text";
   if (/^\/|\/\/|(?:^|\/)\.\.?(?:\/|$)/.test(name)) return "its path has an empty part, . or ..";
   return bytes > defaultArchiveLimits.recordBytesMax ? "its value is too large" : null;
+}
+
+/** Why keys of these Enterprise partitions can't be imported together, to follow a subject. null: there is only one. */
+export function mixedPartitionsFault(partitions: ReadonlySet<string>): string | null {
+  const names = [...new Set([...partitions].map((name) => name || "default"))].sort();
+  if (names.length < 2) return null;
+  return `has keys of several partitions (${cleanText(someOf(names), 200)}), and consul kv import would write them all into one`;
 }
 
 function toEntry(key: string, { flags, value, namespace, partition }: KvRecord): string {

@@ -30,6 +30,8 @@ export const contentsSummary = z.object({
   kinds: z.array(kindCount),
   keys: z.number(),
   valueBytes: z.number(),
+  /** The folders in which Vault stores its data, with an empty text for the root. null: unknown. */
+  vaultPaths: z.array(z.string()).nullable(),
 });
 export type ContentsSummary = z.infer<typeof contentsSummary>;
 

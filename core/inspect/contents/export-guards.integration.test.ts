@@ -32,15 +32,23 @@ const restorer = userWith("restorer", dc1);
 const elsewhere = userWith("restorer", { clusterId, datacenter: "dc2" });
 const folder = ["app/db/password", "app/name"];
 
-function archiveWith(keys: readonly string[], index: number): Buffer {
+function archiveWith(keys: readonly string[], index: number, partitions: Story["partitions"] = {}): Buffer {
   const all = ["app-old//name", ...folder, "web//name", ...keys].sort();
-  const records = all.map((key) => ({ type: 2, value: kvsEntry(key, Buffer.from("hunter2"), index) }));
+  const records = all.map((key) => ({
+    type: 2,
+    value: {
+      ...(kvsEntry(key, Buffer.from("hunter2"), index) as object),
+      ...(key in partitions && { Partition: partitions[key] }),
+    },
+  }));
   // Without compression, another index gives the same size.
   return writeArchive({ records, gzipLevel: 0 });
 }
 
 type Story = {
   moreKeys?: string[];
+  /** The Enterprise partitions, by key. */
+  partitions?: Record<string, string>;
   path?: string;
   reason?: string;
   /** Who asks for the link, and who opens it. */
@@ -64,7 +72,7 @@ let stories = 0;
 /** @returns what arrived, and the step that was refused with its error. */
 async function download(story: Story) {
   const { path = "app/", reason = "INC-2041", asker = restorer, opener = asker } = story;
-  const archive = archiveWith(story.moreKeys ?? [], ++stories);
+  const archive = archiveWith(story.moreKeys ?? [], ++stories, story.partitions);
   // An upload frees the bytes that it gets.
   const id = await uploadArchive(snapkeep, Buffer.from(archive), dc1);
   await story.beforeAsking?.(id, archive);
@@ -93,6 +101,24 @@ it.each(["app/", "app", "/app/"])(
   },
 );
 
+it.each<[string, Record<string, string>]>([
+  ["all of its keys are in one other partition", { "app/db/password": "edge", "app/name": "edge" }],
+  ["only other folders have other partitions", { "app-old//name": "edge", "web//name": "test" }],
+  ["only one of its keys names the default partition", { "app/name": "default" }],
+])("a folder is downloaded if %s", async (_, partitions) => {
+  expect(JSON.parse((await download({ partitions })).text)).toMatchObject(folder.map((key) => ({ key })));
+});
+
+it.each([
+  [0, []],
+  [2, ["vault-0/", "vault-1/"]],
+  [101, null],
+])("with %i storages of Vault, the download's dialog gets the paths %j", async (length, vaultPaths) => {
+  const marks = Array.from({ length }, (_, at) => `vault-${at}/core/keyring`);
+  const id = await uploadArchive(snapkeep, archiveWith(marks, ++stories), dc1);
+  expect(await snapkeep.execute("contents.summary", { id })).toMatchObject({ vaultPaths });
+});
+
 it.each<[string, Story, RegExp]>([
   ["the user is an operator", { asker: userWith("operator") }, /^link forbidden/],
   ["the role is for another datacenter", { asker: elsewhere }, /^link not_found/],
@@ -111,6 +137,11 @@ it.each<[string, Story, RegExp]>([
     "many keys would be left out",
     { moreKeys: Array.from({ length: 300 }, (_, at) => `app/../${at}`) },
     /^link conflict: .* 300 keys .* and 280 more\./,
+  ],
+  [
+    "its keys are in two partitions",
+    { partitions: { "app/name": "edge" } },
+    /^link conflict: .*partitions \(default.*edge\).*browse --export/,
   ],
   ["the archive is known to be corrupt", { beforeAsking: truncate }, /^link archive_invalid/],
   ["the link was used", { beforeOpening: (_id, _archive, open) => open() }, /^start ticket_invalid/],

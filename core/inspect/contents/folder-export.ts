@@ -1,8 +1,8 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { exportKeys, importFault } from "#core/engine/archive/index.ts";
+import { exportKeys, importFault, mixedPartitionsFault } from "#core/engine/archive/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, conflict } from "#core/kernel/errors.ts";
 import { countOf, formatCount } from "#core/kernel/words.ts";
 import { damaged } from "./archive-contents.ts";
 
@@ -27,14 +27,16 @@ export function createFolderExport(
   }
 
   return {
-    /** Reads only the index. @throws AppError `conflict` with the keys that the export would leave out */
+    /** Reads only the index. @throws AppError `conflict` if the export would leave out keys, or mix partitions */
     async assertExportable(id: string, path: string): Promise<void> {
       const { kv, folder, keys } = await findFolder(id, path);
       const named: string[] = [];
+      const partitions = new Set<string>();
       let leftOut = 0;
       let remaining = keys;
       for await (const entries of kv.scan(folder)) {
         for (const entry of entries.slice(0, remaining)) {
+          partitions.add(entry.partition);
           const fault = importFault(entry);
           if (fault !== null && leftOut++ < namedMax)
             named.push(faultWords(Buffer.from(entry.key).toString("utf8"), fault));
@@ -42,6 +44,11 @@ export function createFolderExport(
         remaining -= entries.length;
         if (remaining <= 0) break;
       }
+      const mixed = mixedPartitionsFault(partitions);
+      if (mixed !== null)
+        throw conflict(
+          `The folder ${quoted(folder)} ${mixed}. Use snapkeep browse --export, and split its output by the field "partition".`,
+        );
       if (leftOut > 0) throw incomplete(folder, named, leftOut);
     },
 

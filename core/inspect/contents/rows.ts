@@ -1,3 +1,4 @@
+import { keptFactsOf } from "#core/engine/archive/changes/index.ts";
 import { describeValue } from "#core/engine/archive/compare/index.ts";
 import type {
   ContentsIndex,
@@ -24,6 +25,7 @@ import {
 
 export function toSummary(id: string, index: ContentsIndex): ContentsSummary {
   const inspection = index.facts.inspection as unknown as Inspection;
+  const { hasVault, vaultPaths } = keptFactsOf(index);
   return {
     id,
     lastIndex: index.facts.lastIndex,
@@ -36,6 +38,7 @@ export function toSummary(id: string, index: ContentsIndex): ContentsSummary {
     kinds: index.kinds().map(({ kind, count, bytes }) => ({ kind, count, bytes })),
     keys: inspection.kv.count,
     valueBytes: inspection.kv.valueBytes,
+    vaultPaths: hasVault === false ? [] : (vaultPaths?.slice() ?? null),
   };
 }
 

@@ -1,5 +1,6 @@
 "use client";
 import { TextInput } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { fieldErrors } from "#app/_client/field-errors.ts";
 import { startDownload } from "#app/_client/start-download.ts";
@@ -8,13 +9,17 @@ import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
 import { reasonCharsMax } from "#core/inspect/contents/names.ts";
+import { vaultNoteTitle } from "../_lib/vault-note.ts";
 import { exportFolder } from "../actions.ts";
+import { contentsSummaryQuery } from "../queries.ts";
 
 type Props = { id: string; path: string; opened: boolean; onClose: () => void };
 
 /** Asks for the reason to download a folder, and says what importing it does. */
 export function FolderDialog({ id, path, opened, onClose }: Props) {
   const [reason, setReason] = useState("");
+  const summary = useQuery(contentsSummaryQuery(id));
+  const vaultTitle = vaultNoteTitle(path, summary.data?.vaultPaths ?? null);
   const act = useAction(exportFolder, (ticket) => {
     startDownload(ticket);
     onClose();
@@ -35,12 +40,12 @@ export function FolderDialog({ id, path, opened, onClose }: Props) {
         <code className="mono nowrap">consul kv export</code>, with their secrets in plain text.
       </p>
       <Note tone="warn" title="The import has no undo.">
-        <code className="mono nowrap">consul kv import</code> overwrites existing keys without asking. To
-        review the changes first, use a partial restore instead.
+        <code className="mono nowrap">consul kv import</code> overwrites existing keys without asking, even
+        locks that are held. To review the changes first, use a partial restore instead.
       </Note>
-      <Note title="If this is Vault's storage, seal or stop Vault before the import.">
-        Tokens and leases that were revoked since the snapshot can come back.
-      </Note>
+      {vaultTitle !== null && (
+        <Note title={vaultTitle}>Tokens and leases that were revoked since the snapshot can come back.</Note>
+      )}
       <TextInput
         label="Reason"
         description="The audit log records the download as a revealed secret."

@@ -11,11 +11,16 @@ type KeptFacts = {
   /** Keys that neither hold nor held a lock. */
   readonly keysWithoutLock?: number;
   readonly hasVault?: boolean;
+  /** The paths of all of Vault's storages. Missing up to 1.6, and if the list is too long. */
+  readonly vaultPaths?: readonly string[];
   readonly agentNodes?: readonly string[];
 };
 
 /** The facts of an open index stay in memory, so a longer list is left out. This is enough for about 10,000 agents. */
 const agentNodeCharsMax = 300_000;
+/** The finder stops at 100 paths, so a list that fits is complete. */
+const fitsIntoFacts = (paths: readonly string[]): boolean =>
+  paths.length <= 50 && paths.join().length <= 5_000;
 
 /** Collects the facts as a visitor of an archive's records. */
 export function createFactKeeper() {
@@ -37,6 +42,7 @@ export function createFactKeeper() {
     result: (): KeptFacts => ({
       keysWithoutLock,
       hasVault: vaults.result().length > 0,
+      ...(fitsIntoFacts(vaults.result()) && { vaultPaths: vaults.result() }),
       ...(agentNodeChars <= agentNodeCharsMax && { agentNodes: [...agentNodes] }),
     }),
   };
