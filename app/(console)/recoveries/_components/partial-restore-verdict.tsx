@@ -45,7 +45,7 @@ export function PartialRestoreVerdict({ row }: { row: PartialRestore }) {
           {row.warnings.map(({ name, title, detail, todo }) => (
             <li key={name}>
               <Note tone="warn" title={`${row.state === "planned" ? "" : "Before the restore: "}${title}.`}>
-                {detail} {todo} <ManualLink href={checkHref("warnings-of-a-plan", name)} about={title} />
+                {detail} {todo} <ManualLink href={docsOf(name)} about={title} />
               </Note>
             </li>
           ))}
@@ -72,6 +72,9 @@ function BackToDatacenter({ row }: { row: PartialRestore }) {
     </Button>
   );
 }
+
+const docsOf = (warning: string): string =>
+  warning === "vault" ? "/manual/partial-restores#secrets-engines" : checkHref("warnings-of-a-plan", warning);
 
 /** In these states, the verdict already contains the counts. */
 function saysItAll({ state }: PartialRestore): boolean {

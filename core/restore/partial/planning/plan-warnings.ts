@@ -1,6 +1,5 @@
 import { keepsOneAuthMethod, oneAuthMethodText } from "#core/engine/archive/loadable/index.ts";
 import { shortDescription, tokenLabel } from "#core/engine/archive/names.ts";
-import { isVaultActive, vaultWarning } from "#core/engine/consul/index.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
 import { parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
@@ -23,6 +22,7 @@ import {
 import type { Wanted } from "./plan-archive.ts";
 import { quotedNames } from "./plan-notes.ts";
 import type { PlannedRecords } from "./plan-records.ts";
+import { vaultStorage } from "./vault-warning.ts";
 
 type PlanFacts = {
   reading: Reading;
@@ -30,13 +30,13 @@ type PlanFacts = {
   snapshotVersion: string | null;
   choice: Choice;
   wanted: Wanted;
-  keys: { written: readonly string[]; writtenLocks: readonly string[] };
+  keys: { written: readonly string[]; unchanged: readonly string[]; writtenLocks: readonly string[] };
   records: PlannedRecords;
 };
 
 /** The checks of a full restore that concern what the plan writes, and those of ACL records. */
 const checks: readonly (readonly [PlanWarning["name"], (facts: PlanFacts) => Words | Promise<Words>])[] = [
-  ["vault", vault],
+  ["vault", vaultStorage],
   ["sessions", locks],
   ["same_cluster", (facts) => otherOrigin("same_cluster", facts)],
   ["origin", (facts) => otherOrigin("origin", facts)],
@@ -58,17 +58,6 @@ export async function findWarnings(facts: PlanFacts): Promise<PlanWarning[]> {
     if (words !== null) warnings.push({ name, ...words });
   }
   return warnings;
-}
-
-async function vault({ reading: { client, datacenter, token }, wanted, keys }: PlanFacts): Promise<Words> {
-  const warnings: ReturnType<typeof vaultWarning>[] = [];
-  for (const path of wanted.vaults.filter((vaultPath) =>
-    keys.written.some((key) => key.startsWith(vaultPath)),
-  ))
-    warnings.push(vaultWarning(path, await isVaultActive(client, datacenter, path, token)));
-  return warnings[0] === undefined
-    ? null
-    : { ...warnings[0], detail: warnings.map(({ detail }) => detail).join(" ") };
 }
 
 function locks({ keys: { writtenLocks } }: PlanFacts): Words {

@@ -119,6 +119,7 @@ async function planKeys(
   add: (item: NewItem) => Promise<void>,
 ) {
   const written: string[] = [];
+  const unchanged: string[] = [];
   const writtenLocks: string[] = [];
   const locks: string[] = [];
   const refused: string[] = [];
@@ -131,7 +132,7 @@ async function planKeys(
     else if (item === null) (isPathKey(keyOfName(name)) ? refused : unreachable).push(labelOf(name));
     else if (item.want === null || !listCheck.skips(item)) {
       await add(item);
-      if (item.want !== null) written.push(item.label);
+      (item.want === null ? unchanged : written).push(item.label);
       if (item.want !== null && isLock) writtenLocks.push(item.label);
     }
   }
@@ -148,7 +149,7 @@ async function planKeys(
     absentLostKeys: wanted.absent.lostKeys,
     emptyPrefixes: [...wanted.absent.prefixes].map(labelOf),
   };
-  return { written, writtenLocks, notes };
+  return { written, unchanged, writtenLocks, notes };
 }
 
 export const isLockIn = (name: string, wanted: Wanted, live: LiveKeys): boolean =>

@@ -36,10 +36,12 @@ beforeAll(async () => {
         flags: lockFlag,
       })),
       { key: "db/.semaphore", value: "old", flags: String(0xe0f69a2baa414de0n) },
-      ...["core/keyring", "core/seal-config", "logical/a"].map((key) => ({
-        key: `safe/${key}`,
-        value: "old",
-      })),
+      ...["core/keyring", "core/seal-config", "core/mounts", "core/auth", "auth/a", "logical/a"].map(
+        (key) => ({
+          key: `safe/${key}`,
+          value: "old",
+        }),
+      ),
     ]);
     for (const key of ["db/leader", "db/member"]) await lock(target, key, "old");
     await lockAndRelease(target, "db/.lock", "old");
@@ -146,6 +148,29 @@ describe("Vault's storage", () => {
     expect(await fixture.apply(id)).toMatchObject({ state: "applied" });
     expect((await lastEntry())?.detail).toMatch(/^1 of 1 restored\. Warnings that weren't accepted: "vault"/);
   });
+
+  it.each([
+    ["an engine's folder", "new", { prefix: "safe/logical/" }, /leaves out safe\/core\/mounts/, "new"],
+    [
+      "all missing keys",
+      "new",
+      { prefix: "safe/", onlyMissing: true },
+      /leaves out safe\/core\/mounts.*leaves out safe\/core\/auth/,
+      "new",
+    ],
+    ["the table", "new", named("safe/core/mounts"), /writes safe\/core\/mounts, so Vault loses/, "old"],
+    ["everything, with an unchanged table", "old", { prefix: "safe/" }, /can come back\.$/, "old"],
+  ])(
+    "says what becomes of its table of mounts in a plan for %s",
+    async (_, table, selection, words, after) => {
+      for (const folder of ["safe/logical/", "safe/auth/"]) await deleteTree(fixture.target, folder);
+      await writeKey(fixture.target, "safe/core/mounts", table);
+      const { id, warnings } = await fixture.plan([selection]);
+      expect(warnings).toMatchObject([{ name: "vault", detail: expect.stringMatching(words) }]);
+      await fixture.apply(id);
+      expect(await readKey(fixture.target, "safe/core/mounts")).toBe(after);
+    },
+  );
 
   it("is written for a strict caller who accepts the warning", async () => {
     const { id } = await planVault();

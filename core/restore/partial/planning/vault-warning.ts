@@ -1,0 +1,47 @@
+import { isVaultActive, vaultWarning } from "#core/engine/consul/index.ts";
+import type { Reading } from "../keys/read-keys.ts";
+import type { Words } from "./overwrite-warnings.ts";
+import type { Wanted } from "./plan-archive.ts";
+
+/** The names of the keys in a plan. */
+type PlannedKeys = { written: readonly string[]; unchanged: readonly string[] };
+
+/**
+ * Vault only reads the subfolders of `folder` that the key `table` lists. The table is encrypted, so Snapkeep can't tell
+ * what it lists, or merge two versions.
+ */
+const mountTables = [
+  { folder: "logical/", table: "core/mounts", mounts: "secrets engines" },
+  { folder: "auth/", table: "core/auth", mounts: "auth methods" },
+] as const;
+
+/** The warning of a plan that writes into the storage of one or more Vaults. */
+export async function vaultStorage(facts: {
+  reading: Reading;
+  wanted: Wanted;
+  keys: PlannedKeys;
+}): Promise<Words> {
+  const { reading, wanted, keys } = facts;
+  const paths = wanted.vaults.filter((path) => writesInto(path, keys));
+  const warnings: ReturnType<typeof vaultWarning>[] = [];
+  for (const path of paths)
+    warnings.push(
+      vaultWarning(path, await isVaultActive(reading.client, reading.datacenter, path, reading.token)),
+    );
+  if (warnings[0] === undefined) return null;
+  const tableTexts = paths.flatMap((path) => describeTables(path, keys));
+  return { ...warnings[0], detail: [...warnings.map(({ detail }) => detail), ...tableTexts].join(" ") };
+}
+
+const writesInto = (folder: string, { written }: PlannedKeys): boolean =>
+  written.some((key) => key.startsWith(folder));
+
+function describeTables(path: string, keys: PlannedKeys): string[] {
+  return mountTables.flatMap(({ folder, table, mounts }) => {
+    const key = `${path}${table}`;
+    if (keys.written.includes(key))
+      return `This plan writes ${key}, so Vault loses the ${mounts} that were enabled since the snapshot.`;
+    if (keys.unchanged.includes(key) || !writesInto(`${path}${folder}`, keys)) return [];
+    return `This plan leaves out ${key}, Vault's list of ${mounts}. If one was removed or replaced, Vault won't find its restored data until you follow the steps in the docs.`;
+  });
+}
