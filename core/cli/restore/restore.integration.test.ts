@@ -15,6 +15,7 @@ import {
 import { askConsul, callConsul, fetchArchive, readKey, writeKey } from "#testing/consul-http.ts";
 import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
+import { isWrite } from "#testing/faults/is-write.ts";
 import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
 import { registerChild } from "#testing/leftovers.ts";
 import { StopWaiting, waitFor } from "#testing/wait-for.ts";
@@ -61,7 +62,7 @@ function restore(args: string[], more: Record<string, string> = {}, run = fixtur
   return run(["restore", "a.snap", "--confirm", "dc1", ...safety, ...args], { env: env(more) });
 }
 const resultOf = (out: string): RestoreResult => JSON.parse(out) as RestoreResult;
-const putRequests = () => proxy.requests.filter(({ method }) => method === "PUT");
+const putRequests = () => proxy.requests.filter(isWrite);
 /** A key that isn't in the snapshot, so it disappears exactly when the data is replaced. */
 const mark = (name: string) => writeKey(server.target(), name, "after the snapshot");
 const isReplaced = async (name: string) =>

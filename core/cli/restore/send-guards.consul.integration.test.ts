@@ -4,6 +4,7 @@ import { afterEach, beforeAll, expect, it, vi } from "vitest";
 import { fetchArchive } from "#testing/consul-http.ts";
 import { writeArchive } from "#testing/data/archive-writer.ts";
 import type { Fault, FaultScope } from "#testing/faults/fault-types.ts";
+import { isWrite } from "#testing/faults/is-write.ts";
 import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { runHere } from "#testing/fixtures/run-here.ts";
@@ -64,7 +65,7 @@ async function restore(situation: Situation) {
   }
   const safetyFlags = flags.includes("--without-safety") ? [] : ["--safety-out", safetyFile];
   const result = await runHere(folder, ["restore", name, "--confirm", confirm, ...safetyFlags, ...flags]);
-  return { ...result, safetyFile, isSent: proxy.requests.some(({ method }) => method === "PUT") };
+  return { ...result, safetyFile, isSent: proxy.requests.some(isWrite) };
 }
 
 it("restore sends the archive after a safety snapshot that only its owner can read", async () => {
@@ -97,6 +98,11 @@ it.each<[string, Situation, string]>([
       ],
     },
     "must name all warnings",
+  ],
+  [
+    "the agent refuses writes",
+    { fault: respond({ method: "PUT" }, 403, "Access is restricted") },
+    "allow_write_http_from",
   ],
   ["the leader can't open its snapshots", { fault: cantOpen }, "would crash it"],
   [

@@ -1,6 +1,7 @@
 import {
   type ConsulClient,
   createConsulClient,
+  findWriteRestriction,
   firstTokenHelp,
   type ReportedPrimary,
   readAgentSelf,
@@ -58,6 +59,7 @@ export async function openTarget(dcName: string | null, { isRestoring = true } =
       await readAnsweringServers({ client, datacenter }),
     );
   else if (isRestoring) await assertMayRestore(client);
+  if (isRestoring) await assertAcceptsWrites(client, datacenter);
   const isServer = agent.server && agent.datacenter === datacenter;
   return {
     client,
@@ -85,6 +87,15 @@ async function assertMayRestore(client: ConsulClient): Promise<void> {
   const isAllowed = await readAuthorized(client, { resource: "acl", access: "write" }).catch(nullIfExpected);
   if (isAllowed === false)
     throw new AppError({ code: "consul_denied", userMessage: `Permission denied. ${tokenHelp}` });
+}
+
+async function assertAcceptsWrites(client: ConsulClient, datacenter: string): Promise<void> {
+  const words = await findWriteRestriction(client, { datacenter });
+  if (words !== null)
+    throw new AppError({
+      code: "consul_error",
+      userMessage: `${words.title}. ${words.detail} ${words.todo}`,
+    });
 }
 
 /** Adds what the token needs. Consul before 1.12 only says that it denies the request. */

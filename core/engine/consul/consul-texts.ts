@@ -17,6 +17,8 @@ const texts = {
   denied: /permission denied/i,
   /** Consul names the missing permission only since 1.12, and not for every endpoint. */
   deniedWithoutRule: /permission denied\.?$/i,
+  /** The agent only accepts GET from this host, because of `http_config.allow_write_http_from`. */
+  writesRestricted: /^Access is restricted$/,
   unknownDatacenter: /no path to datacenter/i,
   rateLimited: /^(?:RPC )?rate limit exceeded/i,
   tooManyConnections: /too many concurrent connections/i,

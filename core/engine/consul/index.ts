@@ -56,3 +56,4 @@ export { createTransfer, explainSilence } from "./snapshot-transfer.ts";
 export { type ListRequest, openStaleList } from "./stale-list.ts";
 export { parseGoDuration } from "./transfer-limits.ts";
 export { isVaultActive, vaultWarning } from "./vault.ts";
+export { findWriteRestriction } from "./write-restriction.ts";

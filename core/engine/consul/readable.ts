@@ -1,9 +1,10 @@
 import { randomUUID } from "node:crypto";
 import { z } from "zod";
+import { type AppError, isAppError } from "#core/kernel/errors.ts";
 import { unlessAclsDisabled } from "./acls-disabled.ts";
 import type { ConsulClient } from "./client.ts";
 import { parseAs } from "./facts.ts";
-import { readRights } from "./rights.ts";
+import { askForRights } from "./rights.ts";
 
 const resources = ["acl", "intention", "key", "node", "query", "service"] as const;
 export type ListedResource = (typeof resources)[number];
@@ -16,12 +17,13 @@ const ruled = z.object({ Policies: links, Roles: links, Rules: z.string().nullis
  * The resources that the token can read completely. Consul leaves unreadable names out of its lists, and only says so
  * since 1.11, and never to a request without a token. A token that can read a random name has a rule for all names, and
  * only a rule with `deny` can take one of them away.
+ * @returns the refusal if the question about the token's permissions is refused.
  * @throws AppError if Consul doesn't respond, or doesn't let the token read its own rules.
  */
 export async function readFullyReadable(
   client: ConsulClient,
   datacenter: string,
-): Promise<ReadonlySet<ListedResource>> {
+): Promise<ReadonlySet<ListedResource> | AppError> {
   const read = async (what: string) => {
     const path = `/v1/acl/${what}?dc=${encodeURIComponent(datacenter)}&stale=`;
     return parseAs(ruled, await client.getJson(path), path);
@@ -30,13 +32,14 @@ export async function readFullyReadable(
   if (token === null) return new Set(resources);
   const Segment = randomUUID();
   const rights = resources.map((Resource) => ({ Resource, Segment, Access: "read" as const }));
-  const allowed = await readRights(client, { datacenter, token: undefined }, rights);
+  const allowed = await askForRights(client, { datacenter, token: undefined }, rights);
+  if (isAppError(allowed)) return allowed;
   const holders = [token];
   for (const { ID } of token.Roles ?? []) holders.push(await read(`role/${encodeURIComponent(ID)}`));
   for (const id of new Set(holders.flatMap(({ Policies }) => (Policies ?? []).map(({ ID }) => ID))))
     holders.push(await read(`policy/${encodeURIComponent(id)}`));
   const denied = holders.flatMap(({ Rules }) => deniedIn(Rules ?? ""));
-  return new Set(resources.filter((resource, at) => allowed?.[at] === true && !denied.includes(resource)));
+  return new Set(resources.filter((resource, at) => allowed[at] === true && !denied.includes(resource)));
 }
 
 /** Texts in quotes, comments, braces and words, in HCL and JSON. */

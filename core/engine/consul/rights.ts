@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { toJson } from "./answer-bodies.ts";
 import type { ConsulClient } from "./client.ts";
 import { tokenHelp } from "./consul-refusals.ts";
@@ -28,12 +28,23 @@ export async function readRights(
   where: Where,
   rights: readonly Right[],
 ): Promise<boolean[] | null> {
+  const allowed = await askForRights(client, where, rights);
+  return isAppError(allowed) ? null : allowed;
+}
+
+/** Like `readRights`, but returns the response as an error if it doesn't tell. */
+export async function askForRights(
+  client: ConsulClient,
+  where: Where,
+  rights: readonly Right[],
+): Promise<boolean[] | AppError> {
   const allowed: boolean[] = [];
   for (let from = 0; from < rights.length; from += questionsMax) {
     const batch = rights.slice(from, from + questionsMax);
     const { status, text } = await authorize(client, where, batch);
     const answers = status === 200 ? answersSchema.safeParse(JSON.parse(text)) : null;
-    if (answers?.success !== true || answers.data.length !== batch.length) return null;
+    if (answers?.success !== true || answers.data.length !== batch.length)
+      return fromAnswer({ status, text });
     allowed.push(...answers.data.map(({ Allow }) => Allow));
   }
   return allowed;

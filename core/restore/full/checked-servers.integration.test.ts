@@ -7,6 +7,7 @@ import { reserveAgent, startAgent } from "#testing/consul/consul-agent.ts";
 import { type ConsulCluster, startConsulCluster, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
+import { isWrite } from "#testing/faults/is-write.ts";
 import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
@@ -199,8 +200,7 @@ describe.each([
       isWritten ? result : `${otherServersText} If the servers were really replaced`,
     );
     expect(await readKey(answering, "app/owner")).toBe(isWritten ? owner : "other");
-    if (!isWritten)
-      expect(proxy.requests.slice(requestsBefore).filter(({ method }) => method === "PUT")).toEqual([]);
+    if (!isWritten) expect(proxy.requests.slice(requestsBefore).filter(isWrite)).toEqual([]);
   });
 
   it("snapshots continue, also when the datacenter's own servers answer again", async () => {

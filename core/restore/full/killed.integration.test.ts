@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { isWrite } from "#testing/faults/is-write.ts";
 import { get, type KillableFixture, openKillableFixture, put } from "#testing/fixtures/killable-fixture.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
@@ -12,7 +13,7 @@ afterAll(() => fixture?.close());
 beforeEach(() => fixture.proxy.clear());
 
 const nothingSent = "Snapkeep stopped before anything was sent to Consul. Nothing was replaced.";
-const putRequests = () => fixture.proxy.requests.filter(({ method }) => method === "PUT");
+const putRequests = () => fixture.proxy.requests.filter(isWrite);
 
 it("killed during a preflight, that is failed and has to be run again, and nothing else is left of it", async () => {
   const isThere = await fixture.mark();

@@ -76,6 +76,7 @@ export const preflightNames = [
   "origin",
   "address",
   "shared_servers",
+  "writes",
 ] as const;
 export type PreflightName = (typeof preflightNames)[number];
 /**

@@ -5,6 +5,7 @@ import { text } from "node:stream/consumers";
 import { expect, it, onTestFinished } from "vitest";
 import type { SaveChannelInput } from "#core/monitoring/alerts/contract.ts";
 import { writeKey } from "#testing/consul-http.ts";
+import { isWrite } from "#testing/faults/is-write.ts";
 import {
   alerts,
   consul,
@@ -76,7 +77,7 @@ it("the result and one chat message count the keys that were written after the p
 });
 
 it("the result stands if the safety snapshot can't be read after the last byte", async () => {
-  const isSent = () => proxy.requests.slice(before).some(({ method }) => method === "PUT");
+  const isSent = () => proxy.requests.slice(before).some(isWrite);
   const before = proxy.requests.length;
   await startAgain({
     aroundStore: (store) => ({

@@ -3,4 +3,4 @@ export { type ExaminationResult, type Examined, examine } from "./examine.ts";
 export { pause, type Unexamined } from "./examine-until.ts";
 export { joinSteps, type NextStep, type NextStepName, nextStepNames, toNextSteps } from "./next-steps.ts";
 export type { RestoreVerdict } from "./verdict.ts";
-export { dataWords, type Proof, proofOf, unexaminedText } from "./words.ts";
+export { dataWords, isUnchanged, type Proof, proofOf, unexaminedText } from "./words.ts";

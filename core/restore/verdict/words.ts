@@ -30,8 +30,19 @@ export type Restored = {
   mayServersDiffer?: boolean;
 };
 
+const isRefusal = (status: number | null): boolean => status !== null && status >= 400 && status < 500;
+
+/** Whether a result proves that nothing was replaced. If both archives have the same data, only a refusal tells. */
+export const isUnchanged = (verdict: RestoreVerdict | null, consulStatus: number | null): boolean =>
+  verdict === "both" ? isRefusal(consulStatus) : verdict === "safety" && consulStatus !== 200;
+
+/** Whether the data differs from the safety snapshot by more than what agents and applications write all the time. */
+const hasChanged = ({ snapshot, safety }: Examination): boolean =>
+  safety !== null && (!safety.matches || safety.writtenSince > snapshot.writtenSince);
+
 /** Describes what a comparison after a restore proves, in one sentence. */
-export function proofOf({ verdict, snapshot: report }: Examination, restored: Restored): Proof {
+export function proofOf(examination: Examination, restored: Restored): Proof {
+  const { verdict, snapshot: report } = examination;
   const { datacenter, consulStatus, cutBy, hasSafety } = restored;
   const isAnswered = consulStatus === 200;
   const because = cutBy === null ? "" : ` (${cutBy})`;
@@ -45,8 +56,17 @@ export function proofOf({ verdict, snapshot: report }: Examination, restored: Re
       end: "unproven",
       text: `${answered}, and the leader changed after the whole archive was sent. The current leader of ${datacenter} has ${dataWords[verdict]}, but other servers may have different data. A second restore makes the servers agree.`,
     };
+  if (isUnchanged(verdict, consulStatus))
+    return {
+      end: "unchanged",
+      text: `${answered}. Two comparisons show that ${datacenter} still has its previous data. Nothing was replaced.${consulStatus === 413 ? ` ${tooLargeHelp}` : ""}`,
+    };
   switch (verdict) {
     case "snapshot":
+      if (isRefusal(consulStatus) && !hasChanged(examination))
+        return unproven(
+          `. ${datacenter} matches the snapshot, but nothing shows that the restore replaced any data.`,
+        );
       if (!isAnswered && !hasSafety && report.writtenSince > 0)
         // Records that look newer can also be older ones: the servers' index can be a few seconds old.
         return unproven(
@@ -62,12 +82,7 @@ export function proofOf({ verdict, snapshot: report }: Examination, restored: Re
         text: `${answered}. ${datacenter} matches the snapshot, as it did before the restore: ${matchText(report)}`,
       };
     case "safety":
-      if (isAnswered)
-        return unproven(`, but ${datacenter} still had its previous data when it was compared.`);
-      return {
-        end: "unchanged",
-        text: `${answered}. Two comparisons show that ${datacenter} still has its previous data. Nothing was replaced.${consulStatus === 413 ? ` ${tooLargeHelp}` : ""}`,
-      };
+      return unproven(`, but ${datacenter} still had its previous data when it was compared.`);
     case "neither": {
       const other = hasSafety
         ? "and it doesn't match its previous data either"

@@ -153,6 +153,7 @@ const lineNames: Record<PreflightName, string> = {
   deleted_tokens: "Deleted tokens",
   origin: "Origin",
   address: "Address",
+  writes: "Write access",
   shared_servers: "Shared servers",
 };
 

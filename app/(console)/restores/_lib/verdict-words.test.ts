@@ -169,7 +169,7 @@ const table: [Partial<VerdictFacts>, string][] = [
   ],
   [
     { state: "unknown", phase: "done", bytesSent: 5, verdict: "snapshot" },
-    "It is unknown whether dc1 was restored. A comparison found all data from the snapshot, plus data that looks newer. Consul's response was lost and there is no safety snapshot, so that data may have been there before.",
+    "It is unknown whether dc1 was restored. A comparison found all data from the snapshot. Consul didn't confirm the restore, so the current data may have been there before.",
   ],
   [
     { state: "unknown", phase: "done", bytesSent: 5, verdict: "safety" },

@@ -312,7 +312,7 @@ function unknownWords(row: VerdictFacts, times: Times): Sentences {
     case "snapshot":
       return {
         title: unknownTitle,
-        meaning: `A comparison found all data from the snapshot, plus data that looks newer. Consul's response was lost and there is no safety snapshot, so that data may have been there before.`,
+        meaning: `A comparison found all data from the snapshot. Consul didn't confirm the ${wordsOf(row).noun}${row.safetySnapshot === null ? " and there is no safety snapshot" : ""}, so the current data may have been there before.`,
       };
     case "safety":
       return {

@@ -2,6 +2,7 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
+import { sentence } from "#core/kernel/sentence.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { troubleOf } from "#core/platform/clusters/names.ts";
@@ -46,6 +47,8 @@ export type Outcome = Omit<LiveCheck, "checkedAt">;
 
 const deniedText = (kinds: ListedKind[]): string =>
   `The ACL token isn't allowed to read all ${kindWords(kinds)}, so a deletion only shows in the next snapshot. Give the token the policy from the docs, or turn off “Check for deletions between snapshots” for this cluster.`;
+const refusedText = ({ userMessage }: AppError): string =>
+  `Snapkeep can't ask Consul about its permissions, so a deletion only shows in the next snapshot. ${sentence(userMessage)}`;
 const tooOldText =
   "Consul doesn't know a type of config entry that a snapshot has, so a deleted config entry only shows in the next snapshot. Check the Consul versions of the servers, and of the agent that Snapkeep connects to.";
 
@@ -103,7 +106,7 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
     }
     const { basis } = memory;
     if (troubleOf(dc) !== null) throw inTrouble(dc);
-    const { listings, isTooOld } = await readNames({
+    const { listings, isTooOld, refusal } = await readNames({
       datacenter: dc.datacenter,
       wanted: basis.wanted,
       before: memory.listings,
@@ -123,6 +126,7 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
     const notChecked = [...basis.wanted.keys()].filter((kind) => !memory.listings.has(kind));
     const keys = memory.listings.get("kv")?.count ?? null;
     if (notChecked.length === 0) return { ...fine, keys, state: "checked" };
+    if (refusal !== null) return { state: "partial", keys, problem: refusedText(refusal), notChecked };
     const denied = notChecked.filter((kind) => !(isTooOld && kind === "config-entry"));
     return {
       state: "partial",

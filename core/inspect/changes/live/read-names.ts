@@ -36,16 +36,21 @@ const isDenied = (error: unknown): boolean => isAppError(error) && error.code ==
 
 /**
  * Reads the names in a datacenter. The result lacks every list that the token may not see in full, and the config entries
- * if `isTooOld`: Consul doesn't know one of their kinds, as after a downgrade.
+ * if `isTooOld`: Consul doesn't know one of their kinds, as after a downgrade. With a `refusal`, it is unknown what the
+ * token may see, and there are no lists.
  * @throws AppError if Consul doesn't respond, or responds with any other error.
  */
-export async function readNames(reading: Reading): Promise<{ listings: Listings; isTooOld: boolean }> {
+export async function readNames(
+  reading: Reading,
+): Promise<{ listings: Listings; isTooOld: boolean; refusal: AppError | null }> {
   const { client, datacenter, wanted, before } = reading;
   const readable = async () => {
     const resources = await reading.turn.waitFor(readFullyReadable(client, datacenter));
+    if (isAppError(resources)) return resources;
     return (kind: ListedKind) => lists[kind].needs.every((resource) => resources.has(resource));
   };
   const couldRead = await readable();
+  if (isAppError(couldRead)) return { listings: new Map(), isTooOld: false, refusal: couldRead };
   const found = new Map<ListedKind, Listed>();
   let isTooOld = false;
   for (const [kind, { paths, leastIndex }] of wanted) {
@@ -61,10 +66,11 @@ export async function readNames(reading: Reading): Promise<{ listings: Listings;
     if (listed !== null) found.set(kind, listed);
   }
   if ([...found].every(([kind, { digest }]) => before.get(kind)?.digest === digest))
-    return { listings: found, isTooOld };
+    return { listings: found, isTooOld, refusal: null };
   // The token may have lost a permission while the lists were read.
   const canRead = await readable();
-  return { listings: new Map([...found].filter(([kind]) => canRead(kind))), isTooOld };
+  if (isAppError(canRead)) return { listings: new Map(), isTooOld, refusal: canRead };
+  return { listings: new Map([...found].filter(([kind]) => canRead(kind))), isTooOld, refusal: null };
 }
 
 async function openList({ client, turn }: Reading, path: string, request: ListRequest) {

@@ -1,4 +1,9 @@
-import { type ConsulClient, mayDifferByAddress, readDatacenters } from "#core/engine/consul/index.ts";
+import {
+  type ConsulClient,
+  findWriteRestriction,
+  mayDifferByAddress,
+  readDatacenters,
+} from "#core/engine/consul/index.ts";
 import { areApart, type Servers } from "#core/kernel/consul-servers.ts";
 import { endsWithin } from "#core/kernel/ends-within.ts";
 import { type AppError, isAppError } from "#core/kernel/errors.ts";
@@ -84,6 +89,19 @@ export function checkOtherAddresses(
         )
       : pass("address", "Also connected", address);
   });
+}
+
+/** Only a warning, because backups work without writes. */
+export async function checkWrites(
+  client: ConsulClient,
+  { address, result }: Probe,
+  inTime: InTime,
+): Promise<ConnectionCheck[]> {
+  const datacenters = await result;
+  if (isAppError(datacenters)) return [];
+  const words = await inTime(findWriteRestriction(client, { datacenter: datacenters[0] ?? "" }, [address]));
+  if (words === null || isAppError(words)) return [];
+  return [warning("address", words.title, `${words.detail} ${words.todo}`)];
 }
 
 /** A proxy that drops the query does so for every datacenter, so the nearest other one is enough. */

@@ -3,7 +3,13 @@ import { type AppError, type ErrorCode, isAppError } from "#core/kernel/errors.t
 import type { ConnectionCheck, ConnectionReport } from "../contract.ts";
 import { failedReading } from "../read-health.ts";
 import { serviceAddressWarning } from "../service-address.ts";
-import { checkOtherAddresses, checkRouting, firstReached, probeAddresses } from "./address-checks.ts";
+import {
+  checkOtherAddresses,
+  checkRouting,
+  checkWrites,
+  firstReached,
+  probeAddresses,
+} from "./address-checks.ts";
 import { type ClusterOf, checkClock, checkLeader, checkServers, checkVersion } from "./agent-checks.ts";
 import { block, pass, warning } from "./check.ts";
 import { createDeadline } from "./deadline.ts";
@@ -79,6 +85,7 @@ async function runChecks({
   const checks = await Promise.all([
     checkVersion(agent, tlsWordsOf(address)),
     ...checkOtherAddresses(prober, probes, { reachedAddress: address, datacenter: home, inTime }),
+    ...probes.map((probe) => checkWrites(prober, probe, inTime)),
     orUnchecked("datacenters", checkRouting(client, reached)),
     orUnchecked("leader", checkLeader(client, home)),
     orUnchecked("servers", checkServers(client, home, clusterOf)),

@@ -4,6 +4,7 @@ import { type ConsulCluster, startConsulServer } from "#testing/consul-cluster.t
 import { fetchArchive } from "#testing/consul-http.ts";
 import { type Federation, startConsulFederation } from "#testing/consul-wan.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
+import { isWrite } from "#testing/faults/is-write.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { endedPreflight, quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import { runHere } from "#testing/fixtures/run-here.ts";
@@ -243,7 +244,7 @@ it("without the WAN link, each datacenter is checked, saved and restored at its 
   const { id: snapshotId } = await snapkeep.take(dc2);
   expect(await snapkeep.take(dc1)).toMatchObject({ state: "verified", answeredBy: proxy.address });
   expect(await restoreWords(() => snapkeep, snapshotId).restore(dc2)).toMatchObject({ state: "succeeded" });
-  expect(proxy.requests.filter(({ method }) => method === "PUT")).toEqual([]);
+  expect(proxy.requests.filter(isWrite)).toEqual([]);
 
   await second.use({ kind: "refuse-connections" });
   await expect.poll(() => afterRound(dc2)).toMatchObject({ state: "unreachable", isListed: false });
@@ -272,7 +273,7 @@ it.each([
   const folder = folderWith({ "a.snap": await fetchArchive(own.secondary.target()) });
   const result = await runHere(folder, ["restore", "a.snap", "--dc", "dc2", "--confirm", "dc2", ...flags]);
   expect(result).toMatchObject({ code: 1, errors: expect.stringContaining(misroutedText) });
-  expect(proxy.requests.filter(({ method }) => method === "PUT")).toEqual([]);
+  expect(proxy.requests.filter(isWrite)).toEqual([]);
 });
 
 it("the restore command sends nothing if other servers answer after its checks", async () => {
@@ -282,5 +283,5 @@ it("the restore command sends nothing if other servers answer after its checks",
   const folder = folderWith({ "a.snap": await fetchArchive(own.primary.target()) });
   const result = await runHere(folder, ["restore", "a.snap", "--confirm", "dc1"]);
   expect(result).toMatchObject({ code: 1, errors: expect.stringContaining(otherServersText) });
-  expect(proxy.requests.filter(({ method }) => method === "PUT")).toEqual([]);
+  expect(proxy.requests.filter(isWrite)).toEqual([]);
 });

@@ -1,5 +1,6 @@
+import { type ConsulClient, findWriteRestriction } from "#core/engine/consul/index.ts";
 import { serviceAddressWarning } from "#core/platform/clusters/index.ts";
-import { type CheckResult, warning } from "./line.ts";
+import { block, type CheckResult, warning } from "./line.ts";
 
 /** Whether the restore can change where the target's addresses lead. */
 export function addressLines(addresses: readonly string[]): CheckResult[] {
@@ -8,6 +9,16 @@ export function addressLines(addresses: readonly string[]): CheckResult[] {
   const { title, detail, todo } = words;
   const accept = "Snapkeep may not reach these servers to check or roll back the restore";
   return [warning("address", title, { reason: "service name", detail, todo, accept })];
+}
+
+/** A blocker if the agent that would get the archive refuses all writes. */
+export async function writeLines(
+  client: ConsulClient,
+  datacenter: string,
+  token: string | undefined,
+): Promise<CheckResult[]> {
+  const words = await findWriteRestriction(client, { datacenter, token });
+  return words === null ? [] : [block("writes", words.title, words)];
 }
 
 /** It doesn't name the other cluster, which the reader's roles may hide. */

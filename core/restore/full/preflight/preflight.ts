@@ -8,6 +8,7 @@ import { labelsAmongClusters } from "#core/kernel/datacenter-label.ts";
 import { nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { readAnsweringServers } from "#core/platform/clusters/index.ts";
 import { suggestedOf } from "../choice/describe.ts";
+import { writeLines } from "./address-lines.ts";
 import { createArchiveChecks } from "./archive-checks.ts";
 import { ageLine, damagedLine } from "./archive-lines.ts";
 import type { PreflightContext, PreflightDeps, PreflightFindings, PreflightTarget } from "./deps.ts";
@@ -47,6 +48,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
     if (current.state === "ok") {
       const facts = known ?? (await factsOf(snapshotId));
       lines.push(...(await checkTokenInUse(target, token, { ...facts, ...current, primary })));
+      lines.push(...(await writeLines(await clusters.client(clusterId), datacenter, token)));
     }
     const { restores, partialRestores } = await deps.running(clusterId, datacenter);
     lines.push(

@@ -9,6 +9,8 @@ it.each([
   ["it ended with the data from before", true, {}],
   ["it hasn't ended", false, { finishedAt: null }],
   ["it ended with other data", false, { verdict: "neither" }],
+  ["Consul refused the data that it had already", true, { verdict: "both", consulStatus: 403 }],
+  ["Consul failed with the data that it had already", false, { verdict: "both" }],
   ["its servers may differ", false, doubted],
   ["Consul had accepted the archive", false, { consulStatus: 200 }],
 ])("if %s, a restore is proven to have replaced nothing: %s", (_, isProven, change) => {
@@ -47,4 +49,20 @@ it.each([
   const examination = { snapshot: identityReport({}), safety: null, isMissingOnNewLeader: true };
   const row = { ...sent, ...rowChange } as RestoreRecord;
   expect(fromExamination(row, { ...examination, verdict: "safety", ...change }).state).toBe(state);
+});
+
+it.each([
+  [500, "the same data as before", "succeeded", "both", {}],
+  [null, "the same data as before", "succeeded", "both", {}],
+  [400, "the same data as before", "failed", "both", {}],
+  [403, "the same data as before", "failed", "both", {}],
+  [403, "replaced data", "succeeded", "snapshot", { matches: false }],
+  [403, "data in servers that were empty", "succeeded", "snapshot", { writtenSince: 400 }],
+  [403, "only a health check that has changed back", "unknown", "snapshot", { moved: 1 }],
+  [403, "no safety snapshot", "unknown", "snapshot", null],
+  [500, "no safety snapshot", "succeeded", "snapshot", null],
+] as const)("with the status %s and %s, a restore is %s", (consulStatus, _, state, verdict, safety) => {
+  const row = { consulStatus, safetySnapshotId: safety && "s-1", verdictJson: null } as RestoreRecord;
+  const examination = { verdict, snapshot: identityReport(), safety: safety && identityReport(safety) };
+  expect(fromExamination(row, examination).state).toBe(state);
 });

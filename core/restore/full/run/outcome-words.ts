@@ -5,6 +5,7 @@ import { sentence } from "#core/kernel/sentence.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import {
   type Examination,
+  isUnchanged,
   type Proof,
   proofOf,
   type Unexamined,
@@ -71,7 +72,7 @@ export function fromExamination(row: RestoreRecord, examination: Examination): O
 /** Whether an earlier comparison has proven that nothing was replaced. */
 export function isProvenBefore(row: RestoreRecord): boolean {
   const { finishedAt, verdict, consulStatus } = row;
-  return finishedAt !== null && verdict === "safety" && consulStatus !== 200 && !mayServersDiffer(row);
+  return finishedAt !== null && isUnchanged(verdict, consulStatus) && !mayServersDiffer(row);
 }
 
 /**

@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { readKey, writeKey } from "#testing/consul-http.ts";
 import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
+import { isWrite } from "#testing/faults/is-write.ts";
 import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import { startRuntime } from "#testing/runtime.ts";
 
@@ -50,6 +51,6 @@ it.each([
 
   expect(await words.ended(id)).toMatchObject(outcome);
   expect(first.requests.flatMap(({ faults }) => faults)).toContain("cut-request");
-  expect(first.requests.filter(({ method }) => method === "PUT")).toHaveLength(putCount);
+  expect(first.requests.filter(isWrite)).toHaveLength(putCount);
   expect(await readKey(servers.other.target(), "owner")).toBe("other");
 });
