@@ -202,6 +202,7 @@ export function inputsFor(world: ClusterWorld, userId = "u-nobody"): Inputs {
     "restores.checkAgain": { id: restoreId },
     "restores.finishWatch": { id: restoreId },
     "restores.cancel": { id: restoreId },
+    "restores.checkAuthMethods": { id: restoreId },
     "restores.writeAuthMethods": { id: restoreId },
     "restores.planNodeRepair": { id: restoreId },
     "restores.repairNodes": { id: restoreId, reason: "new servers" },

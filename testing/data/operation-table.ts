@@ -192,6 +192,7 @@ export const operationTable: Record<OperationName, Line> = {
   "restores.returnToSafety": ["long-act", "restore.run", restorer, "target", "restore"],
   "restores.checkAgain": ["long-act", "restore.check", restorer, "target", "restore"],
   "restores.finishWatch": ["act", "restore.finish_watch", restorer, "target"],
+  "restores.checkAuthMethods": ["none", "restore.get", restorer, "target", "answer"],
   "restores.writeAuthMethods": ["act", "restore.auth_methods", restorer, "target", "answer"],
   "restores.planNodeRepair": ["read", "restore.plan_node_repair", restorer, "target", "answer"],
   "restores.repairNodes": ["act", "restore.repair_nodes", restorer, "target", "answer"],

@@ -1,7 +1,7 @@
 import { apiPath, apiQuery } from "#app/_client/api-query.ts";
 import { pollInterval } from "#app/_client/changes.ts";
 import { isMoving, isWatched } from "#app/_client/restore-facts.ts";
-import type { Preflight, RestoreDetail } from "#core/restore/full/contract.ts";
+import type { AuthMethodsCheck, Preflight, RestoreDetail } from "#core/restore/full/contract.ts";
 
 const movingMs = 1_000;
 const waitingMs = 2_000;
@@ -27,3 +27,9 @@ export const preflightQuery = (id: string) =>
       return preflight.progress === null ? pollInterval(movingMs) : movingMs;
     },
   });
+
+/** Asked anew each time its dialog opens, because the user may have added an address. */
+export const authMethodsCheckQuery = (id: string) => ({
+  ...apiQuery<AuthMethodsCheck>("clusters", apiPath`/restores/${id}/auth-methods/check`, { every: false }),
+  gcTime: 0,
+});

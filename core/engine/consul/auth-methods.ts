@@ -1,4 +1,6 @@
 import { z } from "zod";
+import type { Where } from "./agents.ts";
+import type { AuthRoute } from "./auth-route.ts";
 import type { ConsulClient } from "./client.ts";
 import { consulSays } from "./consul-texts.ts";
 import { fromAnswer } from "./errors.ts";
@@ -12,7 +14,6 @@ type AuthMethodName = z.output<typeof authMethodName>;
 export const authMethod = z.looseObject({ Name: z.string(), Type: z.string() });
 export type AuthMethod = z.output<typeof authMethod>;
 
-type Where = { datacenter: string; token: string | undefined };
 const inDatacenter = ({ datacenter }: Where) => `dc=${encodeURIComponent(datacenter)}`;
 
 /** `/v1/acl/auth-methods`; none where ACLs are off. */
@@ -37,20 +38,18 @@ export async function readAuthMethod(client: ConsulClient, where: Where, name: s
 
 /** Creates an auth method, or replaces the one with its name. Consul's response has no secrets of its Config. */
 export async function sendAuthMethod(
-  client: ConsulClient,
-  where: Where,
+  route: AuthRoute,
   method: Readonly<Record<string, unknown>>,
 ): Promise<{ status: number; text: string }> {
   const { CreateIndex: _, ModifyIndex: __, ...fields } = method;
-  const path = `/v1/acl/auth-method?${inDatacenter(where)}`;
   const body = JSON.stringify(fields);
-  const { status, text } = await client.change(path, { method: "PUT", body, token: where.token });
+  const { status, text } = await route.send("/v1/acl/auth-method", { method: "PUT", body });
   return { status, text: status === 200 ? "" : redactAnswer(text, textsIn(method.Config)) };
 }
 
 /** @throws AppError with Consul's words, without the secrets in the method's Config. */
-export async function writeAuthMethod(client: ConsulClient, where: Where, method: AuthMethod): Promise<void> {
-  const answer = await sendAuthMethod(client, where, method);
+export async function writeAuthMethod(route: AuthRoute, method: AuthMethod): Promise<void> {
+  const answer = await sendAuthMethod(route, method);
   if (answer.status !== 200) throw fromAnswer(answer);
 }
 

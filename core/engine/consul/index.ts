@@ -2,6 +2,7 @@ export { faultWords, isNeverConnected } from "#core/kernel/network-faults.ts";
 export { parseConsulAddress } from "./address.ts";
 export { datacenterIn, mayDifferByAddress, moreTelling } from "./address-order.ts";
 export { applyMayTakeMs, deniedAfterRestoreMs, replicatedAfterRestoreMs } from "./after-restore.ts";
+export { agentsFor } from "./agents.ts";
 export {
   type AuthMethod,
   authMethod,
@@ -11,6 +12,7 @@ export {
   sendAuthMethod,
   writeAuthMethod,
 } from "./auth-methods.ts";
+export { type AuthRoute, createAuthRoute, notArrivedText, unknownAgentWarning } from "./auth-route.ts";
 export { type ConsulClient, createConsulClient } from "./client.ts";
 export type { SnapshotAnswer } from "./client-types.ts";
 export { assertTarget, type ConsulConnection } from "./connection.ts";

@@ -5,6 +5,7 @@ import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
 import { sendAuthMethod } from "./auth-methods.ts";
+import { createAuthRoute } from "./auth-route.ts";
 import { type ConsulClient, createConsulClient } from "./client.ts";
 import { refusalPatterns } from "./consul-refusals.ts";
 import { type ConsulText, consulSays, unknownFieldsIn } from "./consul-texts.ts";
@@ -35,6 +36,7 @@ const texts: Record<ConsulText, string[]> = {
     "Permission denied: Failed JWT authorization: no known key successfully validated the token signature",
   ],
   deniedWithoutRule: ["Permission denied"],
+  writesRestricted: ["Access is restricted"],
   unknownDatacenter: ["No path to datacenter"],
   rateLimited: [
     "RPC rate limit exceeded",
@@ -74,7 +76,6 @@ const texts: Record<ConsulText, string[]> = {
 const refusals = [
   "Remote DC has no server currently reachable",
   "Endpoint is blocked by agent configuration",
-  "Access is restricted",
   "Cannot resolve root ACL",
   "write /tmp/snapshot1: no space left on device",
   "failed to create snapshot file: open /nowhere/snapshot123: no such file or directory",
@@ -114,7 +115,11 @@ const ways = {
   list: (client, token) => refused(client.openList("/v1/kv/?keys", { ...patience, ...once, token })),
   change: async (client, token) => fromAnswer(await client.change("/v1/txn", { ...put, token })),
   "auth method": async (client, token) =>
-    fromAnswer(await sendAuthMethod(client, { datacenter: "dc1", token }, { Config: { Secret: token } })),
+    fromAnswer(
+      await sendAuthMethod(createAuthRoute(client, { datacenter: "dc1", token }), {
+        Config: { Secret: token },
+      }),
+    ),
 } satisfies Record<string, (client: ConsulClient, token: string) => Promise<AppError>>;
 
 it("every refusal that Snapkeep explains has a text here", () => {

@@ -90,10 +90,15 @@ export type ReturnInput = z.input<typeof returnInput>;
 /** Writes back the auth methods that were saved with the safety snapshot. */
 export const writeAuthMethodsInput = restoreRef.extend({ token: oneTimeToken });
 /** Only names, because the contents are secret. */
+export const authMethodsCheck = z.object({
+  warning: z.string().nullable().describe("Why the auth methods may not reach the restore's datacenter."),
+});
+export type AuthMethodsCheck = z.infer<typeof authMethodsCheck>;
 export const writtenAuthMethods = z.object({
   written: z.array(z.string()),
   /** Already existed and were not changed. */
   there: z.array(z.string()),
+  warning: z.string().optional().describe("Only if the agent's datacenter or version was unknown."),
 });
 export type WrittenAuthMethods = z.infer<typeof writtenAuthMethods>;
 const keptAuthMethods = z.object({

@@ -6,6 +6,7 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
 import type { OriginDeps } from "#core/restore/origin/index.ts";
 import {
+  authMethodsCheck,
   checkAgainInput,
   declineInput,
   restoreDetail,
@@ -174,6 +175,21 @@ export function createRestoreOperations(
         const saveTokenFor = saveToken ? context.subject : undefined;
         return beginAfterCommit(context, await restores.prepareCheck(id, token, context.tx, saveTokenFor));
       },
+    }),
+    "restores.checkAuthMethods": operation({
+      api: [
+        "GET /restores/{id}/auth-methods/check",
+        "Check whether recreated auth methods would reach the datacenter",
+      ],
+      uses: "answer",
+      input: restoreRef,
+      output: authMethodsCheck,
+      permission: "restore.run",
+      audit: "none",
+      auditAction: "restore.get",
+      seenWith: "restore.read",
+      target: (_, input) => targetOf(input.id),
+      run: (_, input) => restores.checkAuthMethods(input.id),
     }),
     "restores.writeAuthMethods": operation({
       api: ["POST /restores/{id}/auth-methods", "Recreate the auth methods saved with the safety snapshot"],

@@ -9,7 +9,13 @@ import type { Reach } from "#core/platform/access/contract.ts";
 import { cancelledBy, type Prepared } from "#core/platform/jobs/index.ts";
 import { createRestoreApprovals } from "./approvals.ts";
 import { createKeptMethods } from "./auth-methods/kept.ts";
-import type { RestoreDetail, RestorePage, restoreListInput, WrittenAuthMethods } from "./contract.ts";
+import type {
+  AuthMethodsCheck,
+  RestoreDetail,
+  RestorePage,
+  restoreListInput,
+  WrittenAuthMethods,
+} from "./contract.ts";
 import { copyRoleOf } from "./copy/role.ts";
 import { tokenPlanOf } from "./copy/token-plan.ts";
 import { resumeInterrupted } from "./interrupted.ts";
@@ -151,6 +157,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     /** Creates auth methods from before the restore that neither snapshot may contain. */
     writeAuthMethods: async (id: string, token: string | undefined): Promise<WrittenAuthMethods> =>
       authMethods.writeBack(await row(id), secretsFrom({ token }).token),
+    checkAuthMethods: async (id: string): Promise<AuthMethodsCheck> => authMethods.check(await row(id)),
 
     /** Ends the monitoring early. */
     async finishWatch(id: string): Promise<void> {

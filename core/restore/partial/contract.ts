@@ -100,6 +100,7 @@ const planWarning = z.object({
     "same_cluster",
     "datacenter_name",
     "auth_methods",
+    "unknown_agent",
     "token",
     "deleted_tokens",
     "links",

@@ -1,6 +1,7 @@
 "use client";
 
 import { IconKey } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
@@ -8,9 +9,11 @@ import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
+import { Note } from "#app/_ui/status/note.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { writeAuthMethods } from "../actions.ts";
+import { authMethodsCheckQuery } from "../queries.ts";
 
 const TokenActionDialog = lazy(() =>
   import("./token-action-dialog.tsx").then((module) => ({ default: module.TokenActionDialog })),
@@ -68,6 +71,7 @@ export function AuthMethodsPanel({ row }: { row: RestoreDetail }) {
             title={`Recreate auth methods in ${datacenterLabel(row)}`}
             verb={`Recreate in ${datacenterLabel(row)}`}
             failed="Could not recreate all auth methods."
+            note={<AgentNote id={id} />}
             {...common}
           >
             Snapkeep recreates the missing auth methods with their previous configuration. It doesn't change
@@ -76,5 +80,17 @@ export function AuthMethodsPanel({ row }: { row: RestoreDetail }) {
         )}
       </DialogSlot>
     </Panel>
+  );
+}
+
+function AgentNote({ id }: { id: string }) {
+  const check = useQuery(authMethodsCheckQuery(id));
+  if (check.isPending) return <Note title="Checking which datacenter the agent writes to…" />;
+  const warning = check.isError ? check.error.message : check.data.warning;
+  if (warning === null) return null;
+  return (
+    <Note tone="warn" title="Check the Consul agent first.">
+      {warning}
+    </Note>
   );
 }

@@ -19,10 +19,11 @@ type Props = {
   onClose: () => void;
   /** The explanation of the action. */
   children: ReactNode;
+  note?: ReactNode;
 };
 
 /** The restore may have removed the cluster's token, so the user can give another one for this action. */
-export function TokenActionDialog({ id, act, savesFor, children, ...common }: Props) {
+export function TokenActionDialog({ id, act, savesFor, children, note, ...common }: Props) {
   const [token, setToken] = useState("");
   const [saveToken, setSaveToken] = useState(false);
   const run = useAction(act, common.onClose);
@@ -38,6 +39,7 @@ export function TokenActionDialog({ id, act, savesFor, children, ...common }: Pr
       }
     >
       <p className="t2">{children}</p>
+      {note}
       <OneTimeToken
         description={`Only needed if the cluster's saved token no longer works.${saveToken ? "" : " It isn't stored."}`}
         value={token}

@@ -2,10 +2,14 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { keepsOneAuthMethod } from "#core/engine/archive/loadable/index.ts";
 import {
   type AuthMethod,
+  type AuthRoute,
   authMethod,
   authMethodName,
+  createAuthRoute,
   listAuthMethods,
+  notArrivedText,
   readAuthMethod,
+  unknownAgentWarning,
   writeAuthMethod,
 } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
@@ -15,7 +19,7 @@ import { conflict, toAppError } from "#core/kernel/errors.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
-import type { KeptAuthMethods, WrittenAuthMethods } from "../contract.ts";
+import type { AuthMethodsCheck, KeptAuthMethods, WrittenAuthMethods } from "../contract.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
 import { clientForRepair } from "../same-servers.ts";
 import type { RestoreRecord, RestoreStore } from "../store.ts";
@@ -24,6 +28,15 @@ const storedNames = storedJson("the saved auth methods", authMethodName.array())
 const storedMethods = storedJson("the saved auth methods", authMethod.array());
 
 const contextOf = encryptedColumns.Restore.sealedAuthMethods;
+
+async function warningOf(route: AuthRoute, datacenter: string): Promise<string | null> {
+  const destination = await route.destination();
+  if (destination.state === "safe") return null;
+  if (destination.state === "wrong")
+    return `Snapkeep can't recreate auth methods, because ${destination.reason}.`;
+  const { detail, todo } = unknownAgentWarning(datacenter);
+  return `${detail} ${todo}`;
+}
 
 /** Saves auth methods that a safety snapshot may lack, and writes them back on request. */
 export function createKeptMethods(deps: {
@@ -90,6 +103,12 @@ export function createKeptMethods(deps: {
       };
     },
 
+    /** Apart from `of`, because it asks Consul, and the page of a restore must open without it. */
+    async check({ clusterId, datacenter }: RestoreRecord): Promise<AuthMethodsCheck> {
+      const route = createAuthRoute(await clusters.client(clusterId ?? ""), { datacenter, token: undefined });
+      return { warning: await warningOf(route, datacenter) };
+    },
+
     /**
      * Creates the missing methods. Existing ones stay unchanged, whether created by Snapkeep or a user.
      * @throws AppError `conflict` with the created ones if Consul refused one.
@@ -103,22 +122,32 @@ export function createKeptMethods(deps: {
       const client = await clientForRepair(deps, row, token);
       const methods = storedMethods.read(box.decrypt(encrypted, contextOf(set.id)));
       const where = { datacenter: row.datacenter, token };
-      const existing = new Set((await listAuthMethods(client, where)).map(({ name }) => name));
+      const readNames = async () => new Set((await listAuthMethods(client, where)).map(({ name }) => name));
+      const existing = await readNames();
       const missing = methods.filter(({ Name }) => !existing.has(Name));
+      const route = createAuthRoute(client, where);
+      const warning = missing.length === 0 ? null : await warningOf(route, row.datacenter);
+      if (warning !== null && (await route.destination()).state === "wrong") throw conflict(warning);
       const written: string[] = [];
       const refused: string[] = [];
       const write = (method: AuthMethod) =>
-        writeAuthMethod(client, where, method).then(
+        writeAuthMethod(route, method).then(
           () => written.push(method.Name),
           (error: unknown) => refused.push(`${method.Name} (${toAppError(error).userMessage})`),
         );
-      for (const method of missing) await write(method);
+      for (const method of missing) {
+        await write(method);
+        // Each further write could replace another method in the agent's own datacenter.
+        if (warning !== null && written.includes(method.Name) && !(await readNames()).has(method.Name))
+          throw conflict(`Could not recreate ${method.Name}. ${notArrivedText(row.datacenter)}`);
+      }
       if (refused.length > 0)
         throw conflict(
           `Could not recreate: ${refused.join("; ")}. ${written.length === 0 ? "" : `Recreated: ${written.join(", ")}.`}`.trim(),
         );
       await store.update(row.id, { authMethodsBackAt: new Date(clock.nowMs()) });
-      return { written, there: methods.map(({ Name }) => Name).filter((name) => existing.has(name)) };
+      const there = methods.map(({ Name }) => Name).filter((name) => existing.has(name));
+      return { written, there, ...(warning !== null && { warning }) };
     },
   };
 }

@@ -73,6 +73,8 @@ export async function compareRecord(
   );
   const same = { ...record, label, wanted: { body: full, ref, atCreation }, live, parts: [], dropped };
   if (live !== null && differingFields(full, live.body).length === 0) return same;
+  const obstacle = await endpoint.whyUnwritable?.(reading);
+  if (obstacle) return leftOutBecause(obstacle);
   const writable = await endpoint.writable?.(reading, { ...full, ...atCreation }, live);
   const fit = await fitted(endpoint, reading, writable?.body ?? { ...full, ...atCreation });
   if ("refusal" in fit) return leftOutBecause(fit.refusal);

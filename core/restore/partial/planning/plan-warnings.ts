@@ -1,5 +1,6 @@
 import { keepsOneAuthMethod, oneAuthMethodText } from "#core/engine/archive/loadable/index.ts";
 import { shortDescription, tokenLabel } from "#core/engine/archive/names.ts";
+import { unknownAgentWarning } from "#core/engine/consul/index.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
 import { parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
@@ -10,6 +11,7 @@ import { type PlanWarning, warnedNamesMax } from "../contract.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import { linkIds } from "../records/acl.ts";
 import { getOne } from "../records/ask.ts";
+import { authRouteOf } from "../records/auth-writes.ts";
 import { textIn } from "../records/kind.ts";
 import type { Choice } from "../selection/selection.ts";
 import {
@@ -42,6 +44,7 @@ const checks: readonly (readonly [PlanWarning["name"], (facts: PlanFacts) => Wor
   ["origin", (facts) => otherOrigin("origin", facts)],
   ["datacenter_name", otherName],
   ["auth_methods", authMethods],
+  ["unknown_agent", unknownAgent],
   ["token", ownToken],
   ["deleted_tokens", deletedTokens],
   ["links", links],
@@ -110,6 +113,17 @@ function authMethods({ snapshotVersion, choice, records: { acls } }: PlanFacts):
     detail: `${someOf([...new Set(lacking.map(({ method }) => method))], 10)}. ${oneAuthMethodText}.`,
     todo: "If they were deleted, create them manually first. Consul rejects their binding rules until then.",
     accept: "These auth methods aren't restored",
+  };
+}
+
+async function unknownAgent({ reading, records }: PlanFacts): Promise<Words> {
+  const isRouted = records.restored.some(
+    ({ kind }) => kind === "acl-auth-method" || kind === "acl-binding-rule",
+  );
+  if (!isRouted || (await authRouteOf(reading).destination()).state !== "unknown") return null;
+  return {
+    ...unknownAgentWarning(reading.datacenter),
+    accept: `The agent is in ${reading.datacenter}, or its Consul version is recent enough`,
   };
 }
 

@@ -1,7 +1,8 @@
 import { consulSays, sendAuthMethod } from "#core/engine/consul/index.ts";
 import { aclRights, getIfExists } from "./acl.ts";
 import { rulesPathOf } from "./acl-binding-rule.ts";
-import { getList, indexOf, send } from "./ask.ts";
+import { getList, indexOf } from "./ask.ts";
+import { authRouteOf, sendRouted, withRouteChecks } from "./auth-writes.ts";
 import { accepted, isFields, type KindEndpoint, type PlainFields, pick, textIn } from "./kind.ts";
 import { unknownFields } from "./unknown-fields.ts";
 
@@ -26,7 +27,7 @@ function toBody(fields: PlainFields): PlainFields {
 const pathOf = (name: string): string => `/v1/acl/auth-method/${encodeURIComponent(name)}`;
 
 /** Auth methods, by name. Their Config can contain secrets. */
-export const aclAuthMethod: KindEndpoint = {
+export const aclAuthMethod: KindEndpoint = withRouteChecks({
   kind: "acl-auth-method",
   toBody,
   label: (body) => `Auth method ${textIn(body, "Name")}`,
@@ -40,13 +41,13 @@ export const aclAuthMethod: KindEndpoint = {
   },
   // Consul checks the fields before the name, and creates no method without one.
   tryOut: async (reading, body) => {
-    const response = await sendAuthMethod(reading.client, reading, { ...body, Name: "", Config: {} });
+    const response = await sendAuthMethod(authRouteOf(reading), { ...body, Name: "", Config: {} });
     return consulSays("authMethodWithoutName", response.text) ? accepted : response;
   },
-  put: (reading, body, live) => sendAuthMethod(reading.client, reading, { ...live?.unknown, ...body }),
+  put: (reading, body, live) => sendAuthMethod(authRouteOf(reading), { ...live?.unknown, ...body }),
   remove: async (reading, live) =>
     (await getList(reading, rulesPathOf(live.ref))).length === 0
-      ? send(reading, "DELETE", pathOf(live.ref))
+      ? sendRouted(reading, "DELETE", pathOf(live.ref))
       : { status: 409, text: "It still has binding rules, which Consul would delete with it." },
   newIdText: "",
-};
+});

@@ -1,5 +1,6 @@
 import { aclRights, toVariables } from "./acl.ts";
-import { indexOf, send, unusedId } from "./ask.ts";
+import { indexOf, unusedId } from "./ask.ts";
+import { sendRouted, withRouteChecks } from "./auth-writes.ts";
 import { findSame } from "./find-same.ts";
 import { type KindEndpoint, type PlainFields, pick, textIn } from "./kind.ts";
 import { unknownFields } from "./unknown-fields.ts";
@@ -16,7 +17,7 @@ export const rulesPathOf = (method: string): string =>
   `/v1/acl/binding-rules?authmethod=${encodeURIComponent(method)}`;
 
 /** Binding rules, by ID and then by their effect: a recreated one has a new ID, and Consul accepts duplicates. */
-export const aclBindingRule: KindEndpoint = {
+export const aclBindingRule: KindEndpoint = withRouteChecks({
   kind: "acl-binding-rule",
   toBody,
   label: (body) =>
@@ -31,12 +32,12 @@ export const aclBindingRule: KindEndpoint = {
   },
   tryOut: (reading, body) => {
     const ID = unusedId();
-    return send(reading, "PUT", pathOf(ID), { ...body, ID });
+    return sendRouted(reading, "PUT", pathOf(ID), { ...body, ID });
   },
   put: (reading, body, live) =>
     live === null
-      ? send(reading, "PUT", "/v1/acl/binding-rule", body)
-      : send(reading, "PUT", pathOf(live.ref), { ...live.unknown, ...body, ID: live.ref }),
-  remove: (reading, live) => send(reading, "DELETE", pathOf(live.ref)),
+      ? sendRouted(reading, "PUT", "/v1/acl/binding-rule", body)
+      : sendRouted(reading, "PUT", pathOf(live.ref), { ...live.unknown, ...body, ID: live.ref }),
+  remove: (reading, live) => sendRouted(reading, "DELETE", pathOf(live.ref)),
   newIdText: "",
-};
+});

@@ -49,6 +49,8 @@ export type KindEndpoint = {
    * @param ref its probable ID.
    */
   find: (reading: Reading, body: PlainFields, ref: string) => Promise<LiveRecord | null>;
+  /** Why no such record can be written in this datacenter, to follow "because". null: it can. */
+  whyUnwritable?: (reading: Reading) => Promise<string | null>;
   /** Removes the fields that this write can't restore, and describes them for a warning. */
   writable?: (reading: Reading, body: PlainFields, live: LiveRecord | null) => Promise<Writable>;
   /**

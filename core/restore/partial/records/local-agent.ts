@@ -1,5 +1,4 @@
-import { readAgentSelf } from "#core/engine/consul/index.ts";
-import { nullIfExpected } from "#core/kernel/errors.ts";
+import { agentsFor } from "#core/engine/consul/index.ts";
 import type { Reading } from "../keys/read-keys.ts";
 
 const addressCache = new WeakMap<Reading, Promise<string | null>>();
@@ -14,15 +13,9 @@ export function localAgentOf(reading: Reading): Promise<string | null> {
   return address;
 }
 
-async function find({ client, datacenter, token }: Reading): Promise<string | null> {
-  for (const address of client.addressesInOrder(datacenter)) {
-    // This needs no permission, and is enough without a federation.
-    const datacenters = await client.getJson("/v1/catalog/datacenters", { address }).catch(nullIfExpected);
-    if (!Array.isArray(datacenters)) continue;
-    const self =
-      datacenters.length === 1 ? null : await readAgentSelf(client, { token, address }).catch(nullIfExpected);
-    if ((datacenters.length === 1 ? datacenters[0] : self?.datacenter) === datacenter) return address;
-  }
+async function find(reading: Reading): Promise<string | null> {
+  for await (const { address, datacenter } of agentsFor(reading.client, reading))
+    if (datacenter === reading.datacenter) return address;
   return null;
 }
 

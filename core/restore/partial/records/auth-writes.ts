@@ -1,0 +1,58 @@
+// What the endpoints of auth methods and binding rules have in common: an old agent writes them into its own datacenter.
+
+import { type AuthRoute, createAuthRoute, notArrivedText } from "#core/engine/consul/index.ts";
+import { nullIfExpected } from "#core/kernel/errors.ts";
+import type { Reading } from "../keys/read-keys.ts";
+import {
+  type ConsulResponse,
+  hasVersion,
+  type KindEndpoint,
+  type LiveRecord,
+  type PlainFields,
+} from "./kind.ts";
+
+const routes = new WeakMap<Reading, AuthRoute>();
+
+export function authRouteOf(reading: Reading): AuthRoute {
+  const route = routes.get(reading) ?? createAuthRoute(reading.client, reading);
+  routes.set(reading, route);
+  return route;
+}
+
+export const sendRouted = (
+  reading: Reading,
+  method: "PUT" | "DELETE",
+  path: string,
+  body?: PlainFields,
+): Promise<ConsulResponse> =>
+  authRouteOf(reading).send(path, {
+    method,
+    signal: reading.signal,
+    ...(body && { body: JSON.stringify(body) }),
+  });
+
+/** Keeps records out of a plan if they would go to another datacenter. If that is unknown, a 200 isn't enough. */
+export function withRouteChecks(endpoint: KindEndpoint): KindEndpoint {
+  async function confirm(
+    reading: Reading,
+    response: ConsulResponse,
+    body: PlainFields,
+    before: LiveRecord | null,
+  ): Promise<ConsulResponse> {
+    if (response.status !== 200 || (await authRouteOf(reading).destination()).state === "safe")
+      return response;
+    const isUnchanged = await endpoint
+      .find(reading, body, before?.ref ?? "")
+      .then((now) => hasVersion(now, before?.index ?? 0), nullIfExpected);
+    return isUnchanged ? { status: 409, text: notArrivedText(reading.datacenter) } : response;
+  }
+  return {
+    ...endpoint,
+    async whyUnwritable(reading) {
+      const destination = await authRouteOf(reading).destination();
+      return destination.state === "wrong" ? destination.reason : null;
+    },
+    put: async (reading, body, live) => confirm(reading, await endpoint.put(reading, body, live), body, live),
+    remove: async (reading, live) => confirm(reading, await endpoint.remove(reading, live), live.body, live),
+  };
+}
