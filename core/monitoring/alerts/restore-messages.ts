@@ -51,11 +51,11 @@ export function createRestoreMessages(deps: {
 }
 
 function wordsOf(restore: RestoreNews, label: string, now: Date): { title: string; detail: string } {
-  const { byName, snapshotTakenAt, returnOf, removed, reason } = restore;
+  const { byName, approvedByName, snapshotTakenAt, returnOf, removed, reason } = restore;
   const to =
     snapshotTakenAt === null ? "" : ` to the ${utcShort(snapshotTakenAt, now.getTime())} UTC snapshot`;
   return {
     title: `${byName} ${returnOf === null ? "restored" : "rolled back"} ${label}${to}.`,
-    detail: `${removed?.text ?? removedUnknownText} Reason: ${sentence(reason)}`,
+    detail: `${removed?.text ?? removedUnknownText} Reason: ${sentence(reason)}${approvedByName ? ` Approved by ${approvedByName}.` : ""}`,
   };
 }

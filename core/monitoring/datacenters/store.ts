@@ -1,5 +1,6 @@
 import type { Database } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
+import { createApprovalReader } from "#core/platform/audit/index.ts";
 import { createRestoreStore } from "#core/restore/full/index.ts";
 
 export type DatacenterStore = ReturnType<typeof createDatacenterStore>;
@@ -22,6 +23,7 @@ const only = ({ clusterId, datacenter }: Datacenter) => ({ clusterId, datacenter
 /** Reads what other features have stored about datacenters. Lists are newest first. */
 export function createDatacenterStore(db: Database) {
   const { prisma } = db;
+  const approvals = createApprovalReader(db);
   const restoreStore = createRestoreStore(db);
   return {
     snapshots: (dc: Datacenter, period: Period, take: number) =>
@@ -102,6 +104,7 @@ export function createDatacenterStore(db: Database) {
           snapshotTakenAt: true,
           returnOf: true,
           byName: true,
+          approvedByName: true,
           reason: true,
         },
       });
@@ -109,8 +112,8 @@ export function createDatacenterStore(db: Database) {
       return restores.map((restore) => ({ ...restore, isRolledBack: rolledBack.has(restore.id) }));
     },
     /** Without plans that were never applied. */
-    partialRestores: (dc: Datacenter, period: Period, take: number) =>
-      prisma.recovery.findMany({
+    async partialRestores(dc: Datacenter, period: Period, take: number) {
+      const rows = await prisma.recovery.findMany({
         where: { ...only(dc), appliedAt: within(period) },
         orderBy: { appliedAt: "desc" },
         take,
@@ -123,6 +126,9 @@ export function createDatacenterStore(db: Database) {
           byName: true,
           reason: true,
         },
-      }),
+      });
+      const approvalOf = await approvals.ofPartialRestores(rows.map(({ id }) => id));
+      return rows.map((row) => ({ ...row, approval: approvalOf(row.id) }));
+    },
   };
 }

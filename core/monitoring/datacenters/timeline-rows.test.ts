@@ -5,6 +5,7 @@ import { partialRestoreRow } from "./timeline-rows.ts";
 it("doesn't name a selected record as restored, because the plan may have skipped it", () => {
   const entry = { kind: "config-entry", identity: "service-defaults/web", onlyMissing: true };
   const { title } = partialRestoreRow({
+    approval: null,
     id: "v-1",
     state: "applied",
     appliedAt: new Date(0),

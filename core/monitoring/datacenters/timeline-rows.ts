@@ -190,7 +190,7 @@ export function restoreRow(one: RestoreEntry, nowMs: number): TimelineRow {
     title: say(
       `${one.returnOf === null ? "Restore" : "Rollback"}${to} ${one.isRolledBack ? "was rolled back" : restoreWords[one.state]}`,
     ),
-    detail: `Requested by ${one.byName}${one.reason === "" ? "" : `: ${one.reason}`}`,
+    detail: `Requested by ${one.byName}${one.approvedByName === null ? "" : `, approved by ${one.approvedByName}`}${one.reason === "" ? "" : `: ${one.reason}`}`,
   });
 }
 
@@ -209,6 +209,7 @@ export function partialRestoreRow(one: PartialRestoreEntry): TimelineRow {
   const selected = selectionNames(selections);
   const noun = selections.some((selection) => "kind" in selection) ? "record" : "key";
   const { applied, delete: deleted } = parseFacts(one).counts;
+  const byName = one.approval?.requestedBy ?? one.byName;
   // A plan skips what already matches, and the counts don't say which selection that was.
   const what = say(selected.length > 1 ? " from " : ": ", named(someOf(selected, namedMax)));
   return row({
@@ -218,8 +219,12 @@ export function partialRestoreRow(one: PartialRestoreEntry): TimelineRow {
     href: `/recoveries/${one.id}`,
     title:
       one.state === "applied" && deleted === 0
-        ? say(`${one.byName} restored ${countOf(applied, noun)}`, what)
-        : say(`Partial restore by ${one.byName}`, what),
-    detail: listed(partialWords[one.state] ?? "", one.reason),
+        ? say(`${byName} restored ${countOf(applied, noun)}`, what)
+        : say(`Partial restore by ${byName}`, what),
+    detail: listed(
+      partialWords[one.state] ?? "",
+      one.approval !== null && `approved by ${one.approval.approvedBy}`,
+      one.reason,
+    ),
   });
 }

@@ -178,6 +178,8 @@ export const evidence = z.object({
       action: z.enum(["download", "reveal", "restore"]),
       /** For a restore: `production/dc1 to staging/dc1`. */
       route: z.string().optional(),
+      /** Who requested those of the restores that `byName` approved. */
+      requestedBy: z.array(z.string()).optional(),
       /** null: an upload that belongs to no cluster. */
       clusterName: z.string().nullable(),
       datacenter: z.string().nullable(),

@@ -23,13 +23,13 @@ export async function gatherDisclosures(
   for await (const slice of slicesOf(span, store.ends.entries)) {
     // The store's own filter would miss the outcomes that have no cluster.
     for (const row of await store.disclosures(slice, {})) {
-      const [, , clusterId, datacenter, byName, action, outcome, storedAt, target] = row;
+      const [, , clusterId, datacenter, byName, action, outcome, storedAt, target, ...ids] = row;
       if ((scope.clusterId ?? clusterId) !== clusterId || (scope.datacenter ?? datacenter) !== datacenter)
         continue;
       const at = new Date(storedAt).toISOString();
       const what = toAction(action, target);
       const key = JSON.stringify([clusterId, datacenter, byName, what]);
-      const one = found.get(key) ?? {
+      const one: Disclosure = found.get(key) ?? {
         byName,
         ...what,
         clusterName: clusterId === null ? null : (names.get(clusterId) ?? clusterId),
@@ -42,6 +42,14 @@ export async function gatherDisclosures(
       one[outcome === "ok" ? "completed" : "interrupted"] += 1;
       if (at < one.firstAt) one.firstAt = at;
       if (at > one.lastAt) one.lastAt = at;
+      if (action === "restore.send") {
+        const [targetId, requestId, correlationId] = ids;
+        const approval = (await store.approvalsOf([{ targetId, requestId, correlationId }]))({
+          correlationId,
+        });
+        if (approval !== null)
+          one.requestedBy = [...new Set([...(one.requestedBy ?? []), approval.requestedBy])];
+      }
       found.set(key, one);
     }
   }

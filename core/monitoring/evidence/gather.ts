@@ -3,7 +3,7 @@ import type { LabelOf } from "#core/kernel/datacenter-label.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { actorKinds, type ChainReport, type Told } from "#core/platform/audit/contract.ts";
-import { editsOf, parseChanges, sentenceText } from "#core/platform/audit/index.ts";
+import { type ApprovalOf, editsOf, parseChanges, sentenceText } from "#core/platform/audit/index.ts";
 import { rolesActions, rulesActions } from "./actions.ts";
 import { gatherAlerts } from "./alerts.ts";
 import type { Evidence, evidenceInput } from "./contract.ts";
@@ -46,10 +46,12 @@ export async function gatherEvidence(
   const removed = removals.map(({ targetId, target }) => ({ id: targetId ?? "", name: target }));
   const { assumed, ...access } = await gatherAccess(sources, { from, until: end }, removals);
   const { state, archivesElsewhere, lastEntry, head, checkedAt } = await sources.verify();
+  const changes = await store.entries(rulesActions, span);
+  const approvalOf = await store.approvalsOf(changes);
   const figures = {
     ...counted,
     ...(await gatherAlerts(store, span, scope)),
-    changes: (await store.entries(rulesActions, span)).map(toChange),
+    changes: changes.map((row) => toChange(row, approvalOf)),
     ...access,
     chain: { state, archivesElsewhere, lastEntry, head, checkedAt },
   };
@@ -84,7 +86,7 @@ async function gatherAccess(sources: EvidenceSources, span: Span, removals: Entr
   };
 }
 
-function toChange(row: Entries[number]): Evidence["changes"][number] {
+function toChange(row: Entries[number], approvalOf: ApprovalOf): Evidence["changes"][number] {
   const { entry, at, actorName: byName, action, target } = row;
   const actorKind = actorKinds.find((kind) => kind === row.actorKind) ?? "unknown";
   const told: Told = { ...row, actorKind, outcome: "ok", changes: parseChanges(row.changesJson) };
@@ -94,7 +96,7 @@ function toChange(row: Entries[number]): Evidence["changes"][number] {
     byName,
     action,
     target,
-    sentence: sentenceText({ ...told, labelOf: labelInReport }),
+    sentence: sentenceText({ ...told, labelOf: labelInReport, approval: approvalOf(row) }),
     edits: editsOf(told),
     reason: row.reason ?? "",
     silenced: action.startsWith("silence.") ? periodOf(told) : null,

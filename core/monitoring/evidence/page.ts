@@ -1,5 +1,6 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { withLabel } from "#core/kernel/datacenter-label.ts";
+import { allOf } from "#core/kernel/words.ts";
 import { editText } from "#core/platform/audit/contract.ts";
 import type { Evidence } from "./contract.ts";
 import { labelledExceptions, labelOf } from "./labels.ts";
@@ -145,7 +146,9 @@ function disclosuresPart({ disclosures }: Evidence): Markup {
 ${table(
   ["Name", "Action", "Cluster", "Datacenter", "Completed", "Interrupted", "First", "Last"],
   disclosures.map((one) => [
-    one.byName,
+    one.requestedBy === undefined
+      ? one.byName
+      : `${one.byName}, who approved requests by ${allOf(one.requestedBy)}`,
     one.route === undefined ? one.action : `restore from ${one.route}`,
     one.clusterName ?? "none",
     one.datacenter ?? "unknown",

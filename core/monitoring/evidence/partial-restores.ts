@@ -8,25 +8,17 @@ type Stored = Awaited<ReturnType<EvidenceStore["partialRestores"]>>;
 type Listed = Evidence["datacenters"][number]["partialRestores"][number];
 
 /** Lists partial restores from the audit log, the only record of who approved them, and who undid them and why. */
-export function listPartialRestores({ entries, plans }: Stored, { from, until }: Span) {
+export function listPartialRestores({ entries, plans, approvalOf }: Stored, { from, until }: Span) {
   const plansById = new Map(plans.map((plan) => [plan.id, plan]));
   const byCorrelation = groupBy(entries, ({ correlationId }) => correlationId);
-  // An approved change runs within the request that approves it.
-  const approvals = new Set(
-    entries.filter(({ action }) => action === "approval.agree").map(({ requestId }) => requestId),
-  );
-  const requests = entries.filter(
-    ({ action, outcome }) => action === "recovery.apply.request" && outcome === "ok",
-  );
   return entries
-    .filter(({ action, outcome }) => action.startsWith("recovery.") && outcome === "intent")
+    .filter(({ outcome }) => outcome === "intent")
     .filter(({ at }) => at >= from && at < until)
     .map((intent) => {
       const { clusterId, datacenter, targetId, actorName, reason } = intent;
       const plan = plansById.get(targetId ?? "");
       const end = byCorrelation.get(intent.correlationId)?.find(({ outcome }) => outcome !== "intent");
-      const isApproved = intent.action === "recovery.apply" && approvals.has(intent.requestId);
-      const request = requests.findLast((one) => one.targetId === targetId && one.reason === reason);
+      const approval = approvalOf(intent);
       const listed: Listed = {
         id: targetId ?? "",
         at: intent.at.toISOString(),
@@ -35,8 +27,8 @@ export function listPartialRestores({ entries, plans }: Stored, { from, until }:
         selected: plan === undefined ? [] : selectionNames(parseSelections(plan)),
         outcome: end?.outcome ?? null,
         text: end?.detail ?? null,
-        byName: isApproved ? (request?.actorName ?? "unknown") : actorName,
-        approvedBy: isApproved ? actorName : null,
+        byName: approval?.requestedBy ?? actorName,
+        approvedBy: approval?.approvedBy ?? null,
         reason: reason ?? "",
       };
       return { clusterId, datacenter, listed };

@@ -2,7 +2,12 @@ import type { ColumnTypes, Database } from "#core/engine/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import type { AuditOutcome } from "#core/platform/audit/contract.ts";
-import { ofIntentSql, ownOrIntentSql, toStoredTime } from "#core/platform/audit/index.ts";
+import {
+  createApprovalReader,
+  ofIntentSql,
+  ownOrIntentSql,
+  toStoredTime,
+} from "#core/platform/audit/index.ts";
 import { interruptedDetail, secretActions } from "#core/platform/audit/names.ts";
 import { collect, type ScopeFilter, type SliceEnd, type Span, slicesOf } from "./slices.ts";
 
@@ -47,9 +52,12 @@ type DisclosureRow = [
   outcome: AuditOutcome,
   at: string,
   target: string,
+  targetId: string | null,
+  requestId: string,
+  correlationId: string,
 ];
 
-const aroundMs = 8 * dayMs;
+const outcomeWithinMs = 8 * dayMs;
 /** The rows of a slice. Reading them takes some milliseconds. Drills and restores have large reports. */
 const sliceRows = { small: 2_000, entries: 5_000, large: 100 };
 
@@ -64,7 +72,9 @@ const boundsIn = (table: string, { from, until }: Span) =>
   [from, until].map((at) => (hasTextTimes(table) ? toStoredTime(at) : at));
 
 /** Reads the data of a period, in slices of time. Writes nothing. */
-export function createEvidenceStore({ prisma, dialect }: Database) {
+export function createEvidenceStore(db: Database) {
+  const { prisma, dialect } = db;
+  const approvals = createApprovalReader(db);
   const { jsonFlag, unindexed } = dialect;
   const time = (column: string): string => dialect.jsonTime(`"row"."${column}"`);
   const within = ({ from, until }: Span) => ({ gte: from, lt: until });
@@ -132,6 +142,7 @@ export function createEvidenceStore({ prisma, dialect }: Database) {
   return {
     ends,
     entries,
+    approvalsOf: approvals.ofEntries,
     runs: reader<RunRow>("ScheduleRun", "dueAt", [
       '"clusterName"',
       '"state"',
@@ -181,6 +192,9 @@ export function createEvidenceStore({ prisma, dialect }: Database) {
         '"outcome"',
         '"at"',
         '"target"',
+        '"targetId"',
+        '"requestId"',
+        '"correlationId"',
       ],
       `"action" IN ('${secretActions.replaceAll(",", "', '")}')
         AND (${unindexed('"outcome"')} IN ('ok', 'unknown') OR "detail" LIKE '%${interruptedDetail("%")}')`,
@@ -211,11 +225,11 @@ export function createEvidenceStore({ prisma, dialect }: Database) {
         orderBy: { since: "asc" },
         omit: { detail: true, actionJson: true, toldJson: true, reasons: true },
       }),
-    /** With the entries around the period, because a request can wait for days, and an outcome follows its intent. */
+    /** With the days after the period, because an outcome follows its intent. */
     async partialRestores({ from, until }: Span, scope: ScopeFilter) {
       const found = await entries(
-        ["recovery.apply", "recovery.undo", "recovery.apply.request", "approval.agree"],
-        { from: new Date(from.getTime() - aroundMs), until: new Date(until.getTime() + aroundMs) },
+        ["recovery.apply", "recovery.undo"],
+        { from, until: new Date(until.getTime() + outcomeWithinMs) },
         ["intent", "ok", "failed", "unknown"],
         scope,
       );
@@ -224,7 +238,11 @@ export function createEvidenceStore({ prisma, dialect }: Database) {
         plans.push(
           await prisma.recovery.findUnique({ where: { id }, select: { id: true, selectionJson: true } }),
         );
-      return { entries: found, plans: plans.filter((plan) => plan !== null) };
+      return {
+        entries: found,
+        plans: plans.filter((plan) => plan !== null),
+        approvalOf: await approvals.ofEntries(found),
+      };
     },
     /** Since when entries and runs are here. */
     async beginnings() {

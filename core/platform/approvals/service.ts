@@ -101,6 +101,8 @@ export function createApprovalService(deps: {
     // The log must not say that the change was made.
     subject.action = `${subject.action}.request`;
     const id = newApprovalId();
+    // The approval's entry has this ID as its target, which links the two in the audit log.
+    subject.correlationId = id;
     const by = { byUserId: userIdOf(caller), byName: caller.name, at: new Date(clock.nowMs()) };
     const text = `${change.text} (${datacenter ?? "all datacenters"} in ${name}${alsoIn ? ` and ${alsoIn}` : ""})`;
     const input = {

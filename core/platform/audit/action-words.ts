@@ -1,4 +1,5 @@
 import type { Told } from "./contract.ts";
+import { withoutKeyNames } from "./names.ts";
 import { restoreSuffix } from "./target-words.ts";
 import type { Verb } from "./verbs.ts";
 
@@ -135,7 +136,7 @@ export const actionWords: Readonly<Record<string, Words>> = {
   "recovery.list": "list the partial restores",
   "recovery.plan": "plan a restore of {selection}",
   "recovery.undo": ({ outcome, detail }) =>
-    `undo ${outcome === "ok" && /skipped|not undone/.test(detail ?? "") ? "a part of " : ""}the restore of {selection}`,
+    `undo ${outcome === "ok" && /skipped|not undone/.test(withoutKeyNames(detail ?? "")) ? "a part of " : ""}the restore of {selection}`,
   "recovery.undo.names": "list the selections and records of the undone restore of {selection}",
   "removal.confirm": "mark a loss in {datacenter} as intended",
   "removal.list": "list the large losses",

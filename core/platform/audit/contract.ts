@@ -73,11 +73,16 @@ const mentions = z.object({
   sentToClusterId: z.string().nullable(),
 });
 export type Mentions = z.infer<typeof mentions>;
+/** The two users behind an approved action. `requestedBy` is "unknown" if the request's entry is archived. */
+export const approval = z.object({ requestedBy: z.string(), approvedBy: z.string() });
+export type Approval = z.infer<typeof approval>;
 /** An entry in words. They are neither stored nor hashed, and can differ between versions. */
 const inWords = {
   sentence: z.array(sentencePart),
   edits: z.array(edit),
   mentions,
+  /** Set for an approved action, for its request and for its approval. */
+  approval: approval.nullable(),
   /** The API token that acted. */
   token: auditToken.nullable(),
   /** Only for the deletion of a snapshot. Versions up to 1.3 didn't record it. */
@@ -159,6 +164,8 @@ export const auditEntryDetail = auditEntry.extend({
   neighbours: z.object({ previous: z.number().nullable(), next: z.number().nullable() }),
   /** The entries with the same correlation ID, including this one, oldest first; at most 100. */
   correlated: z.array(auditEntry.extend(inWords)),
+  /** For an approved action: the entries of its request, approval and run that have another correlation ID. */
+  linked: z.array(auditEntry.extend(inWords)),
   /** The affected snapshot, if an old version logged another one by mistake. */
   reallyOf: z.string().nullable(),
 });
@@ -232,7 +239,7 @@ export const activityEvent = auditEntry
     requestId: true,
     address: true,
   })
-  .extend({ reallyOf: z.string().nullable() });
+  .extend({ reallyOf: z.string().nullable(), approval: approval.optional() });
 export type ActivityEvent = z.infer<typeof activityEvent>;
 /** The events of a snapshot, newest first, at most 100. */
 export const activity = z.object({ events: z.array(activityEvent), more: z.boolean() });

@@ -1,5 +1,6 @@
 export { editsOf } from "#core/kernel/edits.ts";
 export { readAnchors } from "./anchors.ts";
+export { type ApprovalOf, createApprovalReader } from "./approvals.ts";
 export { verifyArchive } from "./archive-file.ts";
 export { exportName, exportTypes } from "./export.ts";
 export type { Receiver } from "./feeds.ts";

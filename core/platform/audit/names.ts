@@ -5,9 +5,9 @@ export type AuditOutcome = (typeof auditOutcomes)[number];
 
 export const actorKinds = ["person", "token", "system", "unknown"] as const;
 
-/** The filter for full and partial restores, rollbacks and undos. */
+/** The filter for full and partial restores, their requests, rollbacks and undos. */
 export const restoreActions =
-  "restore.run,restore.send,recovery.apply,recovery.apply.names,recovery.undo,recovery.undo.names";
+  "restore.request,restore.approve,restore.decline,restore.run,restore.send,recovery.apply.request,recovery.apply,recovery.apply.names,recovery.undo,recovery.undo.names";
 
 /** The filter for everything that hands out the secrets of a datacenter. */
 export const secretActions = "snapshot.download,snapshot.values,secret.reveal,restore.send";
@@ -48,3 +48,7 @@ export const editText = ({
 
 /** The detail of an incomplete download. Reports find signed entries by these words, so they can never change. */
 export const interruptedDetail = (sentBytes: number | "%"): string => `interrupted after ${sentBytes} bytes`;
+
+/** In the detail of a small partial restore, the names of its keys follow these words. */
+export const keyNamesLead = " Keys: ";
+export const withoutKeyNames = (detail: string): string => detail.split(keyNamesLead, 1).join();

@@ -25,6 +25,7 @@ import {
   exportInput,
   exportTicket,
   lastChainReport,
+  withoutKeyNames,
 } from "./contract.ts";
 import { sentenceOf } from "./sentence.ts";
 import type { AuditService } from "./service.ts";
@@ -58,14 +59,17 @@ const reading = { permission: "audit.read" as const, audit: "none" as const, tar
 /** Removed clusters count for the labels, because the log still has their entries. */
 async function createWithWords(audit: AuditService, entries: readonly AuditEntry[]) {
   const mentionsOf = await audit.mentions(entries);
+  const approvalOf = await audit.approvals.ofEntries(entries);
   const clusters = await audit.clusters();
   const labelOf = labelsAmong(clusters.map(({ id, name }) => ({ clusterId: id, clusterName: name })));
   const tokens = await audit.tokens();
   return <Entry extends Shown & AuditEntry>(entry: Entry) => {
     const cluster = entry.cluster ?? clusters.find(({ id }) => id === entry.clusterId) ?? null;
+    const approval = approvalOf(entry);
     return {
       ...entry,
-      sentence: sentenceOf({ ...entry, cluster, labelOf }),
+      approval,
+      sentence: sentenceOf({ ...entry, cluster, labelOf, approval }),
       edits: editsOf(entry),
       mentions: mentionsOf(entry),
       token: tokens.find(({ id }) => id === entry.actorId) ?? null,
@@ -102,11 +106,14 @@ function readingOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
       ...reading,
       run: async (_, input) => {
         const found = await audit.get(input.entry);
-        const withWords = await createWithWords(audit, [found, ...found.correlated]);
-        const correlated = found.correlated.map(withWords);
+        const approvalOf = await audit.approvals.ofEntries(found.correlated);
+        const linkedIds = approvalOf(found)?.correlationIds.filter((id) => id !== found.correlationId);
+        const linked = await audit.correlated(linkedIds ?? []);
+        const withWords = await createWithWords(audit, [found, ...found.correlated, ...linked]);
         return {
           ...withWords(found),
-          correlated,
+          correlated: found.correlated.map(withWords),
+          linked: linked.map(withWords),
           reallyOf: await restoredInstead(rollbacks, found),
         };
       },
@@ -152,10 +159,17 @@ function readingOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
       seenWith: "snapshot.read",
       target: (_, { id }) => scopeOf(id).catch((error: unknown) => deletedTarget(audit, id, error)),
       run: async ({ reach }, { id }) => {
-        const found = await activityOf(audit, rollbacks, id);
-        return reach === null
-          ? found
-          : { ...found, events: found.events.map((event) => ofThisAlone(event, id)) };
+        const { events, more } = await activityOf(audit, rollbacks, id);
+        const approvalOf = await audit.approvals.ofEntries(
+          events.filter(({ action }) => action === "restore.run" || action === "recovery.apply"),
+        );
+        const shown = events.map((event) => ({
+          ...(reach === null ? event : ofThisAlone(event, id)),
+          // Deleted keys are the target's, which this reader may not see.
+          detail: event.detail && withoutKeyNames(event.detail),
+          approval: approvalOf(event) ?? undefined,
+        }));
+        return { events: shown, more };
       },
     }),
   };

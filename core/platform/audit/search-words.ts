@@ -32,6 +32,9 @@ export const otherWords = new Map([
   ["destination.retry", "waiting of"],
   ["drill.schedule", "of"],
   ["drill.unschedule", "of"],
+  // "ada restored" has to find what ada requested and someone else approved.
+  ["recovery.apply.request", "restored requested"],
+  ["restore.request", "restored requested"],
   ["removal.list", "the removals of records"],
   ["retention.remove", "of"],
   ["retention.set", "of"],

@@ -32,7 +32,18 @@ export function sentenceOf(entry: Shown): SentencePart[] {
     entry.actorKind === "unknown" && entry.outcome !== "ok" && wording.startsWith("sign in");
   if (isFailedSignIn) return partsOf(wording.replace("sign in", "Failed sign-in"), entry);
   const told = inOutcome(wording, isExpiry(entry) ? "ok" : entry.outcome);
-  return [actorOf(entry), words(" "), ...partsOf(told, entry)];
+  return [actorOf(entry), words(" "), ...partsOf(told, entry), ...approvalParts(entry)];
+}
+
+/** Programs read a sentence from its start, so the other user comes last. */
+function approvalParts({ action, approval }: Shown): SentencePart[] {
+  // Nobody requests or approves a restore's safety snapshot.
+  if (approval == null || action === "snapshot.take") return [];
+  const requested = [words("requested by "), name(approval.requestedBy)];
+  const approved = [words("approved by "), name(approval.approvedBy)];
+  if (action.endsWith(".request")) return [words(" ("), ...approved, words(")")];
+  if (action === "approval.agree" || action === "restore.approve") return [words(", "), ...requested];
+  return [words(" ("), ...requested, words(", "), ...approved, words(")")];
 }
 
 const partsOf = (template: string, entry: Shown): SentencePart[] =>

@@ -6,6 +6,7 @@ import type { ActSubject, Caller } from "#core/kernel/operation.ts";
 import { abandoned, isAbandoned } from "#core/kernel/rounds.ts";
 import { createTurns } from "#core/kernel/turns.ts";
 import { type AnchorSettings, createAnchors } from "./anchors.ts";
+import { createApprovalReader } from "./approvals.ts";
 import { createSeals, type EarlierKey } from "./canonical.ts";
 import { knownClusters } from "./clusters.ts";
 import type {
@@ -124,6 +125,7 @@ export function createAuditService(deps: AuditDeps) {
     clusters: () => knownClusters(store),
     tokens: () => knownTokens(store),
     mentions: (entries: readonly AuditEntry[]) => readMentions(store, entries),
+    approvals: createApprovalReader(db),
     setWriterLookup: filing.setWriterLookup,
     correlated: reads.correlated,
     deletionOf: reads.deletionOf,

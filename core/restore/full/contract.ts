@@ -170,6 +170,7 @@ export const restoreRow = z.object({
   datacenter: z.string(),
   reason: z.string(),
   byName: z.string(),
+  approvedByName: z.string().nullable(),
   startedAt: z.string(),
   finishedAt: z.string().nullable(),
   bytesSent: z.number(),

@@ -162,6 +162,8 @@ export const partialRestore = z.object({
   selections: z.array(plannedSelection),
   reason: z.string(),
   byName: z.string(),
+  /** Only if it was applied by an approval. `byName` is the approver then. */
+  requestedBy: z.string().optional(),
   plannedAt: z.string(),
   appliedAt: z.string().nullable(),
   undoneAt: z.string().nullable(),

@@ -84,6 +84,15 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
   const view = (stored: PartialRestoreRecord, reach: Reach = null): PartialRestore =>
     toPartialRestore(stored, jobs.get(stored.id)?.progress ?? null, clock.nowMs(), reach);
 
+  async function readRequesters(rows: readonly PartialRestoreRecord[]) {
+    const appliedIds = rows.flatMap(({ id, appliedAt }) => (appliedAt === null ? [] : id));
+    const approvalOf = await deps.audit.approvals.ofPartialRestores(appliedIds);
+    return (shown: PartialRestore): PartialRestore => ({
+      ...shown,
+      requestedBy: approvalOf(shown.id)?.requestedBy,
+    });
+  }
+
   /** Changes the row's state if it currently has one of the given states and nothing else writes to the datacenter. */
   async function claim(
     id: string,
@@ -114,13 +123,15 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       const { snapshotId, limit } = input;
       const storedRows = await store.page({ snapshotId, before: readTimeCursor(input.cursor), limit }, reach);
       const { rows, nextCursor } = toTimePage(storedRows, limit, ({ plannedAt }) => plannedAt);
-      return { rows: rows.map((stored) => view(stored, reach)), nextCursor };
+      return { rows: rows.map((stored) => view(stored, reach)).map(await readRequesters(rows)), nextCursor };
     },
 
     async get(id: string, reach: Reach = null): Promise<OnePartialRestore> {
       const stored = await row(id);
       const isPlanned = stored.state === "planned";
-      return { ...view(stored, reach), approvalText: isPlanned ? await approval.whyNeeded(stored) : null };
+      const shown = view(stored, reach);
+      const withRequester = await readRequesters([stored]);
+      return { ...withRequester(shown), approvalText: isPlanned ? await approval.whyNeeded(stored) : null };
     },
     items: (input: z.output<typeof partialRestoreItemsInput>): Promise<PartialRestoreItemsPage> =>
       readItems(files, input),
@@ -190,7 +201,10 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       const facts = parseFacts(claimed);
       const countsJson = toFactsJson({ ...facts, unacceptedText: checkAccepted(facts.warnings, input) });
       await store.update(id, { sendsBefore, countsJson }, tx);
-      return { id, start: (subject) => jobs.apply({ row: { ...claimed, countsJson }, token, subject }) };
+      return {
+        id,
+        start: (subject) => jobs.apply({ row: { ...claimed, byName, countsJson }, token, subject }),
+      };
     },
 
     /** @throws AppError `conflict` if there is nothing to undo or another partial restore is writing there. */

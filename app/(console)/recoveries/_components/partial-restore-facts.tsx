@@ -48,7 +48,14 @@ export function AppliedRequest({ row }: { row: PartialRestore }) {
     <>
       <Selections row={row} />
       <p className="t2" style={{ overflowWrap: "anywhere" }}>
-        Applied by <bdi>{row.byName}</bdi>, <Time at={row.appliedAt} />. Reason: <bdi>{row.reason}</bdi>
+        {row.requestedBy === undefined ? (
+          "Applied"
+        ) : (
+          <>
+            Requested by <bdi>{row.requestedBy}</bdi>, approved
+          </>
+        )}{" "}
+        by <bdi>{row.byName}</bdi>, <Time at={row.appliedAt} />. Reason: <bdi>{row.reason}</bdi>
       </p>
     </>
   );

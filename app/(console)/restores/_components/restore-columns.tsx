@@ -50,8 +50,23 @@ export const restoreColumns: readonly Column<ListedRestore>[] = [
     cell: (row) => (isPartial(row) ? <PartialSummary row={row} /> : <FullSummary row={row} />),
   },
   { head: "Reason", className: "t2", phone: "line", wraps: true, cell: ({ reason }) => reason },
-  { head: "By", className: "t2", phone: "value", cell: ({ byName }) => byName },
+  { head: "By", className: "t2", phone: "value", cell: (row) => <Users row={row} /> },
 ];
+
+function Users({ row }: { row: ListedRestore }) {
+  const [requestedBy, approvedBy] = isPartial(row)
+    ? [row.requestedBy, row.byName]
+    : [row.byName, row.approvedByName];
+  if (!requestedBy || !approvedBy) return row.byName;
+  return (
+    <>
+      <bdi>{requestedBy}</bdi>{" "}
+      <small>
+        approved by <bdi>{approvedBy}</bdi>
+      </small>
+    </>
+  );
+}
 
 function PartialSummary({ row }: { row: PartialRestore }) {
   const source = foreignSource(row.origin);

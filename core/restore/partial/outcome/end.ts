@@ -7,6 +7,7 @@ import { loadResults } from "../plan-files/results.ts";
 import { type Facts, parseSelections, toFactsJson } from "../rows.ts";
 import { namesBeyond } from "../selection/selection-names.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "../store.ts";
+import { keyNamesText } from "./key-names.ts";
 import type { Outcome } from "./outcome.ts";
 
 export type EndDeps = { store: PartialRestoreStore; files: PartialRestoreFiles; audit: AuditService };
@@ -25,16 +26,26 @@ export async function endOf({ store, files, audit }: EndDeps, ended: Ended): Pro
   const isUndo = state === "undone" || state === "undone-partial";
   const hasSentData = subject.action === "recovery.apply" && facts.counts.applied + facts.counts.unknown > 0;
   const names = hasWritten ? await namesOf(files, ended, isUndo) : [];
+  // The outcome has to be recorded even if the plan's files are gone.
+  const keyNames = hasWritten ? await keyNamesText(files, { id: row.id, facts, isUndo }).catch(() => "") : "";
+  const approvalOf = await audit.approvals.ofPartialRestores(
+    hasSentData && facts.origin?.source ? [row.id] : [],
+  );
+  const requested = { ...row, byName: approvalOf(row.id)?.requestedBy ?? row.byName };
   const action = isUndo ? "recovery.undo.names" : "recovery.apply.names";
   const naming = { ...subject, action, target: { ...subject.target, snapshotId: null } };
   return {
     subject,
     outcome: outcome.audit,
-    text: isUndo ? text : `${text} ${facts.unacceptedText}`.trim(),
+    text: (isUndo ? text : `${text} ${facts.unacceptedText}`.trim()) + keyNames,
     row: async (tx) => {
       await store.update(row.id, data, tx);
       if (hasSentData)
-        await writeSourceEntry(audit, { kind: "Partial restore", row, origin: facts.origin, subject }, tx);
+        await writeSourceEntry(
+          audit,
+          { kind: "Partial restore", row: requested, origin: facts.origin, subject },
+          tx,
+        );
       for (const detail of toEntries(names)) await audit.write(naming, "ok", detail, tx);
     },
   };

@@ -43,7 +43,7 @@ export function EntryBody({ detail, onOpen }: Props) {
           <ChangesPanel changes={detail.changes} />
         </Suspense>
       )}
-      {detail.correlated.length > 1 && <RelatedPanel detail={detail} onOpen={onOpen} />}
+      <RelatedPanel detail={detail} onOpen={onOpen} />
       <ChainPanel detail={detail} onOpen={onOpen} />
     </>
   );

@@ -11,13 +11,15 @@ import css from "./entry-drawer.module.css";
 
 type Props = { detail: AuditEntryDetail; onOpen: (entry: number) => void };
 
-/** Other entries of the same action: its start, its outcome, and what it caused. */
+/** Other entries of the same action: its request and approval, its start, its outcome, and what it caused. */
 export function RelatedPanel({ detail, onOpen }: Props) {
+  const entries = [...detail.correlated, ...detail.linked].sort((a, b) => a.entry - b.entry);
+  if (entries.length < 2) return null;
   return (
     <Panel aria-label="Related entries">
       <PanelHeader title="Related entries" as="h3" sub="from the same action" />
       <ol className={css.related}>
-        {detail.correlated.map((row) => (
+        {entries.map((row) => (
           <li key={row.entry} aria-current={row.entry === detail.entry || undefined}>
             <EntryLink entry={row.entry} onOpen={onOpen} className="tn">
               {formatNumber(row.entry)}

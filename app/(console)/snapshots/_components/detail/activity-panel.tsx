@@ -101,6 +101,8 @@ function Event({ event, id }: { event: ActivityEvent; id: string }) {
         <b className={loud ? `med c-${tone}` : `med ${classes.done}`}>{words}</b>
         {about !== null && ` ${about}`}
         {beforeActor[event.outcome]} {event.actorName}
+        {event.approval !== undefined &&
+          ` (requested by ${event.approval.requestedBy}, approved by ${event.approval.approvedBy})`}
         {address !== null && address !== "local" && ` from ${address}`}
         {more !== null && ` · ${more}`}
         {address !== null && (
