@@ -1,5 +1,6 @@
 export { createScheduleClock } from "./clock.ts";
 export { objectiveOf } from "./objective.ts";
+export { createObjectiveHistory, type ObjectiveRecord } from "./objective-history.ts";
 export { createObjectives } from "./objectives-in-force.ts";
 export { createScheduleOperations } from "./operations.ts";
 export { createScheduleService } from "./service.ts";

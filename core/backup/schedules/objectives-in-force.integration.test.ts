@@ -1,5 +1,6 @@
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import { evidence } from "#core/monitoring/evidence/contract.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { clusterId, newDataFolder, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 
@@ -77,4 +78,39 @@ it("a program that only knows the number keeps the setting, until it sends anoth
   expect(await standing()).toBe("25 h, met");
   await update({ objectiveMinutes: 360 });
   expect(await standing()).toBe("6 h, overdue");
+});
+
+it("the evidence report judges each hour by the RPO that alerts used, also while Snapkeep was stopped", async () => {
+  await schedule(hourly);
+  expect(await standing()).toBe("25 h, met");
+  await snapkeep.stop();
+  hours = 22;
+  snapkeep = await start(snapkeep.dataFolder);
+  expect(await standing()).toBe("2 h, overdue");
+  await schedule(daily);
+  expect(await standing()).toBe("25 h, met");
+  await snapkeep.execute("protection.markNotNeeded", { clusterId, fact: "copy", reason: "a <lab>" });
+  hours = 23;
+  const day = new Date(midnightMs).toISOString().slice(0, 10);
+  const report = async (format: "html" | "json") =>
+    (await snapkeep.execute("evidence.report", { from: day, to: day, format })).content;
+  expect(evidence.parse(JSON.parse(await report("json"))).datacenters).toMatchObject([
+    {
+      objectiveMinutes: 1_500,
+      objectives: [
+        { minutes: 1_500, isMet: true },
+        { minutes: 120, isMet: false, from: `${day}T21:30:00.000Z` },
+        { minutes: 1_500, isMet: true, from: `${day}T22:00:00.000Z` },
+      ],
+    },
+  ]);
+  const [firstPage, rest] = (await report("html")).split("</section>");
+  for (const text of [
+    "0 of 1 datacenter met",
+    "from 25 h to 2 h",
+    "from 2 h to 25 h",
+    "not needed: Off-host copy",
+  ])
+    expect(firstPage).toContain(text);
+  expect(rest).not.toContain("<lab>");
 });

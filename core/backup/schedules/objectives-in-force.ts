@@ -10,6 +10,7 @@ import type { ClusterView, DatacenterHealth } from "#core/platform/clusters/cont
 import { holdsFor } from "#core/platform/clusters/names.ts";
 import { runAllowanceMinutes } from "./names.ts";
 import { longestGapMinutes, objectiveOf } from "./objective.ts";
+import { createObjectiveHistory, type ObjectiveRecord } from "./objective-history.ts";
 import { nextStart } from "./slots.ts";
 import type { ScheduleRecord, ScheduleStore } from "./store.ts";
 
@@ -31,6 +32,16 @@ type Deps = { db: Database; store: Pick<ScheduleStore, "list" | "hasSnapshot">; 
  * the previous one is stored, and applies until then. A change therefore neither raises an alert nor hides one.
  */
 export function createObjectives({ db, store, clock, log }: Deps) {
+  const history = createObjectiveHistory(db);
+  // Pages and alerts must work on a full disk, too. The next call tries again.
+  const warn = (error: unknown): void => log.warn({ err: error }, "RPOs could not be saved");
+
+  /** When an RPO that is new now began. The wait for a first run also ends while Snapkeep is stopped. */
+  function beginMsOf(firstRun: InForce["firstRun"], schedule: ScheduleRecord | null): number {
+    if (firstRun === undefined || firstRun.savedMs !== schedule?.updatedAt.getTime()) return clock.nowMs();
+    return Math.min(clock.nowMs(), firstRun.atMs + runAllowanceMinutes * minuteMs);
+  }
+
   async function objectiveNow(
     dc: DatacenterHealth,
     schedule: ScheduleRecord,
@@ -78,6 +89,9 @@ export function createObjectives({ db, store, clock, log }: Deps) {
     datacenters: DatacenterHealth[],
     clusters: readonly ClusterView[],
   ): Promise<DatacenterHealth[]> => {
+    // First, so that a call with outdated schedules can't record them after newer ones.
+    const recorded = await history.read();
+    const current = new Map<string, ObjectiveRecord>();
     const schedules = groupBy(await store.list(), ({ clusterId }) => clusterId);
     const before = (await readSetting(db.prisma, settingKey)) ?? "{}";
     const objectives = storedObjectives.readOr(before, {});
@@ -86,16 +100,17 @@ export function createObjectives({ db, store, clock, log }: Deps) {
     for (const dc of datacenters) {
       const cluster = byId.get(dc.clusterId);
       const schedule = holdsFor(schedules.get(dc.clusterId) ?? [], dc);
-      withObjectives.push(
-        cluster === undefined ? dc : await withObjective(dc, cluster, schedule, objectives),
+      const sinceMs = beginMsOf(
+        cluster?.objectiveFollows ? objectives[keyOf(dc)]?.firstRun : undefined,
+        schedule,
       );
+      const health = cluster === undefined ? dc : await withObjective(dc, cluster, schedule, objectives);
+      withObjectives.push(health);
+      current.set(keyOf(dc), { sinceMs, minutes: health.objectiveMinutes });
     }
     const after = JSON.stringify(objectives);
-    // Pages and alerts must work on a full disk, too. The next call tries again.
-    if (after !== before)
-      await writeSetting(db.prisma, settingKey, after).catch((error: unknown) =>
-        log.warn({ err: error }, "RPOs could not be saved"),
-      );
+    if (after !== before) await writeSetting(db.prisma, settingKey, after).catch(warn);
+    await history.extend(recorded, current).catch(warn);
     return withObjectives;
   };
 }

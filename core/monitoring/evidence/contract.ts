@@ -87,7 +87,20 @@ export const evidence = z.object({
       addedAt: at.nullable(),
       /** When the cluster or datacenter was removed, if that was before the end. Later days don't count. */
       removedAt: at.nullable(),
+      /** By today's settings. null: the cluster was removed. */
       objectiveMinutes: z.number().nullable(),
+      /** The RPOs that alerts used in this period, oldest first. Empty for a cluster that was removed without a record. */
+      objectives: z.array(
+        z.object({
+          from: at,
+          until: at,
+          minutes: z.number(),
+          longestGapMinutes: z.number(),
+          isMet: z.boolean(),
+        }),
+      ),
+      /** No RPO is recorded before this time, so the first known one is used. null: the records cover the period. */
+      objectiveAssumedUntil: at.nullable(),
       schedule: z.string().nullable(),
       retention: z.string().nullable(),
       runs: z.object({
@@ -147,6 +160,10 @@ export const evidence = z.object({
   losses: z.array(alert.extend({ intended: z.array(z.object({ byName: z.string(), reason: z.string() })) })),
   /** Critical alerts other than losses. Repeats share a row, from the first start to the last end, with the last title. */
   criticalAlerts: z.array(alert.extend({ condition: z.string(), count: z.number() })),
+  /** The safeguards that are marked as not needed now. */
+  notNeeded: z.array(
+    z.object({ clusterName: z.string(), safeguard: z.string(), byName: z.string(), at, reason: z.string() }),
+  ),
   /** Deleted uploads and imports that belonged to no datacenter. */
   deletedOthers: deleted,
   /** Changes of rules, rights and settings. */

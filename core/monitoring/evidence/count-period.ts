@@ -2,6 +2,7 @@ import { z } from "zod";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import type { Evidence } from "./contract.ts";
 import { addGoodTime } from "./good-times.ts";
+import { changeTimesOf } from "./objectives.ts";
 import { listPartialRestores } from "./partial-restores.ts";
 import { always, type ScopeFilter, type Span, slicesOf } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
@@ -18,12 +19,14 @@ const storedVerdict = storedJson(
 
 /** Goes through the rows of a period, and counts them by datacenter. */
 export async function countPeriod(store: EvidenceStore, span: Span, scope: ScopeFilter) {
-  const reading = { store, span, scope, tallies: createTallies() };
+  const objectiveHistory = await store.objectiveHistory();
+  const tallies = createTallies((key) => changeTimesOf(objectiveHistory[key] ?? []));
+  const reading = { store, span, scope, tallies };
   await countSnapshots(reading);
   const deletedOthers = await countDeletions(reading);
   await listProofs(reading);
   await countCopies(reading);
-  return { tallies: reading.tallies, deletedOthers };
+  return { tallies, deletedOthers, objectiveHistory };
 }
 
 const isWithin = (at: string | null, { from, until }: Span): boolean =>

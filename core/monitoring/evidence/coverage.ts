@@ -1,5 +1,5 @@
 import type { Evidence } from "./contract.ts";
-import { daysWithout, type GoodTimes, longestGapMinutes } from "./good-times.ts";
+import { daysWithout, type GoodTimes, longestGapsMinutes } from "./good-times.ts";
 
 type Datacenter = Evidence["datacenters"][number];
 
@@ -18,10 +18,12 @@ type CoverageInput = {
   ownRemovals: readonly Date[];
 };
 
-type Coverage = Pick<Datacenter, "addedAt" | "removedAt"> & {
+export type Coverage = Pick<Datacenter, "addedAt" | "removedAt"> & {
   snapshots: Pick<Datacenter["snapshots"], "good" | "longestGapMinutes" | "daysWithout">;
   /** The period begins without a snapshot, and nothing shows that the datacenter existed then. */
   mayBeNew: boolean;
+  /** The time that counts, and the longest gap under each of the datacenter's RPOs. */
+  judged: { since: Date; end: Date; gapsMinutes: number[] };
 };
 
 /** Finds the times without a good snapshot, while Snapkeep was responsible for the datacenter. */
@@ -32,12 +34,14 @@ export function coverageOf(known: CoverageInput, from: Date, until: Date): Cover
   const [since, end] = [addedAt ?? from, endedAt ?? until];
   const isCovered = since < end;
   const days = isCovered ? daysWithout(times, since, end) : [];
+  const gapsMinutes = isCovered ? longestGapsMinutes(times, addedAt ?? before ?? from, end) : [];
   return {
+    judged: { since, end, gapsMinutes },
     addedAt: addedAt?.toISOString() ?? null,
     removedAt: endedAt?.toISOString() ?? null,
     snapshots: {
       good: times.count,
-      longestGapMinutes: isCovered ? longestGapMinutes(times, addedAt ?? before ?? from, end) : 0,
+      longestGapMinutes: Math.max(0, ...gapsMinutes),
       daysWithout: days,
     },
     mayBeNew: before === null && days[0]?.from === since.toISOString().slice(0, 10),

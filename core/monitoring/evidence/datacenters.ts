@@ -2,11 +2,12 @@ import type { KeepRules } from "#core/backup/retention/contract.ts";
 import { objectiveOf } from "#core/backup/schedules/index.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
 import { cronWords } from "#core/kernel/cron.ts";
-import type { Datacenter as Known } from "#core/kernel/scope.ts";
+import { type Datacenter as Known, keyOf } from "#core/kernel/scope.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import type { Evidence } from "./contract.ts";
 import { countPeriod, lastGoodBefore } from "./count-period.ts";
 import { coverageOf } from "./coverage.ts";
+import { judgeObjectives } from "./objectives.ts";
 import { always, type ScopeFilter, type Span } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
 import { runsOf, type Tally } from "./tallies.ts";
@@ -25,7 +26,7 @@ type ReportScope = {
  */
 export async function gatherDatacenters(store: EvidenceStore, asked: ReportScope, end: Date) {
   const { span, scope, clusters, known } = asked;
-  const { tallies, deletedOthers } = await countPeriod(store, span, scope);
+  const { tallies, deletedOthers, objectiveHistory } = await countPeriod(store, span, scope);
   // A datacenter without any snapshot is what an auditor looks for.
   for (const one of known) if (isExpected(one, asked)) tallies.of(one.clusterId, one.datacenter);
   const earlier = await lastGoodBefore({ store, span, scope, tallies });
@@ -39,7 +40,7 @@ export async function gatherDatacenters(store: EvidenceStore, asked: ReportScope
     const { clusterId, datacenter } = tally;
     const cluster = clusters.find(({ id }) => id === clusterId);
     const clusterRemovals = removalsOf(clusterId, null);
-    const { mayBeNew, snapshots, ...covered } = coverageOf(
+    const { mayBeNew, snapshots, judged, ...covered } = coverageOf(
       {
         times: tally.good,
         before: earlier.get(tally) ?? null,
@@ -52,11 +53,13 @@ export async function gatherDatacenters(store: EvidenceStore, asked: ReportScope
       span.from,
       end,
     );
+    const settings = settingsOf(tally, cluster);
     const figures: Datacenter = {
       clusterName: cluster?.name ?? tally.clusterName ?? clusterRemovals[0]?.target ?? clusterId,
       datacenter,
       ...covered,
-      ...settingsOf(tally, cluster),
+      ...settings,
+      ...judgeObjectives(objectiveHistory[keyOf(tally)] ?? [], settings.objectiveMinutes, judged),
       runs: runsOf(tally),
       snapshots: { ...snapshots, checked: tally.checked, corrupt: tally.corrupt },
       deleted: tally.deleted,

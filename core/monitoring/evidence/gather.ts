@@ -21,6 +21,8 @@ export type EvidenceSources = HolderSources & {
   store: EvidenceStore;
   /** The known datacenters, also those without any snapshot. */
   datacenters: () => Promise<readonly Datacenter[]>;
+  /** The safeguards of a cluster that are marked as not needed. */
+  notNeededIn: (clusterId: string) => Promise<Omit<Evidence["notNeeded"][number], "clusterName">[]>;
   verify: () => Promise<ChainReport>;
   installedAt: () => Promise<string | null>;
   version: string;
@@ -68,8 +70,17 @@ export async function gatherEvidence(
     ...verdictOf(figures),
     gaps: gapsOf({ ...known, perhapsNew: perhapsNew.map(labelOf) }, span, now),
     ...figures,
+    notNeeded: await gatherNotNeeded(sources, counted.datacenters),
     disclosures: await gatherDisclosures(store, span, scope, [...removed, ...asked.clusters]),
   };
+}
+
+async function gatherNotNeeded(sources: EvidenceSources, datacenters: Evidence["datacenters"]) {
+  const marks: Evidence["notNeeded"] = [];
+  for (const { id, name: clusterName } of await sources.clusters.list())
+    if (datacenters.some((datacenter) => datacenter.clusterName === clusterName))
+      for (const mark of await sources.notNeededIn(id)) marks.push({ clusterName, ...mark });
+  return marks;
 }
 
 async function gatherAccess(sources: EvidenceSources, span: Span, removals: Entries) {

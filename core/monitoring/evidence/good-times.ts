@@ -1,46 +1,58 @@
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 
+/** The time with one RPO. `gapMs`: the highest age that the latest good snapshot reached in it. */
+type Stretch = { fromMs: number; untilMs: number; gapMs: number };
+
 /** What a report needs of the good snapshots of a datacenter. It grows with the days, not with the snapshots. */
 export type GoodTimes = {
   count: number;
   firstMs: number;
   lastMs: number;
-  /** The longest time between two of them. */
-  gapMs: number;
+  /** They cover all time, oldest first. Their gaps are only those between two of the snapshots. */
+  stretches: Stretch[];
   /** The UTC days that have one, counted from 1970, in order. */
   days: number[];
 };
 
-export const noGoodTimes = (): GoodTimes => ({
+/** @param changesMs when the RPO changed, oldest first */
+export const noGoodTimes = (changesMs: readonly number[] = []): GoodTimes => ({
   count: 0,
   firstMs: Number.POSITIVE_INFINITY,
   lastMs: Number.NEGATIVE_INFINITY,
-  gapMs: 0,
+  stretches: [Number.NEGATIVE_INFINITY, ...changesMs].map((fromMs, at) => ({
+    fromMs,
+    untilMs: changesMs[at] ?? Number.POSITIVE_INFINITY,
+    gapMs: 0,
+  })),
   days: [],
 });
 
 const dayOf = (ms: number): number => Math.floor(ms / dayMs);
 const dayText = (day: number): string => new Date(day * dayMs).toISOString().slice(0, 10);
 
+/** A gap that spans a change counts on both sides: up to the change, and in full after it. */
+function addGap(stretches: readonly Stretch[], startMs: number, endMs: number): void {
+  for (const stretch of stretches)
+    if (endMs > stretch.fromMs)
+      stretch.gapMs = Math.max(stretch.gapMs, Math.min(endMs, stretch.untilMs) - startMs);
+}
+
 /** Add the oldest first. A time that is out of order, as after a clock was set back, is only counted. */
 export function addGoodTime(times: GoodTimes, ms: number): void {
   times.count += 1;
   if (ms < times.lastMs) return;
   if (times.count === 1) times.firstMs = ms;
-  else times.gapMs = Math.max(times.gapMs, ms - times.lastMs);
+  else addGap(times.stretches, times.lastMs, ms);
   times.lastMs = ms;
   if (times.days.at(-1) !== dayOf(ms)) times.days.push(dayOf(ms));
 }
 
-/** The longest time without a good snapshot between `start` and `end`. */
-export function longestGapMinutes(
-  { count, firstMs, lastMs, gapMs }: GoodTimes,
-  start: Date,
-  end: Date,
-): number {
-  const [startMs, endMs] = [start.getTime(), end.getTime()];
-  const ms = count === 0 ? endMs - startMs : Math.max(firstMs - startMs, gapMs, endMs - lastMs);
-  return Math.round(Math.max(0, ms) / minuteMs);
+/** For each stretch, the longest time without a good snapshot between `start` and `end`. */
+export function longestGapsMinutes(times: GoodTimes, start: Date, end: Date): number[] {
+  const stretches = times.stretches.map((stretch) => ({ ...stretch }));
+  addGap(stretches, start.getTime(), times.count === 0 ? end.getTime() : times.firstMs);
+  if (times.count > 0) addGap(stretches, times.lastMs, end.getTime());
+  return stretches.map(({ gapMs }) => Math.round(gapMs / minuteMs));
 }
 
 /** The UTC days from that of `from` until `end` without a good snapshot, as ranges. Both days are included. */

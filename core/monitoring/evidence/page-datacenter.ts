@@ -11,7 +11,7 @@ export function datacenterPart(one: Datacenter): Markup {
   const rollbacks = restores.filter(({ rollbackOf }) => rollbackOf !== null);
   return html`<h2>${labelOf(one)}</h2>
 ${table(
-  ["RPO", "Schedule", "Retention"],
+  ["RPO now", "Schedule", "Retention"],
   [
     [
       one.objectiveMinutes === null ? "cluster removed" : span(one.objectiveMinutes),
@@ -20,6 +20,18 @@ ${table(
     ],
   ],
 )}
+<h3>RPO in this period</h3>
+${table(
+  ["From", "Until", "RPO", "Longest time without a good snapshot", "Result"],
+  one.objectives.map(({ from, until, minutes, longestGapMinutes, isMet }) => [
+    time(from),
+    time(until),
+    span(minutes),
+    span(longestGapMinutes),
+    isMet ? "met" : html`<span class="bad">missed</span>`,
+  ]),
+)}
+${one.objectiveAssumedUntil === null ? "" : html`<p class="n">No RPO is recorded before ${time(one.objectiveAssumedUntil)}, so the first known one is used.</p>`}
 <h3>Scheduled snapshots</h3>
 ${table(
   [

@@ -3,6 +3,7 @@ import type { Evidence } from "./contract.ts";
 import { labelledExceptions } from "./labels.ts";
 import { html, type Markup } from "./markup.ts";
 import { chainWords, day, lastDay, table, time } from "./page-parts.ts";
+import { standardsPart } from "./page-standards.ts";
 import { isProven, missedObjective } from "./verdict.ts";
 
 type Datacenter = Evidence["datacenters"][number];
@@ -21,9 +22,10 @@ export function summaryPart(found: Evidence): Markup {
 <span class="n">Created on ${time(madeAt)} by ${madeBy} with Snapkeep ${version}.</span></p>
 <p class="verdict ${verdict}"><b>${headline}</b>${sentence}</p>
 ${rows.length === 0 ? "" : html`<h2>Exceptions</h2>${table(["Exception", "Where"], rows)}`}
+${standardsPart(found)}
 <h2>The period in figures</h2>
 ${table(["Figure", "Value"], figuresOf(found))}
-<p class="n">RPOs, schedules and retention rules are shown as of ${day(madeAt)}. An RPO counts as met within a margin of 10%, up to 90 minutes.${gaps.length === 0 ? "" : ` This report has ${countOf(gaps.length, "limitation")}. See “Not covered” below.`}</p>
+<p class="n">Schedules, retention rules and safeguards are shown as of ${day(madeAt)}. Each moment is judged by the RPO that applied then, with a margin of 10%, up to 90 minutes.${gaps.length === 0 ? "" : ` This report has ${countOf(gaps.length, "limitation")}. See “Not covered” below.`}</p>
 </section>`;
 }
 

@@ -7,6 +7,7 @@ import { labelledExceptions, labelOf } from "./labels.ts";
 import { html, type Markup, raw } from "./markup.ts";
 import { datacenterPart, deletedTable } from "./page-datacenter.ts";
 import { chainWords, day, lastDay, table, time } from "./page-parts.ts";
+import { notNeededPart } from "./page-standards.ts";
 import { summaryPart } from "./page-summary.ts";
 
 /** The rules that the report supports. Only an auditor can decide about compliance. */
@@ -60,6 +61,7 @@ export async function evidencePage(found: Evidence): Promise<string> {
 ${summaryPart(found)}
 ${gaps.length === 0 ? "" : html`<h2>Not covered</h2><ul>${gaps.map((gap) => html`<li>${gap}</li>`)}</ul>`}
 ${exceptions.length === 0 ? "" : html`<h2>All exceptions</h2>${labelledExceptions(found).map(exceptionPart)}`}
+${notNeededPart(found)}
 ${alertsPart(found)}
 <h2>Related controls</h2>
 <p class="n">These figures are evidence. They don't prove compliance.</p>

@@ -1,3 +1,4 @@
+import { createObjectiveHistory } from "#core/backup/schedules/index.ts";
 import type { ColumnTypes, Database } from "#core/engine/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
@@ -208,6 +209,7 @@ export function createEvidenceStore(db: Database) {
       });
       return found?.takenAt ?? null;
     },
+    objectiveHistory: createObjectiveHistory(db).read,
     schedules: () => prisma.schedule.findMany(),
     retentions: () => prisma.retention.findMany(),
     destinations: () => prisma.destination.findMany({ select: { id: true, name: true } }),

@@ -30,7 +30,8 @@ const causesShown = 10;
 const causesKept = 100;
 const newestShown = 10;
 
-export function createTallies() {
+/** @param changesOf when the RPO of a datacenter changed, by `keyOf` */
+export function createTallies(changesOf: (key: string) => number[] = () => []) {
   const all = new Map<string, Tally>();
   return {
     all: (): Tally[] => [...all.values()],
@@ -38,19 +39,20 @@ export function createTallies() {
     /** Finds or begins the tally of a datacenter. null for uploads that belong to none. */
     of(clusterId: string | null, datacenter: string | null, clusterName: string | null = null): Tally | null {
       if (clusterId === null || datacenter === null) return null;
-      const found = all.get(keyOf({ clusterId, datacenter })) ?? newTally(clusterId, datacenter);
+      const key = keyOf({ clusterId, datacenter });
+      const found = all.get(key) ?? newTally(clusterId, datacenter, changesOf(key));
       found.clusterName ??= clusterName;
-      all.set(keyOf({ clusterId, datacenter }), found);
+      all.set(key, found);
       return found;
     },
   };
 }
 
-const newTally = (clusterId: string, datacenter: string): Tally => ({
+const newTally = (clusterId: string, datacenter: string, changesMs: number[]): Tally => ({
   clusterId,
   datacenter,
   clusterName: null,
-  good: noGoodTimes(),
+  good: noGoodTimes(changesMs),
   checked: 0,
   corrupt: 0,
   runs: { due: 0, done: 0, late: 0, failed: 0, stale: 0, missed: 0, skipped: 0 },

@@ -1,23 +1,13 @@
 import { expect, it } from "vitest";
-import { missedObjective, verdictOf } from "./verdict.ts";
+import { verdictOf } from "./verdict.ts";
 
-it.each([
-  ["a daily snapshot that is a minute late", 1_440, 1_441, false],
-  ["a day of 25 hours", 1_440, 1_501, false],
-  ["a gap beyond the margin", 1_440, 1_531, true],
-  ["a missed hourly run", 60, 120, true],
-])("the report judges %s as the alert does", (_, objectiveMinutes, longestGapMinutes, isMissed) => {
-  const datacenter = { objectiveMinutes, snapshots: { longestGapMinutes } };
-  expect(missedObjective(datacenter as Parameters<typeof missedObjective>[0])).toBe(isMissed);
-});
-
-const snapshots = { good: 24, corrupt: 0, daysWithout: [], longestGapMinutes: 60 };
+const snapshots = { good: 24, corrupt: 0, daysWithout: [] };
 const runs = { failed: 0, stale: 0, missed: 0, skipped: 0 };
 const passed = { state: "passed" };
 const dc1 = { clusterName: "prod", datacenter: "dc1" };
 const healthy = {
   ...dc1,
-  objectiveMinutes: 60,
+  objectives: [{ isMet: true }],
   snapshots,
   runs,
   copies: [],
@@ -54,7 +44,12 @@ it.each<[string, string[], object]>([
   ["a failed partial restore", ["restores"], { partialRestores: [{ outcome: "failed" }] }],
   ["a rollback", ["rollbacks"], restore("succeeded", "r-1")],
   ["no good snapshot", ["no-snapshot"], { snapshots: { ...snapshots, good: 0, daysWithout: [{}] } }],
-  ["a long gap", ["objective"], { snapshots: { ...snapshots, longestGapMinutes: 120 } }],
+  ["a long gap", ["objective"], { objectives: [{ isMet: false }, { isMet: true }] }],
+  [
+    "no known RPO and a day without a snapshot",
+    ["objective"],
+    { objectives: [], snapshots: { ...snapshots, daysWithout: [{}] } },
+  ],
   ["a damaged archive", ["damaged"], { snapshots: { ...snapshots, corrupt: 1 } }],
   ["a damaged copy", ["damaged"], { copies: [{ bad: 1 }] }],
   ["a failed run", ["runs"], { runs: { ...runs, failed: 1 } }],

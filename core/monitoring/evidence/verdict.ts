@@ -1,6 +1,4 @@
-import { minuteMs } from "#core/kernel/durations.ts";
 import { countOf } from "#core/kernel/words.ts";
-import { overdueAfterMs } from "#core/platform/clusters/names.ts";
 import type { Evidence } from "./contract.ts";
 import { type ExceptionKind, exceptionKinds } from "./names.ts";
 
@@ -25,11 +23,9 @@ const inEach =
 /** A datacenter that was removed before the period is only listed for its deletions. */
 const wasCovered = ({ snapshots }: Datacenter): boolean => snapshots.good + snapshots.daysWithout.length > 0;
 
-/** The objective of a removed cluster is unknown. Then a day without a snapshot counts. */
-export const missedObjective = ({ objectiveMinutes, snapshots }: Datacenter): boolean =>
-  objectiveMinutes === null
-    ? snapshots.daysWithout.length > 0
-    : snapshots.longestGapMinutes * minuteMs > overdueAfterMs(objectiveMinutes);
+/** If no RPO is known, a day without a snapshot counts. */
+export const missedObjective = ({ objectives, snapshots }: Datacenter): boolean =>
+  objectives.length === 0 ? snapshots.daysWithout.length > 0 : objectives.some(({ isMet }) => !isMet);
 
 export const isProven = ({ drills, restores }: Datacenter): boolean =>
   drills.some(({ state }) => state === "passed") || restores.some(({ state }) => state === "succeeded");

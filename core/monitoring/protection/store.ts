@@ -11,7 +11,7 @@ import {
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import { notNeeded } from "./contract.ts";
-import { factNames } from "./names.ts";
+import { factLabels, factNames } from "./names.ts";
 
 const byDatacenter = "Snapshot_clusterId_datacenter_takenAt_id_mode_state_archiveBytes_raftIndex_idx";
 const marksKey = "gaps-not-needed";
@@ -25,8 +25,18 @@ export type ProtectionStore = ReturnType<typeof createProtectionStore>;
 
 /** Each function is one query, however many datacenters there are. */
 export function createProtectionStore({ prisma, dialect }: Database) {
+  const readMarks = async (tx: Tx = prisma): Promise<Marks> =>
+    storedMarks.readOr(await readSetting(tx, marksKey), {});
   return {
-    marks: async (tx: Tx = prisma): Promise<Marks> => storedMarks.readOr(await readSetting(tx, marksKey), {}),
+    marks: readMarks,
+    /** The marks of one cluster, with the names that users read. */
+    async notNeededIn(clusterId: string) {
+      const clusterMarks = (await readMarks())[clusterId];
+      return factNames.flatMap((name) => {
+        const mark = clusterMarks?.[name];
+        return mark === undefined ? [] : { safeguard: factLabels[name], ...mark };
+      });
+    },
     putMarks: (all: Marks, tx: Tx) => writeSetting(tx, marksKey, JSON.stringify(all)),
 
     /** The latest runs that have a result, up to a time. A wrong clock may have left later ones. */

@@ -13,6 +13,7 @@ import { otherProxies, readProxies } from "#core/kernel/proxies.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { postJson } from "#core/monitoring/channels/index.ts";
 import { createEvidenceStore } from "#core/monitoring/evidence/index.ts";
+import { createProtectionStore } from "#core/monitoring/protection/index.ts";
 import { createAccessService, readOidcSettings } from "#core/platform/access/index.ts";
 import { createAuditService, systemSubject } from "#core/platform/audit/index.ts";
 import {
@@ -96,6 +97,7 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version, w
     datacenters: createSeenDatacenters(db).read,
     access,
     tokens,
+    notNeededIn: createProtectionStore(db).notNeededIn,
     installedAt: audit.beginsAt,
     verify: audit.verify,
     version,

@@ -1,0 +1,36 @@
+import { z } from "zod";
+import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
+
+const settingKey = "schedules.objectiveHistory";
+const objectiveRecord = z.object({ sinceMs: z.number(), minutes: z.number() });
+export type ObjectiveRecord = z.infer<typeof objectiveRecord>;
+/** By `keyOf`, in the order of writing. Removed datacenters stay, because reports still cover them. */
+export type ObjectiveHistory = Readonly<Record<string, readonly ObjectiveRecord[]>>;
+const storedHistory = storedJson("the history of RPOs", z.record(z.string(), z.array(objectiveRecord)));
+
+/** The RPOs that alerts have used, so that a report can judge the past by them. */
+export function createObjectiveHistory(db: Database) {
+  // Every page reads it, and it rarely changes.
+  let parsed: { text: string | null; history: ObjectiveHistory } = { text: null, history: {} };
+  return {
+    async read(): Promise<ObjectiveHistory> {
+      const text = await readSetting(db.prisma, settingKey);
+      if (text !== parsed.text) parsed = { text, history: storedHistory.readOr(text, {}) };
+      return parsed.history;
+    },
+
+    /** Adds the RPOs that differ from the last record of their datacenter, or are its first. */
+    async extend(history: ObjectiveHistory, current: ReadonlyMap<string, ObjectiveRecord>): Promise<void> {
+      const changed = [...current]
+        .filter(([key, { minutes }]) => history[key]?.at(-1)?.minutes !== minutes)
+        .map(([key, record]) => [key, [...(history[key] ?? []), record]]);
+      if (changed.length > 0)
+        await writeSetting(
+          db.prisma,
+          settingKey,
+          JSON.stringify({ ...history, ...Object.fromEntries(changed) }),
+        );
+    },
+  };
+}

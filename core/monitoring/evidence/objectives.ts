@@ -1,0 +1,43 @@
+import type { ObjectiveRecord } from "#core/backup/schedules/index.ts";
+import { minuteMs } from "#core/kernel/durations.ts";
+import { overdueAfterMs } from "#core/platform/clusters/names.ts";
+import type { Evidence } from "./contract.ts";
+import type { Coverage } from "./coverage.ts";
+
+type Judged = Pick<Evidence["datacenters"][number], "objectives" | "objectiveAssumedUntil">;
+
+/** A new datacenter gets its first record with its first health check, a moment after its cluster was added. */
+const firstCheckMs = 5 * minuteMs;
+
+/** When the RPO changed, oldest first. If the clock was set back, the later record wins. */
+export const changeTimesOf = (records: readonly ObjectiveRecord[]): number[] =>
+  records.map((_, at) => Math.min(...records.slice(at).map(({ sinceMs }) => sinceMs))).slice(1);
+
+/**
+ * Judges each part of a period by the RPO that alerts used then. The time before the first record uses that record.
+ * @param currentMinutes for a datacenter without any record. null: its cluster was removed.
+ */
+export function judgeObjectives(
+  records: readonly ObjectiveRecord[],
+  currentMinutes: number | null,
+  { since, end, gapsMinutes }: Coverage["judged"],
+): Judged {
+  const [sinceMs, endMs] = [since.getTime(), end.getTime()];
+  const changesMs = changeTimesOf(records);
+  const objectives = gapsMinutes.flatMap((longestGapMinutes, at) => {
+    const minutes = records[at]?.minutes ?? currentMinutes;
+    const fromMs = Math.max(sinceMs, changesMs[at - 1] ?? sinceMs);
+    const untilMs = Math.min(endMs, changesMs[at] ?? endMs);
+    if (minutes === null || fromMs >= untilMs) return [];
+    return {
+      from: new Date(fromMs).toISOString(),
+      until: new Date(untilMs).toISOString(),
+      minutes,
+      longestGapMinutes,
+      isMet: longestGapMinutes * minuteMs <= overdueAfterMs(minutes),
+    };
+  });
+  const recordedMs = records[0]?.sinceMs ?? endMs;
+  const isAssumed = objectives.length > 0 && recordedMs > sinceMs + firstCheckMs;
+  return { objectives, objectiveAssumedUntil: isAssumed ? new Date(recordedMs).toISOString() : null };
+}

@@ -1,0 +1,61 @@
+import { groupBy } from "#core/kernel/group-by.ts";
+import { someOf } from "#core/kernel/words.ts";
+import type { Evidence } from "./contract.ts";
+import { labelOf } from "./labels.ts";
+import { html, type Markup } from "./markup.ts";
+import { day, span, table, time } from "./page-parts.ts";
+
+type Row = [what: string, where: string];
+
+/** What lowers or moves the bar that the result is measured against. Equal rows of a fleet are merged. */
+export function standardsPart({ datacenters, notNeeded }: Evidence): Markup | "" {
+  const rows = [...assumedRows(datacenters), ...changeRows(datacenters), ...notNeededRows(notNeeded)];
+  return rows.length === 0 ? "" : html`<h2>RPOs and safeguards</h2>${table(["Note", "Where"], rows)}`;
+}
+
+function assumedRows(datacenters: Evidence["datacenters"]): Row[] {
+  const assumed = datacenters.flatMap(({ objectiveAssumedUntil: until, ...dc }) =>
+    until === null ? [] : { until, label: labelOf(dc) },
+  );
+  return [...groupBy(assumed, ({ until }) => day(until))].map(([until, group]) => [
+    `No RPO is recorded before ${until}. The time until then is judged by the first known RPO.`,
+    someOf(group.map(({ label }) => label)),
+  ]);
+}
+
+function changeRows(datacenters: Evidence["datacenters"]): Row[] {
+  const changes = datacenters.flatMap(({ objectives, ...dc }) =>
+    objectives.flatMap(({ from, minutes }, position) => {
+      const before = objectives[position - 1]?.minutes ?? minutes;
+      const text = `The RPO changed from ${span(before)} to ${span(minutes)} on ${day(from)}.`;
+      return before === minutes ? [] : { from, text, label: `${labelOf(dc)} at ${time(from).slice(-5)}` };
+    }),
+  );
+  changes.sort((a, b) => a.from.localeCompare(b.from));
+  return [...groupBy(changes, ({ text }) => text)].map(([text, group]) => [
+    text,
+    someOf(group.map(({ label }) => label)),
+  ]);
+}
+
+const notNeededRows = (marks: Evidence["notNeeded"]): Row[] =>
+  [...groupBy(marks, ({ safeguard }) => safeguard)].map(([safeguard, group]) => [
+    `Marked as not needed: ${safeguard}`,
+    someOf(group.map(({ clusterName, at }) => `${clusterName} since ${day(at)}`)),
+  ]);
+
+/** The first page has no room for the reasons. */
+export function notNeededPart({ notNeeded }: Evidence): Markup | "" {
+  if (notNeeded.length === 0) return "";
+  return html`<h2>Safeguards marked as not needed</h2>
+${table(
+  ["Cluster", "Safeguard", "Since", "By", "Reason"],
+  notNeeded.map(({ clusterName, safeguard, at, byName, reason }) => [
+    clusterName,
+    safeguard,
+    time(at),
+    byName,
+    reason,
+  ]),
+)}`;
+}
