@@ -78,6 +78,7 @@ export function inputsFor(world: ClusterWorld, userId = "u-nobody"): Inputs {
     "datacenters.list": {},
     "datacenters.get": dc,
     "datacenters.check": dc,
+    "datacenters.neededSnapshots": { snapshotId },
     "datacenters.dismissOffer": { ...dc, snapshotId },
     "datacenters.timeline": dc,
     "datacenters.pick": { ...dc, snapshotId },

@@ -70,6 +70,7 @@ export const operationTable: Record<OperationName, Line> = {
   "datacenters.list": ["none", "datacenter.read", all, "somewhere"],
   "datacenters.get": ["none", "datacenter.read", all, "target"],
   "datacenters.check": ["none", "datacenter.read", all, "target", "answer"],
+  "datacenters.neededSnapshots": ["none", "snapshot.list", all, "somewhere"],
   "datacenters.dismissOffer": ["change", "snapshot.dismiss", restorer, "target"],
   "datacenters.timeline": ["none", "datacenter.read", all, "target", "contents"],
   "datacenters.pick": ["none", "datacenter.read", all, "target", "contents"],

@@ -1,6 +1,7 @@
 import { apiListQuery, apiPath, apiQuery } from "#app/_client/api-query.ts";
 import type { WhyKept } from "#core/backup/retention/contract.ts";
 import type { ChartsInput, Measure, SnapshotTrends } from "#core/backup/snapshots/contract.ts";
+import type { NeededSnapshots } from "#core/monitoring/datacenters/contract.ts";
 import type { Activity } from "#core/platform/audit/contract.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
 
@@ -11,6 +12,10 @@ export const activityQuery = (id: string) =>
 /** The reason why a snapshot is kept, and until when. */
 export const whyKeptQuery = (id: string) =>
   apiQuery<WhyKept>("retention", apiPath`/snapshots/${id}/retention`, { every: false });
+
+/** Which of these snapshots an open loss or an offer needs. */
+export const neededQuery = (snapshotId: string) =>
+  apiQuery<NeededSnapshots>("verdicts", "/needed-snapshots", { input: { snapshotId }, every: false });
 
 /** Whether a file is from the datacenter of its label. */
 export const originQuery = (id: string) =>

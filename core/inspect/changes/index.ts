@@ -1,6 +1,7 @@
 export { createCountStore, storedCounts } from "./count-store.ts";
 export { createGrowth, type Growth } from "./growth.ts";
 export { jumpOf, type SizeChange } from "./growth-rule.ts";
+export { createEarlierSnapshots } from "./losses/earlier-snapshots.ts";
 export { createLossHolds } from "./losses/holds.ts";
 export { type IndexDeps, openIndex } from "./losses/inventory.ts";
 export {

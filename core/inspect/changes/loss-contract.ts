@@ -38,6 +38,10 @@ export const missingPart = z.object({
 });
 export type MissingPart = z.infer<typeof missingPart>;
 
+/** `parts`: how many of a loss's records it has, by type. */
+const earlierSnapshot = heldBy.extend({ parts: z.array(missingPart.pick({ kind: true, count: true })) });
+export type EarlierSnapshot = z.infer<typeof earlierSnapshot>;
+
 /** The records that one accident removed, as far as they are still missing. */
 export const loss = z.object({
   id: z.string(),
@@ -61,6 +65,11 @@ export const loss = z.object({
   snapshot: heldBy,
   /** False if that snapshot was deleted or is damaged. */
   isRestorable: z.boolean(),
+  earlierSnapshot: earlierSnapshot
+    .describe(
+      "Only if isRestorable is false: the latest earlier good snapshot with some of the records. Its values may be older.",
+    )
+    .optional(),
   /** The selections of all parts. With `snapshot`, they are the input of a partial restore's plan. */
   selections: z.array(missingSelection),
   /** When Snapkeep first saw that they are missing. */

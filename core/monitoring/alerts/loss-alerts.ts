@@ -6,7 +6,7 @@ import {
   lossKeptMs,
   missingWords,
   originalPartsOf,
-  type StoredLoss,
+  type ShownLoss,
 } from "#core/inspect/changes/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { keyOf } from "#core/kernel/scope.ts";
@@ -69,11 +69,9 @@ export const afterLoss: OutcomeRule = async (alert, known) => {
   };
 };
 
-type AlertedLoss = StoredLoss & { isRestorable: boolean };
-
 const noSnapshotText = "The last snapshot with these records was deleted or is damaged.";
 
-async function endWords(loss: AlertedLoss, known: ConditionContext): Promise<string> {
+async function endWords(loss: ShownLoss, known: ConditionContext): Promise<string> {
   // An unreadable plan must not keep the alert open.
   if (await wasRestored(loss, known).catch(() => false)) return "The records are back.";
   const { snapshotAt, isRestorable, parts } = loss;
@@ -87,14 +85,16 @@ async function endWords(loss: AlertedLoss, known: ConditionContext): Promise<str
     : `The names exist again, but their values weren't compared. ${oldValues}`;
 }
 
-function lastingWords(loss: AlertedLoss): string {
+function lastingWords(loss: ShownLoss): string {
   const why = isNotice(loss.currentLevel)
     ? "The remaining loss doesn't need an alert"
     : "This alert closes after three days";
   return `${why}, but the datacenter is still missing ${missingWords(loss)}. ${holdWords(loss)}`;
 }
 
-function holdWords({ snapshotAt, isRestorable, level, grewAt }: AlertedLoss): string {
+function holdWords({ snapshotAt, isRestorable, earlierSnapshot, level, grewAt }: ShownLoss): string {
+  if (earlierSnapshot !== undefined)
+    return `${noSnapshotText} The earlier ${utc(earlierSnapshot.takenAt)} snapshot has some or all of them, but its values may be older.`;
   if (snapshotAt === null || !isRestorable) return noSnapshotText;
   const until =
     level === "critical"
@@ -103,7 +103,7 @@ function holdWords({ snapshotAt, isRestorable, level, grewAt }: AlertedLoss): st
   return `The ${utc(snapshotAt.toISOString())} snapshot is the last one with these records. Snapkeep keeps it until ${until}.`;
 }
 
-function detailOf(loss: AlertedLoss): string {
+function detailOf(loss: ShownLoss): string {
   const seen = utc(loss.startedAt.toISOString());
   const saved = loss.snapshotAt && utc(loss.snapshotAt.toISOString());
   const when =

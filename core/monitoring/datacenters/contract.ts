@@ -108,3 +108,13 @@ export const datacenterPage = datacenterRow.extend({
   offer: outageOffer.nullable(),
 });
 export type DatacenterPage = z.infer<typeof datacenterPage>;
+
+export const neededSnapshotsInput = z.object({
+  /** Commas separate several. */
+  snapshotId: z.string().max(1_000),
+});
+export const neededSnapshots = z.object({
+  /** `text`: why it is needed. `blocksDeletion`: the loss is critical. */
+  rows: z.array(z.object({ snapshotId: z.string(), text: z.string(), blocksDeletion: z.boolean() })),
+});
+export type NeededSnapshots = z.infer<typeof neededSnapshots>;

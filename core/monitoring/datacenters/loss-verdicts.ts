@@ -8,6 +8,13 @@ import { say } from "./phrase.ts";
 import { leadingLoss, recentLosses, type Situation } from "./situation.ts";
 import { type Rule, type RuleResult, time } from "./verdict-rule.ts";
 
+function goneWords({ earlierSnapshot, count }: Loss, all: Situation): string {
+  if (earlierSnapshot === undefined) return "The last snapshot with these records was deleted or is damaged.";
+  const { parts, takenAt } = earlierSnapshot;
+  const share = parts.reduce((sum, part) => sum + part.count, 0) < count ? "some of them" : "them";
+  return `The last snapshot with these records was deleted or is damaged, but the ${time(takenAt, all)} snapshot has ${share}, possibly with older values.`;
+}
+
 function lossFound(loss: Loss, all: Situation): Omit<RuleResult, "tone"> {
   const what = lossWords(loss.parts);
   const seenMs = all.nowMs - Date.parse(loss.firstSeenAt);
@@ -23,7 +30,7 @@ function lossFound(loss: Loss, all: Situation): Omit<RuleResult, "tone"> {
       agentAdvice(loss),
       loss.isRestorable
         ? `${subject} in the ${time(loss.snapshot.takenAt, all)} snapshot.`
-        : "The last snapshot with these records was deleted or is damaged.",
+        : goneWords(loss, all),
       `Detected ${seenMs < minuteMs ? "less than a minute" : ageWords(seenMs)} ago.`,
     ],
     otherProblems: others.some(({ leads }) => leads)

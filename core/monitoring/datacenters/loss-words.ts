@@ -43,16 +43,22 @@ export function agentAdvice({ parts }: Loss): string {
   return `Register the ${lossWords(theirs)} again through their agents, because a restore won't help.`;
 }
 
+/** The snapshot that users get for a loss: its own, or else an earlier one. */
+export const offeredSnapshotOf = (loss: Loss): Loss["snapshot"] | undefined =>
+  loss.isRestorable ? loss.snapshot : loss.earlierSnapshot;
+
 /** The smallest restore that helps comes first. Only a full one writes the nodes and services that have no agent. */
-export function restoreActions({
-  parts,
-  selections,
-  count,
-  isRestorable,
-  snapshot: { snapshotId },
-}: Loss): DatacenterAction[] {
-  if (!isRestorable) return [];
-  const planned = parts.filter((part) => part.selections.length > 0);
+export function restoreActions(loss: Loss): DatacenterAction[] {
+  const snapshotId = offeredSnapshotOf(loss)?.snapshotId;
+  if (snapshotId === undefined) return [];
+  const { count, earlierSnapshot } = loss;
+  const parts = loss.parts.filter(
+    (part) => earlierSnapshot?.parts.some(({ kind }) => kind === part.kind) ?? true,
+  );
+  const selections = parts.flatMap((part) => part.selections);
+  const selected = parts.filter((part) => part.selections.length > 0);
+  const planned =
+    earlierSnapshot?.parts.filter((part) => selected.some(({ kind }) => kind === part.kind)) ?? selected;
   const needsFull = parts.some((part) => part.selections.length === 0 && !part.isOfAgents);
   const full = needsFull ? [restoreAll(snapshotId)] : [];
   if (selections.length === 0) return full;

@@ -15,6 +15,8 @@ import {
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import {
   datacenterPage,
+  neededSnapshots,
+  neededSnapshotsInput,
   pickedSnapshot,
   pickInput,
   timeline,
@@ -96,6 +98,16 @@ function pageOperations({ datacenters, outages, clusters }: Deps) {
       output: timeline,
       ...one,
       run: ({ caller }, input) => datacenters.timeline(viewerOf(caller), input),
+    }),
+    "datacenters.neededSnapshots": operation({
+      api: ["GET /needed-snapshots", "List which of the given snapshots an open loss or an offer needs"],
+      input: neededSnapshotsInput,
+      output: neededSnapshots,
+      ...reading,
+      auditAction: "snapshot.list",
+      target: () => ({ kind: "snapshot", id: null, label: "snapshots" }),
+      run: ({ reach }, { snapshotId }) =>
+        datacenters.neededSnapshots(snapshotId.match(/[\w-]+/g) ?? [], reach),
     }),
     "datacenters.pick": operation({
       api: [`GET ${path}/snapshots/{snapshotId}`, "Get what a restore of a snapshot would add and revert"],

@@ -6,6 +6,8 @@ import { suggestedOf } from "#core/restore/full/choice/index.ts";
 import type { DatacenterPage, DatacenterRow, pickInput, timelineInput, VerdictKind } from "./contract.ts";
 import { fleetOf } from "./fleet.ts";
 import { createKeyTimeline } from "./key-timeline.ts";
+import { offeredSnapshotOf } from "./loss-words.ts";
+import { createNeededSnapshots } from "./needed-snapshots.ts";
 import { nowOf } from "./now.ts";
 import { createPick } from "./pick.ts";
 import { connectAndRestore, rebuildOf } from "./rebuilt.ts";
@@ -19,6 +21,7 @@ import { verdictOf } from "./verdict.ts";
 export type DatacenterService = ReturnType<typeof createDatacenterService>;
 type Deps = SituationDeps &
   Parameters<typeof createServerBuilds>[0] &
+  Parameters<typeof createNeededSnapshots>[0] &
   Parameters<typeof createTimeline>[0] &
   Parameters<typeof createKeyTimeline>[0] &
   Parameters<typeof createPick>[0] & { losses: Pick<Losses, "watch"> };
@@ -33,8 +36,9 @@ function rowOf(situation: FullSituation): DatacenterRow {
 function pageOf(situation: FullSituation, serverBuild: string | null): DatacenterPage {
   const { live, toRestore, newerStale = null, offer = null } = situation;
   const loss = leadingLoss(live);
-  const isLossLater = loss?.isRestorable && loss.snapshot.takenAt > (offer?.takenAt ?? "");
-  const needed = rebuildOf(situation)?.snapshot ?? (isLossLater ? loss.snapshot : offer);
+  const ofLoss = loss && offeredSnapshotOf(loss);
+  const isLossLater = ofLoss !== undefined && ofLoss.takenAt > (offer?.takenAt ?? "");
+  const needed = rebuildOf(situation)?.snapshot ?? (isLossLater ? ofLoss : offer);
   const pickedId = needed?.snapshotId ?? (toRestore && suggestedOf(toRestore).id);
   const steps = stepsOf(situation, connectAndRestore(situation));
   const now = nowOf(situation, serverBuild);
@@ -70,6 +74,7 @@ export function createDatacenterService(deps: Deps) {
       if (key !== "") return keyTimeline(input, key);
       return timeline(input, await situations.suggested(input), (await situations.labels(viewer))(input));
     },
+    neededSnapshots: createNeededSnapshots(deps),
     pick: async (input: z.output<typeof pickInput>) => pick(input, await situations.lastGood(input)),
   };
 }

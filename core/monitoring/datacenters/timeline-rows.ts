@@ -7,7 +7,7 @@ import { utcShort } from "#core/kernel/time-words.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
 import { parseFacts, parseSelections, selectionNames } from "#core/restore/partial/index.ts";
 import type { TimelineRow } from "./contract.ts";
-import { agentAdvice, intendedAction, lossPhrase, removedByMs } from "./loss-words.ts";
+import { agentAdvice, intendedAction, lossPhrase, offeredSnapshotOf, removedByMs } from "./loss-words.ts";
 import { named, say, sentences, withoutStop } from "./phrase.ts";
 import type { AlertEntry, DrillEntry, PartialRestoreEntry, RestoreEntry, SnapshotEntry } from "./store.ts";
 
@@ -97,7 +97,7 @@ export function lossRow(loss: Loss): TimelineRow {
     id: loss.id,
     kind: "loss",
     title: say(lossPhrase(loss.original ?? loss), isSingular(loss) ? " was deleted" : " were deleted"),
-    snapshotId: loss.isRestorable ? loss.snapshot.snapshotId : null,
+    snapshotId: offeredSnapshotOf(loss)?.snapshotId ?? null,
     action: intendedAction(loss),
     at: new Date(removedByMs(loss)),
     tone:

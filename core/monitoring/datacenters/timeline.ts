@@ -155,7 +155,11 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
     const shown = new Set([
       ...lostWrites.map(({ snapshotId }) => snapshotId),
       now.latest?.id,
-      ...now.losses.flatMap((one) => [one.snapshot.snapshotId, one.missingIn?.snapshotId]),
+      ...now.losses.flatMap((one) => [
+        one.snapshot.snapshotId,
+        one.earlierSnapshot?.snapshotId,
+        one.missingIn?.snapshotId,
+      ]),
       ...uncompared.flatMap(({ id, beforeId }) => [id, beforeId]),
     ]);
     const unusual = [...next, ...changes].flatMap((change) => {

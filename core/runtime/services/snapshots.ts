@@ -2,6 +2,7 @@ import { createObjectives } from "#core/backup/schedules/index.ts";
 import { createSnapshotService } from "#core/backup/snapshots/index.ts";
 import {
   createCountStore,
+  createEarlierSnapshots,
   createLossHolds,
   createLossReports,
   createUsualCounts,
@@ -55,7 +56,9 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     findOtherWriter(health, await snapshots.get(id).catch(nullIfExpected)),
   );
   const contents = createContentsService({ ...deps, snapshots });
-  const lossReports = createLossReports({ ...deps, store: stores.lossRows, datacenters: health.lastKnown });
+  const findEarlierSnapshots = createEarlierSnapshots({ ...deps, store: stores.lossRows, contents });
+  const lossDeps = { ...deps, store: stores.lossRows, findEarlierSnapshots };
+  const lossReports = createLossReports({ ...lossDeps, datacenters: health.lastKnown });
   const usualCounts = createUsualCounts({
     contents,
     snapshots,
@@ -63,7 +66,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     losses: stores.lossRows,
     ownWrites: ownWrites.between,
   });
-  const { read: readLossHolds, whyNeeded } = createLossHolds({ ...deps, store: stores.lossRows });
+  const { read: readLossHolds, whyNeeded } = createLossHolds(lossDeps);
   snapshots.addChangeGuard(whyNeeded);
   const restoringDatacenters = () => findRestoringDatacenters(stores);
   return {
@@ -76,6 +79,8 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     snapshots,
     contents,
     usualCounts,
+    findEarlierSnapshots,
+    whyLossNeeds: whyNeeded,
     lossHolds: withOutageHolds(readLossHolds, { ...deps, store: stores.outageRows }),
     restoringDatacenters,
   };

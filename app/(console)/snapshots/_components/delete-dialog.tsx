@@ -17,8 +17,10 @@ import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { allOf, countOf } from "#core/kernel/words.ts";
 import { totalBytes } from "../_lib/selection-words.ts";
 import { type Copies, useCopies } from "../_lib/use-copies.ts";
+import { useNeeds } from "../_lib/use-needs.ts";
 import { deleteSnapshot } from "../actions.ts";
 import classes from "./delete-dialog.module.css";
+import { NeededNotes } from "./needed-notes.tsx";
 
 type Row = Pick<
   SnapshotRow,
@@ -34,11 +36,16 @@ type Row = Pick<
 >;
 type Props = { rows: readonly Row[]; onClose: () => void; onDeleted: () => void };
 
-/** Lists the snapshots to delete and says what stays: pinned snapshots, and copies in destinations. */
+/** Lists the snapshots to delete and says which are still needed, and what stays. */
 export function DeleteDialog({ rows, onClose, onDeleted }: Props) {
   const times = useTimes();
-  const going = rows.filter((row) => !row.pinned);
-  const staying = rows.length - going.length;
+  const unpinned = rows.filter((row) => !row.pinned);
+  const staying = rows.length - unpinned.length;
+  const needs = useNeeds(unpinned.map(({ id }) => id));
+  const going = unpinned.filter(
+    ({ id }) => !needs.rows.some((need) => need.snapshotId === id && need.blocksDeletion),
+  );
+  const names = new Map(rows.map((row) => [row.id, exactName(row, times)]));
   const copies = useCopies(going.map(({ id }) => id));
   const isFinal = copies.isComplete && copies.rows.length === 0;
   const remove = useAction(async () => {
@@ -59,21 +66,25 @@ export function DeleteDialog({ rows, onClose, onDeleted }: Props) {
       onAct={remove.mutate}
       blocked={
         going.length === 0
-          ? "Pinned snapshots can't be deleted"
-          : copies.isLoading
-            ? "Checking for copies…"
+          ? `${unpinned.length === 0 ? "Pinned snapshots" : "Snapshots of a critical loss"} can't be deleted`
+          : copies.isLoading || needs.isLoading
+            ? "Checking for copies and losses…"
             : null
       }
     >
-      <p>
-        {archiveWords(going, isFinal)} Audit log entries are kept.{isFinal && " This can't be undone."}
-      </p>
+      <NeededNotes needs={needs} nameOf={(id) => names.get(id) ?? id} />
+      {going.length > 0 && (
+        <p>
+          {archiveWords(going, isFinal)} Audit log entries are kept.{isFinal && " This can't be undone."}
+        </p>
+      )}
       <CopiesNote copies={copies} />
       <ul className={`lines ${classes.list}`} aria-label="Snapshots to delete">
         {rows.map((row) => (
           <Item
             key={row.id}
             row={row}
+            stays={!going.includes(row)}
             copyCount={copies.rows.filter(({ snapshotId }) => snapshotId === row.id).length}
           />
         ))}
@@ -112,11 +123,11 @@ function CopiesNote({ copies: { rows, isLoading, isComplete } }: { copies: Copie
   );
 }
 
-function Item({ row, copyCount }: { row: Row; copyCount: number }) {
+function Item({ row, stays, copyCount }: { row: Row; stays: boolean; copyCount: number }) {
   const times = useTimes();
   const size = row.archiveBytes === null ? "no archive" : formatBytes(row.archiveBytes);
   return (
-    <li data-stays={row.pinned || undefined}>
+    <li data-stays={stays || undefined}>
       <StateText state={snapshotState(row)} />
       <span className="grow">
         <span className="med">{exactName(row, times)}</span>
@@ -127,7 +138,7 @@ function Item({ row, copyCount }: { row: Row; copyCount: number }) {
           {countOf(copyCount, "copy", "copies")}
         </Link>
       )}
-      <span className="t3 fs12 tn nowrap">{row.pinned ? "pinned, kept" : size}</span>
+      <span className="t3 fs12 tn nowrap">{stays ? `${row.pinned ? "pinned" : "needed"}, kept` : size}</span>
     </li>
   );
 }

@@ -1,18 +1,17 @@
 import { useQueries } from "@tanstack/react-query";
 import { copiesQuery } from "#app/_client/copy-queries.ts";
 import type { CopyPage } from "#core/backup/destinations/contract.ts";
+import { toIdBatches } from "./id-batches.ts";
 
 export type Copies = { rows: CopyPage["rows"]; isLoading: boolean; isComplete: boolean };
 
-const snapshotsPerRequest = 20;
-
 /** The copies of these snapshots that are in a destination, or are being written. A damaged copy has the secrets, too. */
 export function useCopies(snapshotIds: readonly string[]): Copies {
-  const batches = Array.from({ length: Math.ceil(snapshotIds.length / snapshotsPerRequest) }, (_, at) =>
-    snapshotIds.slice(at * snapshotsPerRequest, (at + 1) * snapshotsPerRequest),
-  );
   const pages = useQueries({
-    queries: batches.map((ids) => ({ ...copiesQuery({ snapshotId: ids.join(), limit: 200 }), gcTime: 0 })),
+    queries: toIdBatches(snapshotIds).map((snapshotId) => ({
+      ...copiesQuery({ snapshotId, limit: 200 }),
+      gcTime: 0,
+    })),
   });
   return {
     rows: pages

@@ -117,7 +117,11 @@ it.each<[string, boolean, LossChange]>([
   ["is of a removed cluster", false, { clusterId: "c-removed" }],
 ])("a loss that %s keeps users from deleting a snapshot: %s", async (_, isNeeded, change) => {
   await addLoss(change);
-  const holds = createLossHolds({ ...fixture.services, store: createLossStore(fixture.db) });
+  const holds = createLossHolds({
+    ...fixture.services,
+    store: createLossStore(fixture.db),
+    findEarlierSnapshots: async () => new Map(),
+  });
   expect((await holds.whyNeeded("s-1")) !== null).toBe(isNeeded);
 });
 

@@ -5,6 +5,7 @@ import type { TimeCursor } from "#core/kernel/time-pages.ts";
 import type { ClusterView, RemovalFacts } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { LiveCheck, LiveState, Loss } from "../contract.ts";
+import type { FindEarlierSnapshots } from "./earlier-snapshots.ts";
 import { isLarge, type StoredLoss } from "./loss.ts";
 import type { LossFilter, LossPeriod, LossStore, StoredCheck } from "./store.ts";
 import { goodSnapshotOf, type ShownLoss, toLosses } from "./views.ts";
@@ -16,6 +17,7 @@ export type ReportDeps = {
   clusters: Pick<ClusterService, "get" | "list">;
   /** All known datacenters. */
   datacenters: () => readonly Datacenter[] | Promise<readonly Datacenter[]>;
+  findEarlierSnapshots: FindEarlierSnapshots;
   clock: Clock;
 };
 
@@ -27,7 +29,7 @@ export type LossState = LiveState & { large: LargeLoss | null };
 const unchecked = { checkedAt: null, keys: null, problem: null, notChecked: [] };
 
 /** Reads what is missing from the database, so that the server and the command line give the same answer. */
-export function createLossReports({ store, clusters, datacenters, clock }: ReportDeps) {
+export function createLossReports({ store, clusters, datacenters, findEarlierSnapshots, clock }: ReportDeps) {
   function checkOf(check: StoredCheck | null, { liveCheck }: ClusterView): LiveCheck {
     if (!liveCheck) return { ...unchecked, state: "off" };
     if (check === null || check.state === "off") return { ...unchecked, state: "waiting" };
@@ -39,6 +41,12 @@ export function createLossReports({ store, clusters, datacenters, clock }: Repor
   async function shown(losses: readonly StoredLoss[]): Promise<ShownLoss[]> {
     const isRestorable = await store.restorable(losses);
     return losses.map((loss) => ({ ...loss, isRestorable: isRestorable(loss) }));
+  }
+
+  async function openLosses(...query: Parameters<LossStore["open"]>): Promise<ShownLoss[]> {
+    const losses = await shown(await store.open(...query));
+    const findings = await findEarlierSnapshots(losses.filter(({ isRestorable }) => !isRestorable));
+    return losses.map((loss) => ({ ...loss, earlierSnapshot: findings.get(loss.id)?.snapshot ?? undefined }));
   }
 
   function toState(
@@ -55,14 +63,14 @@ export function createLossReports({ store, clusters, datacenters, clock }: Repor
   return {
     async of(dc: Datacenter): Promise<LossState> {
       const check = checkOf(await store.check(dc), await clusters.get(dc.clusterId));
-      return toState(dc, check, await shown(await store.open(dc)));
+      return toState(dc, check, await openLosses(dc));
     },
 
     /** @param least leaves out small losses with `notice`. A fleet can have thousands of them. */
     async all(least: "small" | "notice" = "small"): Promise<LossState[]> {
       const known = new Map((await clusters.list()).map((cluster) => [cluster.id, cluster]));
       const checks = await store.checks();
-      const open = groupBy(await shown(await store.open({}, least)), keyOf);
+      const open = groupBy(await openLosses({}, least), keyOf);
       return (await datacenters()).flatMap((dc) => {
         const cluster = known.get(dc.clusterId);
         if (cluster === undefined) return [];
@@ -78,7 +86,7 @@ export function createLossReports({ store, clusters, datacenters, clock }: Repor
     urgentIn: (dc: Datacenter) => store.urgent(new Date(0), dc),
 
     /** The open losses that can have an alert. */
-    alerting: async (): Promise<ShownLoss[]> => shown(await store.open({}, "notice")),
+    alerting: (): Promise<ShownLoss[]> => openLosses({}, "notice"),
     async ofAlert(key: string): Promise<ShownLoss | null> {
       const loss = await store.ofAlert(key);
       return loss && ((await shown([loss]))[0] ?? null);

@@ -103,6 +103,9 @@ export function createSearchStore({ prisma }: Database) {
         take: betweenMax,
         select,
       }),
+    /** All snapshots that Snapkeep took of a datacenter, newest first. */
+    allTaken: (dc: Datacenter) =>
+      prisma.snapshot.findMany({ where: { ...at(dc), ...taken }, orderBy: { takenAt: "desc" }, select }),
     /** A snapshot of any origin, if its archive is good. */
     async good(id: string): Promise<Taken | null> {
       const row = await prisma.snapshot.findFirst({ where: { id, ...good }, select });

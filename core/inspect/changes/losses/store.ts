@@ -10,6 +10,7 @@ import { storedCounts } from "../count-store.ts";
 import { type LossLevel, lossLevels } from "../names.ts";
 import type { LossRecord } from "../store.ts";
 import { createAgesStore } from "./ages-store.ts";
+import { createEarlierStore } from "./earlier-store.ts";
 import { aclIdsIn, withAclIds } from "./intended-acls.ts";
 import { endedAt, type Followed, originalPartsOf, rankOf, type StoredLoss } from "./loss.ts";
 import { countOfParts } from "./lost-counts.ts";
@@ -115,6 +116,7 @@ export function createLossStore(db: Database) {
   return {
     ...createSearchStore(db),
     ages: createAgesStore(db),
+    earlierOffers: createEarlierStore(db),
     transaction,
     /** Newest first, like all lists. */
     async open(filter: LossFilter = {}, least: LossLevel = "small") {

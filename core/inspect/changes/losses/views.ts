@@ -4,7 +4,7 @@ import { countOfParts } from "./lost-counts.ts";
 import { commonFolder } from "./missing-parts.ts";
 
 /** `isRestorable`: whether its snapshot is good. */
-export type ShownLoss = StoredLoss & { isRestorable: boolean };
+export type ShownLoss = StoredLoss & Pick<Loss, "isRestorable" | "earlierSnapshot">;
 
 type LossSelection = MissingPart["selections"][number];
 
@@ -61,6 +61,7 @@ function toLoss(loss: ShownLoss, nowMs: number): Loss | null {
     }),
     snapshot,
     isRestorable: loss.isRestorable,
+    ...(loss.earlierSnapshot && { earlierSnapshot: loss.earlierSnapshot }),
     selections: parts.flatMap(({ selections }) => selections),
     firstSeenAt: startedAt.toISOString(),
     missingIn: heldBy(loss.missingInId, loss.missingInAt),

@@ -30,20 +30,26 @@ export async function offersOf(
   return offers;
 }
 
-/** Makes retention also keep the snapshots that an outage offers, or may offer once it has ended. */
+/** The snapshots that an outage offers, or may offer once it has ended. */
+export async function heldByOutages(deps: OfferDeps, scope?: Scope): Promise<Set<string | undefined>> {
+  const outages = await deps.store.list(
+    scope && { clusterId: scope.clusterId ?? "", datacenter: scope.datacenter ?? "" },
+  );
+  const heldIds = new Set<string | undefined>(
+    (await offersOf(deps, outages)).map(({ snapshotId }) => snapshotId),
+  );
+  for (const outage of outages.filter(isOpen)) {
+    const snapshots = await deps.store.snapshotsOf(outage);
+    heldIds.add(snapshots.good?.id).add(newerStaleOf(snapshots)?.id);
+  }
+  return heldIds;
+}
+
+/** Makes retention keep those, too. */
 export const withOutageHolds =
   (readLossHolds: ReadHolds, deps: OfferDeps): ReadHolds =>
   async (scope) => {
-    const outages = await deps.store.list(
-      scope && { clusterId: scope.clusterId ?? "", datacenter: scope.datacenter ?? "" },
-    );
-    const heldIds = new Set<string | undefined>(
-      (await offersOf(deps, outages)).map(({ snapshotId }) => snapshotId),
-    );
-    for (const outage of outages.filter(isOpen)) {
-      const snapshots = await deps.store.snapshotsOf(outage);
-      heldIds.add(snapshots.good?.id).add(newerStaleOf(snapshots)?.id);
-    }
+    const heldIds = await heldByOutages(deps, scope);
     const lossHoldOf = await readLossHolds(scope);
     return (dc, snapshot) => {
       const hold = lossHoldOf(dc, snapshot);

@@ -12,7 +12,7 @@ import { troubleOf } from "#core/platform/clusters/names.ts";
 import { type Quorum, survivorsOf } from "../quorum.ts";
 import { readQuorum } from "../read-quorum.ts";
 import type { Situation } from "../situation.ts";
-import { offersOf } from "./offers.ts";
+import { heldByOutages, offersOf } from "./offers.ts";
 import { possibleCauses, proofText } from "./proofs.ts";
 import { isOpen, type Outage } from "./store.ts";
 import { createOutageTracker, type TrackerDeps } from "./tracker.ts";
@@ -133,6 +133,7 @@ export function createOutages(deps: Deps) {
       await judgeHistory(deps, dc, snapshotId, tracker.prove);
     },
     offers: async (): Promise<AlertOffer[]> => offersForAlerts(await store.list()),
+    heldIn: (dc: Datacenter) => heldByOutages(deps, dc),
     async aftermathOf(dc: Datacenter, since: Date): Promise<Aftermath> {
       await tracker.update();
       // An alert can begin a little after its outage.

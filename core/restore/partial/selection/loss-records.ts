@@ -63,6 +63,8 @@ const matchAllOrNone = (answer: boolean, ...notes: string[]): LossRecords => ({
 export const allRecords = matchAllOrNone(true);
 
 const endedNote = "This loss has ended, because its records are back or a user has marked it as intended.";
+const olderNote =
+  "This isn't the last snapshot before the loss, so its values may be older than the deleted ones.";
 const inexactNote =
   "Snapkeep doesn't know the exact records of this loss, so the plan includes everything that is missing in the selection. Check that none of it was deleted on purpose.";
 
@@ -98,7 +100,10 @@ function toLossRecords(loss: StoredLossRecords, snapshotId: string): LossRecords
     keysToFind: loss.snapshotId === snapshotId ? 0 : keys.size(),
     hasIssuedTokens: missing.shortfalls.some(({ kind }) => kind === "acl-token"),
     intendedAclIds,
-    notes: loss.backCount > 0 ? [backNote(loss.backCount)] : [],
+    notes: [
+      ...(loss.snapshotId === snapshotId ? [] : [olderNote]),
+      ...(loss.backCount > 0 ? [backNote(loss.backCount)] : []),
+    ],
   };
 }
 

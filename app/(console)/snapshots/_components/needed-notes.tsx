@@ -1,0 +1,40 @@
+import { Note } from "#app/_ui/status/note.tsx";
+import { countOf } from "#core/kernel/words.ts";
+import type { Needs } from "../_lib/use-needs.ts";
+
+type Props = { needs: Needs; nameOf: (snapshotId: string) => string };
+
+/** Warns before the deletion of snapshots that an open loss or an offer needs. */
+export function NeededNotes({ needs: { rows, hasFailed }, nameOf }: Props) {
+  const kept = rows.filter(({ blocksDeletion }) => blocksDeletion);
+  const going = rows.filter(({ blocksDeletion }) => !blocksDeletion);
+  const reasonsOf = (needed: Needs["rows"]) =>
+    needed.map(({ snapshotId, text }) => (
+      <span key={snapshotId} style={{ display: "block", overflowWrap: "anywhere" }}>
+        <span className="med">{nameOf(snapshotId)}</span>: <bdi>{text}</bdi>
+      </span>
+    ));
+  return (
+    <>
+      {hasFailed && (
+        <Note tone="warn" title="Could not check for losses.">
+          A snapshot may be the last one with missing data.
+        </Note>
+      )}
+      {going.length > 0 && (
+        <Note
+          tone="bad"
+          title={`You are deleting ${countOf(going.length, "snapshot that is", "snapshots that are")} still needed.`}
+        >
+          {reasonsOf(going)}
+          Restore the data first, unless you no longer need it.
+        </Note>
+      )}
+      {kept.length > 0 && (
+        <Note tone="warn" title={`${countOf(kept.length, "snapshot")} will be kept for a critical loss.`}>
+          {reasonsOf(kept)}
+        </Note>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,18 @@
+import { useQueries } from "@tanstack/react-query";
+import type { NeededSnapshots } from "#core/monitoring/datacenters/contract.ts";
+import { neededQuery } from "../queries.ts";
+import { toIdBatches } from "./id-batches.ts";
+
+export type Needs = NeededSnapshots & { isLoading: boolean; hasFailed: boolean };
+
+/** Which of these snapshots an open loss or an offer needs now. No earlier answer is reused. */
+export function useNeeds(snapshotIds: readonly string[]): Needs {
+  const answers = useQueries({
+    queries: toIdBatches(snapshotIds).map((ids) => ({ ...neededQuery(ids), gcTime: 0 })),
+  });
+  return {
+    rows: answers.flatMap(({ data }) => data?.rows ?? []),
+    isLoading: answers.some(({ isPending }) => isPending),
+    hasFailed: answers.some(({ isError }) => isError),
+  };
+}

@@ -1,0 +1,84 @@
+import type { Clock } from "#core/kernel/clock.ts";
+import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { keyOf } from "#core/kernel/scope.ts";
+import type { EarlierSnapshot } from "../contract.ts";
+import { type IndexDeps, openIndex, snapshotInventory } from "./inventory.ts";
+import type { StoredLoss } from "./loss.ts";
+import type { Missing } from "./missing.ts";
+import { lostRecordsIn } from "./records-in.ts";
+import type { LossStore } from "./store.ts";
+
+/** `unreadIds`: the snapshots that would be the better choice if they have the records, which is unknown so far. */
+type Finding = { snapshot: EarlierSnapshot | null; unreadIds: string[] };
+/** `parts` null: the index couldn't be read. */
+type Reading = { parts: EarlierSnapshot["parts"] | null; atMs: number };
+type Candidates = Awaited<ReturnType<LossStore["allTaken"]>>;
+export type FindEarlierSnapshots = ReturnType<typeof createEarlierSnapshots>;
+
+/** Pages and alerts wait for the answer. So a long history is read over several calls. */
+const readingMsPerCall = 1_000;
+const retryAfterMs = 10 * minuteMs;
+
+/** For open losses whose own snapshot is gone, finds the latest earlier good one that has some of their records. */
+export function createEarlierSnapshots(deps: IndexDeps & { store: LossStore; clock: Clock; log: Logger }) {
+  const { store, clock, log } = deps;
+  const memories = new Map<string, { state: string; usedMs: number; readings: Map<string, Reading> }>();
+
+  /** By snapshot. They hold until the loss lacks other records. */
+  function readingsOf({ id, parts, grewAt }: StoredLoss): Map<string, Reading> {
+    const [state, memory] = [JSON.stringify([parts, grewAt]), memories.get(id)];
+    const readings = memory?.state === state ? memory.readings : new Map<string, Reading>();
+    memories.set(id, { state, usedMs: clock.monotonicMs(), readings });
+    return readings;
+  }
+
+  const isDue = (reading: Reading | undefined): boolean =>
+    reading === undefined || (reading.parts === null && clock.monotonicMs() - reading.atMs > retryAfterMs);
+
+  async function read(snapshotId: string, missing: Missing | null): Promise<Reading["parts"]> {
+    const index = missing && (await openIndex(deps, snapshotId));
+    return missing && index && lostRecordsIn(snapshotInventory(index), missing).catch(() => null);
+  }
+
+  async function search(loss: StoredLoss, candidates: Candidates, budget: { ms: number }): Promise<Finding> {
+    const readings = readingsOf(loss);
+    const unreadIds: string[] = [];
+    let missing: Missing | null = null;
+    for (const { id, takenAt } of candidates) {
+      if (takenAt > (loss.snapshotAt ?? loss.startedAt)) continue;
+      if (budget.ms > 0 && isDue(readings.get(id))) {
+        const atMs = clock.monotonicMs();
+        missing ??= (await store.recordsOf(loss.id))?.missing ?? null;
+        readings.set(id, { parts: await read(id, missing), atMs });
+        budget.ms -= clock.monotonicMs() - atMs;
+      }
+      const parts = readings.get(id)?.parts ?? null;
+      if (parts === null) unreadIds.push(id);
+      else if (parts.length > 0)
+        return { snapshot: { snapshotId: id, takenAt: takenAt.toISOString(), parts }, unreadIds };
+    }
+    return { snapshot: null, unreadIds };
+  }
+
+  /** @returns the findings by the ID of the loss. One that only counts have shown has no records to look for. */
+  return async (losses: readonly StoredLoss[]): Promise<Map<string, Finding>> => {
+    for (const [id, { usedMs }] of memories) if (clock.monotonicMs() - usedMs > dayMs) memories.delete(id);
+    const budget = { ms: readingMsPerCall };
+    const [findings, histories] = [new Map<string, Finding>(), new Map<string, Candidates>()];
+    for (const loss of losses.filter(({ parts }) => parts.length > 0)) {
+      const candidates = histories.get(keyOf(loss)) ?? (await store.allTaken(loss));
+      histories.set(keyOf(loss), candidates);
+      const finding = await search(loss, candidates, budget);
+      findings.set(loss.id, finding);
+      // Pages and alerts must work on a full disk, too. The next call tries again.
+      if (finding.snapshot !== null)
+        await store.earlierOffers
+          .add(loss.id, finding.snapshot.snapshotId)
+          .catch((error: unknown) =>
+            log.warn({ err: error }, "earlier snapshot of a loss could not be saved"),
+          );
+    }
+    return findings;
+  };
+}

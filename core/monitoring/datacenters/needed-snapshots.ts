@@ -1,0 +1,58 @@
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { type Loss, lossWords } from "#core/inspect/changes/contract.ts";
+import type { Losses } from "#core/inspect/changes/index.ts";
+import { nullIfNotFound } from "#core/kernel/errors.ts";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { someOf } from "#core/kernel/words.ts";
+import { type Reach, touches } from "#core/platform/access/contract.ts";
+import type { NeededSnapshots } from "./contract.ts";
+import { offeredSnapshotOf } from "./loss-words.ts";
+import type { Outages } from "./outages/service.ts";
+import { sentences } from "./phrase.ts";
+
+type Deps = {
+  snapshots: Pick<SnapshotService, "scopeOf">;
+  losses: Pick<Losses, "of">;
+  outages: Pick<Outages, "heldIn">;
+  /** Why a critical loss refuses the deletion of a snapshot, or null. */
+  whyLossNeeds: (snapshotId: string) => Promise<string | null>;
+};
+
+const heldWords = ({ parts, earlierSnapshot, folder }: Loss): string =>
+  `${lossWords(earlierSnapshot?.parts ?? parts)}${folder === null ? "" : ` (${folder})`}`;
+
+/** Says which snapshots an open loss or an offer needs, whether or not retention is on. */
+export function createNeededSnapshots({ snapshots, losses, outages, whyLossNeeds }: Deps) {
+  /** @returns the reasons for a snapshot, or an empty text. */
+  async function readReasons(dc: Datacenter): Promise<(snapshotId: string) => string> {
+    // Snapshots outlive their cluster.
+    const openLosses = (await losses.of(dc).catch(nullIfNotFound))?.losses ?? [];
+    const offeredIds = await outages.heldIn(dc);
+    return (snapshotId) => {
+      const held = openLosses.filter((loss) => offeredSnapshotOf(loss)?.snapshotId === snapshotId);
+      return sentences(
+        held.length === 0
+          ? ""
+          : `This is the last snapshot with missing data: ${someOf(held.map(heldWords))}.`,
+        offeredIds.has(snapshotId) ? `It has writes that ${dc.datacenter} may have lost.` : "",
+      );
+    };
+  }
+
+  return async (snapshotIds: readonly string[], reach: Reach): Promise<NeededSnapshots> => {
+    const reasonsByDatacenter = new Map<string, (snapshotId: string) => string>();
+    const rows: NeededSnapshots["rows"] = [];
+    for (const snapshotId of new Set(snapshotIds)) {
+      const { clusterId, datacenter } = (await snapshots.scopeOf(snapshotId).catch(nullIfNotFound)) ?? {};
+      if (clusterId == null || datacenter == null) continue;
+      const dc = { clusterId, datacenter };
+      if (!touches(reach, dc)) continue;
+      const reasonsOf = reasonsByDatacenter.get(keyOf(dc)) ?? (await readReasons(dc));
+      reasonsByDatacenter.set(keyOf(dc), reasonsOf);
+      const refusal = await whyLossNeeds(snapshotId);
+      const text = refusal ?? reasonsOf(snapshotId);
+      if (text !== "") rows.push({ snapshotId, text, blocksDeletion: refusal !== null });
+    }
+    return { rows };
+  };
+}
