@@ -62,3 +62,32 @@ test("removed records in a comparison can be restored from there", async ({ page
   await expect(list).toContainText("3 removed");
   await expectGoodLooks(page, "a comparison with its list to restore");
 });
+
+test("the delete dialog says that a loss needs a snapshot, and then the earlier one", async ({
+  page,
+  world,
+}) => {
+  await writeKey(world.dc1, "teams/blue/owner", "ada");
+  await take(page, { datacenter: "dc1", note: "earlier with the team" });
+  await take(page, { datacenter: "dc1", note: "last with the team" });
+  await callConsul(world.dc1, "DELETE", "/v1/kv/teams/?recurse");
+  await take(page, { datacenter: "dc1", note: "without the team" });
+  const dialog = page.getByRole("dialog");
+  async function askToDelete(...notes: string[]): Promise<void> {
+    await page.goto("/snapshots");
+    for (const hasText of notes)
+      await page.getByRole("row").filter({ hasText }).getByRole("checkbox").check();
+    await page
+      .getByRole("main")
+      .getByRole("button", { name: /^Delete/ })
+      .click();
+    await expect(dialog).toContainText(/1 snapshot that is still needed.*1 key \(teams\//, {
+      timeout: 30_000,
+    });
+  }
+  await askToDelete("last with the team", "after it");
+  await expectGoodLooks(page, "the delete dialog with a needed snapshot");
+  await dialog.getByRole("button", { name: "Delete 2 snapshots" }).click();
+  await expect(dialog).toBeHidden();
+  await askToDelete("earlier with the team");
+});

@@ -57,6 +57,15 @@ const lose =
   (change: Parameters<Fixture["addLoss"]>[0]): Step<Fixture> =>
   (r) =>
     r.addLoss({ snapshotId: "old", ...change });
+/** A warning whose own snapshot is gone. No snapshot here has an index. */
+const loseWithoutSnapshot: typeof lose = (change) =>
+  lose({
+    level: "warning",
+    snapshotId: "gone",
+    snapshotAt: daysAgo(1),
+    partsJson: JSON.stringify([{ kind: "kv", place: null, count: 1, of: 1, names: [], selections: [] }]),
+    ...change,
+  });
 const emptyAfter = (startedAt: Date) => lose({ snapshotId: null, startedAt });
 const outdate: Step<Fixture> = (r) => r.oldDatabase.note("rolled back");
 /** The snapshot is taken at this time, and joins the history a day after the database was found to be outdated. */
@@ -107,6 +116,9 @@ describe("a snapshot that no rule keeps", () => {
     ["an outdated database was released", inTurn(outdate, (r) => r.oldDatabase.release(r.db.prisma))],
     ["a warning followed it 30 days ago", lose({ level: "warning", seenAt: daysAgo(30) })],
     ["its critical loss ended 30 days ago", lose({ endedAt: daysAgo(30), seenAt: daysAgo(30) })],
+    ["a loss lacks a snapshot from before it", loseWithoutSnapshot({ snapshotAt: daysAgo(3) })],
+    ["a loss without a snapshot is 30 days old", loseWithoutSnapshot({ seenAt: daysAgo(30) })],
+    ["a loss without a snapshot has ended, and never offered it", loseWithoutSnapshot({ endedAt: ago(0) })],
     ["a loss keeps a later snapshot", lose({ snapshotId: "new" })],
     [
       "a removal of an earlier version has ended",
@@ -173,6 +185,7 @@ describe("a snapshot that no rule keeps", () => {
     ["it is the latest one with all records", (r) => Object.assign(r.full, { latest: "old" })],
     ["it is the latest one without a loss", (r) => Object.assign(r.full, { withoutLoss: "old" })],
     ["a small loss followed it 29 days ago", lose({ level: "small", seenAt: daysAgo(29) })],
+    ["it may have the records of a loss whose snapshot is gone", loseWithoutSnapshot({})],
     ["its critical loss has been open for a year", lose({ seenAt: daysAgo(365) })],
     ["its critical loss ended 29 days ago", lose({ endedAt: daysAgo(29), seenAt: daysAgo(29) })],
     [

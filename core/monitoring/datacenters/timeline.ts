@@ -204,7 +204,7 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
     // The period always reaches back to the snapshots that the page offers.
     const offered = [
       ...(latest === null ? [] : [latest]),
-      ...open.filter(({ leads }) => leads).map(({ snapshot }) => snapshot),
+      ...open.filter(({ leads }) => leads).map((loss) => loss.earlierSnapshot ?? loss.snapshot),
     ];
     const fromMs = Math.max(
       0,

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { systemClock } from "#core/kernel/clock.ts";
+import { restoreActions } from "#core/platform/audit/names.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
@@ -313,6 +314,40 @@ it("lists a partial restore and its undoing, each with its reason and who approv
   expect([content.includes("INC-4711"), content.includes(markup)]).toEqual([true, false]);
 });
 
+it("the log, the lists and the timeline name the same users as the report", async () => {
+  const both = expect.stringMatching(/^bob restored .* \(requested by ada, approved by bob\)$/);
+  const { rows } = await snapkeep.execute("audit.list", { action: restoreActions, outcome: "ok" });
+  expect(rows.map(({ sentence }) => sentence.map(({ text }) => text).join(""))).toEqual([
+    expect.stringMatching(/^bob undid [^(]*$/),
+    both,
+    expect.stringMatching(/^ada asked .* \(approved by bob\)$/),
+    both,
+    expect.stringMatching(/^bob approved .*, requested by ada$/),
+    expect.stringMatching(/^ada asked .* \(approved by bob\)$/),
+  ]);
+  for (const { entry } of rows.slice(1)) {
+    const { correlated, linked } = await snapkeep.execute("audit.get", { entry });
+    const actions = [...correlated, ...linked].map(({ action }) => action).join();
+    for (const step of [/request/, /approve|agree/, /run|apply(,|$)/]) expect(actions).toMatch(step);
+  }
+  expect((await snapkeep.execute("restores.list", {})).rows).toMatchObject([
+    { byName: "ada", approvedByName: "bob" },
+  ]);
+  expect((await snapkeep.execute("recoveries.list", {})).rows).toMatchObject([
+    { requestedBy: "ada", byName: "bob" },
+  ]);
+  const timeline = await snapkeep.execute("datacenters.timeline", dc);
+  for (const kind of ["restore", "partialRestore"])
+    expect(JSON.stringify(timeline.rows.find((row) => row.kind === kind))).toMatch(/by ada.*approved by bob/);
+});
+
+it("a search for a key finds the restore of its folder", async () => {
+  expect((await snapkeep.execute("audit.list", { q: "payments/route" })).rows).toMatchObject([
+    { action: "recovery.undo", detail: "1 undone. Keys: payments/route" },
+    { action: "recovery.apply", detail: "1 of 1 restored. Keys: payments/route" },
+  ]);
+});
+
 it("tells a rollback from the restore that it rolled back", async () => {
   const [restore] = (await snapkeep.execute("restores.list", {})).rows;
   const id = restore?.id ?? "";
@@ -337,7 +372,7 @@ it("tells a rollback from the restore that it rolled back", async () => {
   expect(rows.map(({ sentence }) => sentence.map(({ text }) => text).join(""))).toEqual(
     expect.arrayContaining([
       expect.stringMatching(/^ada rolled back prod\/dc1 to s-\w+$/),
-      "bob restored 1 key from payments/ in prod/dc1",
+      "bob restored 1 key from payments/ in prod/dc1 (requested by ada, approved by bob)",
     ]),
   );
 });

@@ -1,4 +1,5 @@
 import { groupBy } from "#core/kernel/group-by.ts";
+import { withoutKeyNames } from "#core/platform/audit/names.ts";
 import { parseSelections, selectionNames } from "#core/restore/partial/index.ts";
 import type { Evidence } from "./contract.ts";
 import type { Span } from "./slices.ts";
@@ -26,7 +27,7 @@ export function listPartialRestores({ entries, plans, approvalOf }: Stored, { fr
         snapshotId: intent.snapshotId,
         selected: plan === undefined ? [] : selectionNames(parseSelections(plan)),
         outcome: end?.outcome ?? null,
-        text: end?.detail ?? null,
+        text: end?.detail == null ? null : withoutKeyNames(end.detail),
         byName: approval?.requestedBy ?? actorName,
         approvedBy: approval?.approvedBy ?? null,
         reason: reason ?? "",

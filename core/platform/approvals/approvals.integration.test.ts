@@ -62,6 +62,8 @@ describe("if a cluster requires approvals", () => {
       "schedule.set ok bob",
       "approval.agree ok bob",
     ]);
+    const [change, earlier] = (await snapkeep.execute("audit.list", { action: "schedule.set" })).rows;
+    expect([change?.approval, earlier?.approval]).toEqual([{ requestedBy: "ada", approvedBy: "bob" }, null]);
   });
 
   it("turning on retention needs an approval, and the requester can cancel the request", async () => {

@@ -98,8 +98,8 @@ export async function openLocal({
     mayBeNew: env.SNAPKEEP_NEW_ARCHIVES === true,
     runner: `command-${process.pid}`,
   });
-  const { contents, snapshots, stores } = services;
-  const lossDeps = { store: stores.lossRows, clusters: records.clusters, clock };
+  const { contents, findEarlierSnapshots, snapshots, stores } = services;
+  const lossDeps = { store: stores.lossRows, clusters: records.clusters, findEarlierSnapshots, clock };
   if (mayMigrate) await upgradeLosses(lossDeps);
   const losses = createLossReports({ ...lossDeps, datacenters: () => snapshotDatacenters(db) });
   const operations = named({

@@ -12,6 +12,7 @@ const row = (entry: number): AuditRow => ({
   role: "operator",
   cluster: null,
   token: null,
+  approval: null,
   deletedSnapshot: null,
   mentions: { snapshots: [], restoredTo: null, sentToClusterId: null },
   signedInWith: "password",

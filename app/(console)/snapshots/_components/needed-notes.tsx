@@ -18,7 +18,7 @@ export function NeededNotes({ needs: { rows, hasFailed }, nameOf }: Props) {
     <>
       {hasFailed && (
         <Note tone="warn" title="Could not check for losses.">
-          A snapshot may be the last one with missing data.
+          A snapshot may be the last one with records that were deleted from Consul.
         </Note>
       )}
       {going.length > 0 && (

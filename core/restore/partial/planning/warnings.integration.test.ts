@@ -178,7 +178,7 @@ describe("Vault's storage", () => {
       .snapkeep()
       .execute("recoveries.apply", { id, reason: "a test", strict: true, accepted: ["vault"] });
     expect(await fixture.settled(id)).toMatchObject({ state: "applied" });
-    expect((await lastEntry())?.detail).toBe("1 of 1 restored.");
+    expect((await lastEntry())?.detail).toMatch(/^1 of 1 restored\. Keys: safe\/\S+$/);
   });
 });
 
