@@ -9,7 +9,7 @@
 import { checkNode, ensureDownloaded, ensureGenerated, ensurePackages } from "./lib/bootstrap.mjs";
 import { checks } from "./lib/checks.mjs";
 import { runInLanes } from "./lib/lanes.mjs";
-import { totalProcessorMs, withProcessorTime } from "./lib/processor-time.mjs";
+import { withProcessorTime } from "./lib/processor-time.mjs";
 import { endOnSignals, stopAll } from "./lib/run.mjs";
 import { formatDuration, progress, say } from "./lib/say.mjs";
 import { checkSecrets } from "./lib/secrets-check.mjs";
@@ -93,7 +93,8 @@ function printSummary(outcomes, total, startedAt) {
   for (const { name, text } of total.failures) {
     say(`${progress.paint("red", "✗")} ${name}\n${indent(firstLines(text, 12))}`);
   }
-  const totalTimes = [formatDuration(Date.now() - startedAt), processorText(totalProcessorMs())];
+  const totalProcessorMs = outcomes.reduce((sumMs, { processorMs }) => sumMs + (processorMs ?? 0), 0);
+  const totalTimes = [formatDuration(Date.now() - startedAt), processorText(totalProcessorMs || null)];
   say(`\nTotal time: ${totalTimes.filter(Boolean).join(", ")}.`);
 }
 

@@ -1,39 +1,43 @@
 import { AsyncLocalStorage } from "node:async_hooks";
-import { readFileSync } from "node:fs";
+import { readProcess, watchProcessTree } from "./process-times.mjs";
 
-const msPerTick = 10;
 /** @type {AsyncLocalStorage<{ processorMs: number }>} */
 const accounts = new AsyncLocalStorage();
-let chargedMs = 0;
+let takenMs = 0;
 
-/** @returns {number | null} the time of this process and of all its descendants that have ended. Only Linux tells it. */
-export function totalProcessorMs() {
-  if (process.platform !== "linux") return null;
-  const stat = readFileSync("/proc/self/stat", "utf8");
-  const fieldsAfterName = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
-  // utime, stime, cutime and cstime
-  return fieldsAfterName.slice(11, 15).reduce((sumMs, ticks) => sumMs + Number(ticks) * msPerTick, 0);
+/** What this process and its ended children have used since the last call. */
+function takeNewMs() {
+  const { ownMs = 0, endedChildrenMs = 0 } = readProcess(process.pid) ?? {};
+  const newMs = ownMs + endedChildrenMs - takenMs;
+  takenMs += newMs;
+  return newMs;
 }
 
 /**
- * Charges the time that nobody has been charged for to the caller's work. A child's whole time appears at the moment of
- * its exit, so a call at that moment tells apart the steps that run side by side.
+ * Adds a child's processor time to the work that has started it. Linux reports that time at the child's exit, but leaves
+ * out the descendants that nobody has waited for, such as Chromium's renderers. Watching finds those, and misses short
+ * processes instead, so the larger figure counts.
+ *
+ * @param {import("node:child_process").ChildProcess} child
  */
-export function chargeProcessorTime() {
-  const totalMs = totalProcessorMs() ?? 0;
+export function countProcessorTime(child) {
   const account = accounts.getStore();
-  if (account !== undefined) account.processorMs += totalMs - chargedMs;
-  chargedMs = totalMs;
+  if (account === undefined || child.pid === undefined) return;
+  const stopWatching = watchProcessTree(child.pid);
+  child.once("exit", () => {
+    account.processorMs += Math.max(takeNewMs(), stopWatching());
+  });
 }
 
 /**
  * @template Result
  * @param {() => Promise<Result>} work
- * @returns {Promise<{ result: Result, processorMs: number | null }>}
+ * @returns {Promise<{ result: Result, processorMs: number | null }>} null if this isn't Linux
  */
 export async function withProcessorTime(work) {
-  chargeProcessorTime();
+  if (process.platform !== "linux") return { result: await work(), processorMs: null };
+  takeNewMs();
   const account = { processorMs: 0 };
-  const result = await accounts.run(account, () => work().finally(chargeProcessorTime));
-  return { result, processorMs: totalProcessorMs() === null ? null : account.processorMs };
+  const result = await accounts.run(account, work);
+  return { result, processorMs: account.processorMs + takeNewMs() };
 }

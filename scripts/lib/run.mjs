@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { setTimeout as sleep } from "node:timers/promises";
 import { stripVTControlCharacters } from "node:util";
 import { repoRoot } from "./paths.mjs";
-import { chargeProcessorTime } from "./processor-time.mjs";
+import { countProcessorTime } from "./processor-time.mjs";
 
 const isPosix = process.platform !== "win32";
 const outputCharsMax = 4 * 1024 * 1024;
@@ -42,7 +42,6 @@ function waitForEnd(child, output) {
       if (child.pid === undefined) resolve({ code: 127, signal: null, output: output.text });
     });
     child.once("exit", (code, signal) => {
-      chargeProcessorTime();
       signalGroup(child, "SIGKILL");
       const finish = () => resolve({ code, signal, output: output.text.slice(-outputCharsMax) });
       // A process outside of the group can keep the pipes open, which must not block this one.
@@ -65,6 +64,7 @@ export function start(command, args = [], options = {}) {
   /** @type {import("node:child_process").StdioOptions} */
   const stdio = ["ignore", stream, stream, ...(ipc ? /** @type {const} */ (["ipc"]) : [])];
   const child = spawn(command, args, { cwd, env: { ...process.env, ...env }, stdio, detached: isPosix });
+  countProcessorTime(child);
   const output = { text: "" };
   for (const name of show ? [] : /** @type {const} */ (["stdout", "stderr"])) {
     const splitter = createLineSplitter((painted) => {
