@@ -96,7 +96,7 @@ const integrationTests = {
   testTimeout: 240_000,
   hookTimeout: 240_000,
   // A probe often costs dozens of statements, on the same processor as the work that it waits for.
-  expect: { poll: { timeout: 90_000, interval: 150 } },
+  expect: { poll: { timeout: 90_000, interval: 300 } },
 };
 
 export default defineConfig({
