@@ -119,6 +119,8 @@ export const preflight = z.object({
   isWithoutAcls: z.boolean(),
   /** null until it is ready, or if the live state could not be read (a blocker says why). */
   impact: impact.nullable(),
+  /** The latest restore or request that has used it. */
+  restoreId: z.string().nullable(),
   failureText: z.string().nullable(),
 });
 export type Preflight = z.infer<typeof preflight>;

@@ -207,6 +207,7 @@ export function createPreflights(deps: PreflightsDeps) {
         lines,
         isWithoutAcls: isWithoutAcls(results),
         impact: impactOf(preflight),
+        restoreId: (await store.byPreflight(id))?.id ?? null,
         failureText: preflight.failureText,
       };
     },

@@ -7,7 +7,6 @@ import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
-import { Link } from "#app/_ui/controls/link.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Facts } from "#app/_ui/layout/facts.tsx";
@@ -21,7 +20,6 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { Time, useNow, useTimes } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail, TokenPlan } from "#core/restore/full/contract.ts";
-import { preflightHref } from "../_lib/url.ts";
 import { approveRestore } from "../actions.ts";
 
 const DeclineDialog = lazy(() =>
@@ -89,11 +87,6 @@ function Waiting({ row, approval }: { row: RestoreDetail; approval: Approval }) 
         <Note tone={row.tokenPlan === "source" || row.tokenPlan === "entered" ? "idle" : "warn"}>
           {tokenPlanTexts[row.tokenPlan](row.clusterName)}
         </Note>
-      )}
-      {row.preflightId !== null && (
-        <Link className="link fs12" href={preflightHref(row, row.preflightId)}>
-          Review preflight and impact
-        </Link>
       )}
       <GuardedButton
         permission="restore.approve"

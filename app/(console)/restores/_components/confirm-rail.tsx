@@ -176,7 +176,8 @@ function useMissing(
 /** Sends a request if the policy needs an approval. The restore starts when it is approved. */
 function useStart(asks: boolean) {
   const router = useRouter();
-  return useAction(asks ? requestRestore : startRestore, ({ id }) => router.push(`/restores/${id}`));
+  // The address of the form now leads to the restore, so the back button would be stuck there.
+  return useAction(asks ? requestRestore : startRestore, ({ id }) => router.replace(`/restores/${id}`));
 }
 
 type DecisionsProps = {

@@ -181,7 +181,8 @@ function Standing({ preflight }: { preflight: Preflight }) {
       {preflight.state === "ready" && isOutdated(preflight, now) && (
         <div className={classes.standing}>
           <Note tone="warn" role="status" title="This preflight is out of date.">
-            {datacenterLabel(preflight.target)} may have changed since then. Run the preflight again.
+            {datacenterLabel(preflight.target)} may have changed since then.
+            {preflight.restoreId === null && " Run the preflight again."}
           </Note>
         </div>
       )}

@@ -19,7 +19,6 @@ import { Time, useNow, useTimes } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail as Detail } from "#core/restore/full/contract.ts";
 import { stepPhases } from "../_lib/step-phases.tsx";
 import { restoreDetailQuery } from "../queries.ts";
-import { ApprovalImpact } from "./approval-impact.tsx";
 import { ApprovalPanel } from "./approval-panel.tsx";
 import { AuthMethodsPanel } from "./auth-methods-panel.tsx";
 import { IdentityPanel } from "./identity-panel.tsx";
@@ -30,6 +29,7 @@ import { RepairsPanel } from "./repairs-panel.tsx";
 import { RestoreFacts } from "./restore-facts.tsx";
 import { NoRollbackNote } from "./rollback.tsx";
 import { SincePanel } from "./since-panel.tsx";
+import { EarlierPreflight, UsedPreflight } from "./used-preflight.tsx";
 import { VerdictPanel } from "./verdict-panel.tsx";
 
 /** A restore in progress or after its end. All state is on the server, so the page can be reloaded. */
@@ -89,7 +89,7 @@ function Request({ row }: { row: Detail }) {
         <VerdictPanel row={row} />
         <NoRollbackNote row={row} />
         {row.preflightId !== null && (
-          <ApprovalImpact preflightId={row.preflightId} name={datacenterLabel(row)} />
+          <UsedPreflight preflightId={row.preflightId} name={datacenterLabel(row)} />
         )}
       </div>
       <div className={layout.column}>
@@ -121,6 +121,9 @@ function Result({ row }: { row: Detail }) {
             <IdentityPanel row={row} />
             {!isMoving(row) && <Steps row={row} />}
             <LogPanel row={row} />
+            {row.preflightId !== null && (
+              <EarlierPreflight preflightId={row.preflightId} name={datacenterLabel(row)} />
+            )}
           </div>
           <div className={layout.column}>
             {row.samples.length > 0 ? <SincePanel row={row} /> : <LivePanel row={row} />}

@@ -10,7 +10,6 @@ import { formatDuration } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { acceptedWords } from "../_lib/preflight-words.ts";
-import { preflightHref } from "../_lib/url.ts";
 
 /** Includes the ID that the audit log uses. */
 export function RestoreFacts({ row }: { row: RestoreDetail }) {
@@ -59,8 +58,7 @@ function linkFacts(row: RestoreDetail): Fact[] {
     facts.push({ label: "Safety snapshot", value: <IdLink href={`/snapshots/${id}`} id={id} /> });
   }
   if (row.preflightId !== null) {
-    const href = preflightHref(row, row.preflightId);
-    facts.push({ label: "Preflight", value: <IdLink href={href} id={row.preflightId} /> });
+    facts.push({ label: "Preflight", value: <span className="mono">{row.preflightId}</span> });
   }
   if (row.returnOf !== null) {
     facts.push({

@@ -2,7 +2,8 @@
 
 import { Button } from "@mantine/core";
 import { IconRefresh } from "@tabler/icons-react";
-import { lazy, Suspense, useRef, useState } from "react";
+import { useRouter } from "next/navigation";
+import { lazy, Suspense, useEffect, useRef, useState } from "react";
 import { ApiError } from "#app/_client/api.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
@@ -36,6 +37,7 @@ const stageOfReview = 1;
 /** Shows the target first, then the losses, then the red button. */
 export function Review(params: ReviewParams) {
   const review = useReview(params);
+  useRestoreInstead(review.preflight?.restoreId ?? null);
   const facts = review.preflight?.snapshot ?? review.snapshot;
   if (review.error !== null) return <Unreadable error={review.error} params={params} />;
   if (facts === undefined || (review.target === null && review.isLoading)) return <RestoreWaiting />;
@@ -52,6 +54,14 @@ export function Review(params: ReviewParams) {
       <Body review={review} facts={facts} name={name} />
     </>
   );
+}
+
+/** A colleague with the same link, or another tab, can use the preflight while this form is open. */
+function useRestoreInstead(restoreId: string | null): void {
+  const router = useRouter();
+  useEffect(() => {
+    if (restoreId !== null) router.replace(`/restores/${restoreId}`);
+  }, [router, restoreId]);
 }
 
 type BodyProps = { review: ReviewState; facts: { id: string; takenAt: string }; name: string };

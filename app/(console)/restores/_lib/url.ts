@@ -1,6 +1,4 @@
 import { offParam, textParam } from "#app/_client/url-params.ts";
-import type { RestoreRow } from "#core/restore/full/contract.ts";
-import { newRestoreHref } from "#core/restore/full/names.ts";
 
 /**
  * `cluster` and `datacenter` name the target. Without a snapshot, one of the target's is still to be chosen. With
@@ -14,7 +12,3 @@ export const newRestoreParams = {
   servers: textParam,
   copy: offParam,
 };
-
-/** The form with the preflight of a restore. */
-export const preflightHref = (row: RestoreRow, preflightId: string): string =>
-  `${newRestoreHref(row)}&preflight=${encodeURIComponent(preflightId)}`;

@@ -16,6 +16,8 @@ export const metadata: Metadata = { title: "New restore" };
 export default async function NewRestorePage(props: Search) {
   const { snapshot, preflight, cluster, datacenter, servers } = await readUrl(newRestoreParams, props);
   if (snapshot === null && preflight === null) return chooseFirst(cluster, datacenter, servers === "new");
+  const restoreId = preflight && (await prefetched(preflightQuery(preflight)))?.restoreId;
+  if (restoreId) redirect(`/restores/${restoreId}`);
   const queries = [
     clustersQuery,
     ...(snapshot === null

@@ -36,8 +36,32 @@ const groupOf: { readonly [kind in RecordKind]?: ImpactGroup } = {
  * snapshot are restored, different ones revert, and records only in the live state disappear.
  */
 export async function readImpact(comparisons: ComparisonService, ready: Comparison): Promise<Impact> {
-  const page = await comparisons.differences({ id: ready.id, kind: "kv", churn: false, limit: shownKeys });
-  return toImpact(ready, ready.summary?.kinds ?? [], page.rows.map(toKey));
+  const [reverted, removed, restored] = await Promise.all([
+    firstKeys(comparisons, ready, "changed"),
+    firstKeys(comparisons, ready, "removed"),
+    firstKeys(comparisons, ready, "added"),
+  ]);
+  // What the restore destroys comes first, and many reverted keys don't hide the only removed one.
+  const revertedMax = Math.max(shownKeys / 2, shownKeys - removed.length);
+  const keys = [...reverted.slice(0, revertedMax), ...removed, ...restored].slice(0, shownKeys);
+  return toImpact(ready, ready.summary?.kinds ?? [], keys.map(toKey));
+}
+
+async function firstKeys(
+  comparisons: ComparisonService,
+  { id, summary }: Comparison,
+  changes: "added" | "changed" | "removed",
+): Promise<KeyChange[]> {
+  const limit = Math.min(shownKeys, summary?.kinds.find(({ kind }) => kind === "kv")?.[changes] ?? 0);
+  const keys: KeyChange[] = [];
+  // Among many other differences, a page can end before its first match.
+  let cursor: string | null | undefined;
+  while (keys.length < limit && cursor !== null) {
+    const page = await comparisons.differences({ id, kind: "kv", changes, churn: false, limit, cursor });
+    keys.push(...page.rows);
+    cursor = page.nextCursor;
+  }
+  return keys;
 }
 
 /** Like `readImpact`, for a target without keys. No values need comparing then, so the two indexes are enough. */
