@@ -24,7 +24,8 @@ test("a restore that needs an approval waits for another user, and both see its 
   const into = { snapshotId: id, clusterId, datacenter: "dc1" };
   const { id: preflightId } = await send<{ id: string }>(page, "post", "/restores/preflights", into);
 
-  await page.goto(`/restores/new?snapshot=${id}&preflight=${preflightId}`);
+  const formUrl = `/restores/new?snapshot=${id}&preflight=${preflightId}`;
+  await page.goto(formUrl);
   await expect(page.getByText(/no blockers/).first()).toBeVisible();
   await expect(page.getByText(/Someone else must approve/).first()).toBeVisible();
   // The same servers under another name go back in time.
@@ -38,6 +39,8 @@ test("a restore that needs an approval waits for another user, and both see its 
   await page.getByLabel(/^Type .* to confirm$/).fill("guarded/dc1");
   await page.getByRole("button", { name: "Request approval" }).click();
   await page.waitForURL(/\/restores\/r-/);
+  // The address of the form now leads to the request.
+  await page.goto(formUrl);
   await expect(
     page.getByRole("heading", { name: "The restore of guarded/dc1 is waiting for approval" }),
   ).toBeVisible();
@@ -66,6 +69,10 @@ test("a restore that needs an approval waits for another user, and both see its 
   expect(detail).toMatchObject({ state: "succeeded", approval: { state: "approved", byName: "ops-second" } });
   await second.getByRole("button", { name: "End monitoring" }).click();
   await expect(page.getByRole("button", { name: "End monitoring" })).toHaveCount(0);
+  await second.goto(formUrl);
+  await second.getByText("Details", { exact: true }).click();
+  await second.getByRole("button", { name: "Show the preflight" }).click();
+  await expect(second.getByRole("list", { name: "Keys that change" })).toContainText(key);
   expect(errors).toEqual([]);
   await context.close();
   // Other tests of this worker select datacenters by name.
@@ -110,9 +117,10 @@ test("a partial restore of an ACL policy waits for an approval, and is applied w
   const context = await browser.newContext({ baseURL: world.snapkeep.baseUrl, storageState });
   const second = await context.newPage();
   await second.goto("/");
+  await second.getByRole("link", { name: "Review the plan" }).click();
+  await second.getByRole("button", { name: /^ACL policy for-two/ }).click();
+  await expect(second.getByRole("region", { name: "Plan" })).toContainText('key_prefix "two/"');
   await second.getByRole("button", { name: "Approve" }).click();
-  await expect(second.getByRole("button", { name: "Approve" })).toHaveCount(0);
-  await second.goto(`/recoveries/${id}`);
   for (const one of [second, page])
     await expect(one.getByRole("heading", { name: /restored in/ })).toBeVisible();
   // Consul creates it with a new ID.

@@ -233,6 +233,8 @@ async function makeOneOfEach(page: Page, dc1: ConsulTarget): Promise<Ids> {
   await callConsul(dc1, "DELETE", "/v1/kv/removed/for/good");
   const key = "read/without/scripts";
   await writeKey(dc1, key, "before");
+  // A plan of one key would request its value.
+  await writeKey(dc1, "read/without/values", "same");
   const snapshotId = await take(page, { datacenter: "dc1", note: "read without scripts" });
   await writeKey(dc1, key, "after");
   const { places: datacenters } = await stored<ScheduleList>(page, "/api/v1/schedules");
@@ -240,7 +242,7 @@ async function makeOneOfEach(page: Page, dc1: ConsulTarget): Promise<Ids> {
   const into = { snapshotId, clusterId, datacenter: "dc1" };
 
   await send(page, "put", "/schedules", { clusterId, cron: "0 3 * * *" });
-  const selections = [{ keyId: Buffer.from(key).toString("base64url") }];
+  const selections = [{ prefix: "read/without/" }];
   const partialRestore = await send<{ id: string }>(page, "post", "/recoveries", { ...into, selections });
   await ended(page, `/recoveries/${partialRestore.id}`);
   const drill = await send<{ id: string }>(page, "post", "/drills", { snapshotId });
@@ -262,10 +264,12 @@ async function makeOneOfEach(page: Page, dc1: ConsulTarget): Promise<Ids> {
   });
   await ended(page, `/restores/${restore.id}`);
   await send(page, "post", `/restores/${restore.id}/finish`, {});
+  const unusedPreflight = await send<{ id: string }>(page, "post", "/restores/preflights", into);
+  await ended(page, `/restores/preflights/${unusedPreflight.id}`);
   return {
     snapshot: snapshotId,
     restore: restore.id,
-    preflight: preflight.id,
+    preflight: unusedPreflight.id,
     recovery: partialRestore.id,
     drill: drill.id,
     comparison: comparison.id,

@@ -1,9 +1,9 @@
 import { randomUUID } from "node:crypto";
-import type { Page } from "@playwright/test";
+import type { Locator, Page } from "@playwright/test";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { aclWords } from "#testing/consul/consul-acls.ts";
 import { type ConsulTarget, callConsul, readKey, writeKey } from "#testing/consul-http.ts";
-import { expectGoodLooks, phone } from "./support/accessible.ts";
+import { desktop, expectGoodLooks, phone } from "./support/accessible.ts";
 import { send, stored, take } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
@@ -44,6 +44,15 @@ async function planFolder(page: Page, snapshotId: string, folder: string): Promi
   await expect(tray.getByRole("list", { name: "Selected keys and records" })).toContainText(`${folder}…`);
   await tray.getByRole("button", { name: "Review changes" }).click();
   await page.waitForURL(/\/recoveries\/./);
+}
+
+async function openRow(page: Page, name: string): Promise<Locator> {
+  const row = page
+    .getByRole("list", { name: "Planned changes" })
+    .getByRole("listitem")
+    .filter({ hasText: name });
+  await row.getByRole("button", { name }).click();
+  return row;
 }
 
 let id = "";
@@ -106,13 +115,25 @@ test("keys written after the plan was created aren't changed, and the page shows
   await planFolder(page, id, "shop/");
   await expect(page.getByRole("heading", { name: "4 keys to create, 1 to update" })).toBeVisible();
   await writeKey(world.dc1, "shop/config/limits", "written by somebody else");
+  const limits = await openRow(page, "shop/config/limits");
+  await expect(limits).toContainText("Snapkeep will skip this key.");
+  await expect(await openRow(page, "shop/name")).toContainText(/Now.*After the restore.*south.*north/);
+  const secret = await openRow(page, "shop/config/payment_key");
+  await secret.getByRole("button", { name: "Reveal…" }).click();
+  await expectGoodLooks(page, "a plan with open rows", [phone, desktop]);
+  expect(await page.content()).not.toContain("sk_live_0123456789");
+  await secret.getByRole("textbox").fill("INC-7");
+  await secret.getByRole("button", { name: /^Reveal(?!…)/ }).click();
+  await expect(secret).toContainText("sk_live_0123456789");
   await page.getByLabel("Reason").fill("bring it back");
   await page.getByRole("button", { name: "Restore 5 keys in dc1" }).click();
   await expect(page.getByRole("heading", { name: "shop/config/limits wasn't restored" })).toBeVisible();
   await expect(page.getByLabel("Result", { exact: true })).toContainText(
     "Only 4 keys restored. Values that were written after the plan was created were kept",
   );
-  await page.getByRole("button", { name: /^Skipped/ }).click();
+  await expect(await openRow(page, "shop/name")).toContainText(/Before.*After.*south.*north/);
+  await expect(await openRow(page, "shop/config/limits")).toContainText(/Skipped.*Planned/);
+  await page.goto(`/recoveries/${idOf(page)}?show=conflict`);
   const items = page.getByRole("list", { name: "Planned changes" }).getByRole("listitem");
   await expect(items).toHaveCount(1);
   await expect(items).toContainText("shop/config/limits");
@@ -134,7 +155,7 @@ test("a record of a kind that can come back is chosen in its table, beside a key
   await expect(tray.getByRole("listitem")).toHaveCount(2);
   await tray.getByRole("button", { name: "Review changes" }).click();
   await page.waitForURL(/\/recoveries\/./);
-  await expect(page.getByText(/^\d+ keys and records$/)).toBeVisible();
+  await expect(page.getByRole("heading", { name: /^1 key or record to update/ })).toBeVisible();
   const { selections } = await partialRestoreOf(page);
   expect(selections.map((one) => Object.keys(one).sort())).toEqual([["identity", "kind"], ["prefix"]]);
 });
@@ -185,6 +206,21 @@ test("a plan names its tokens, and a revoked one can be left out", async ({ page
   await page.getByRole("button", { name: "Restore 1 record in dc1" }).click();
   await expect(page.getByRole("heading", { name: "1 record restored in dc1" })).toBeVisible();
   expect(await acl.reads("shop/name", shop, contractor)).toEqual([200, 403]);
+});
+
+test("a key whose chunks are missing opens with its value, and leads to a plan with them", async ({
+  page,
+  world,
+}) => {
+  for (const key of ["state/net", "state/net/0"]) await writeKey(world.dc1, key, "serial-7");
+  const snapshotId = await take(page, { datacenter: "dc1" });
+  await callConsul(world.dc1, "DELETE", "/v1/kv/state/?recurse");
+  const selections = [{ keyId: Buffer.from("state/net").toString("base64url") }];
+  const input = { snapshotId, clusterId: "c-environment", datacenter: "dc1", selections };
+  await page.goto(`/recoveries/${(await send<{ id: string }>(page, "post", "/recoveries", input)).id}`);
+  await expect(page.getByRole("region", { name: "Plan" })).toContainText(/1 key is missing below.*serial-7/);
+  await page.getByRole("button", { name: "Plan with the missing keys" }).click();
+  await expect(page.getByRole("heading", { name: "2 keys to create" })).toBeVisible();
 });
 
 test("recoveries are accessible and fit", async ({ page }) => {

@@ -6,3 +6,5 @@ export const planPartialRestore = action("recoveries.plan");
 export const applyPartialRestore = action("recoveries.apply");
 export const requestPartialRestore = action("recoveries.request");
 export const undoPartialRestore = action("recoveries.undo");
+export const planWithFolders = action("recoveries.addFolders");
+export const revealPlannedValue = action("recoveries.reveal");

@@ -1,7 +1,9 @@
 import { apiListQuery, apiPagesQuery, apiPath, apiQuery } from "#app/_client/api-query.ts";
 import { pollInterval } from "#app/_client/changes.ts";
+import { neverRefetch } from "#app/_client/never-refetch.ts";
 import type {
-  OnePartialRestore,
+  ItemValues,
+  PartialRestoreDetail,
   PartialRestoreItemsPage,
   PartialRestoreListInput,
   PartialRestorePage,
@@ -19,10 +21,17 @@ export const partialRestoreListQuery = (input: PartialRestoreListInput) =>
   });
 
 export const partialRestoreQuery = (id: string) =>
-  apiQuery<OnePartialRestore>("recoveries", apiPath`/recoveries/${id}`, {
+  apiQuery<PartialRestoreDetail>("recoveries", apiPath`/recoveries/${id}`, {
     every: (row) => (row === undefined || isMoving(row) ? busyMs : pollInterval(quietMs)),
   });
 
 /** @param show the action or result to list; empty for all. */
 export const partialRestoreItemsQuery = (id: string, show: string) =>
   apiPagesQuery<PartialRestoreItemsPage>("recoveries", apiPath`/recoveries/${id}/items`, { show });
+
+/** Dropped when its row closes, so that opening it again asks Consul again. */
+export const itemValuesQuery = (id: string, item: string) => ({
+  ...apiQuery<ItemValues>("recoveries", apiPath`/recoveries/${id}/value`, { input: { item }, every: false }),
+  ...neverRefetch,
+  gcTime: 0,
+});

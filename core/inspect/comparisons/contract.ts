@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { SnapshotSource, SnapshotState } from "#core/backup/snapshots/names.ts";
 import { recordKinds } from "#core/engine/archive/contract.ts";
-import { keyName, keyValue, revealReason } from "#core/inspect/contents/contract.ts";
+import { fieldDifference, keyName, keyValue, revealReason } from "#core/inspect/contents/contract.ts";
 import { typedString } from "#core/kernel/typed-string.ts";
 import { differenceChanges } from "./names.ts";
 
@@ -149,14 +149,6 @@ export const recordDifferenceInput = z.object({
   ...idInput,
   kind: z.enum(recordKinds),
   identity: z.string().max(20_000),
-});
-export const fieldDifference = z.object({
-  /** `Service.Port`, `Policies[0].ID`. */
-  path: z.string(),
-  /** Absent on a side: undefined. Secrets are RedactedValue. */
-  before: z.json().optional(),
-  after: z.json().optional(),
-  churn: z.boolean(),
 });
 export type FieldDifference = z.infer<typeof fieldDifference>;
 export const recordDifference = z.object({ fields: z.array(fieldDifference) });

@@ -1,13 +1,9 @@
-import type {
-  FieldDifference as EngineFieldDifference,
-  TextDiff,
-} from "#core/engine/archive/compare/index.ts";
+import type { TextDiff } from "#core/engine/archive/compare/index.ts";
 import { toShortName } from "#core/engine/archive/contents-index/index.ts";
-import { toPlainJson } from "#core/engine/archive/index.ts";
 import { credentialRule } from "#core/engine/archive/redaction/index.ts";
 import type { DifferenceLine, LineSide } from "#core/engine/archive/thread/index.ts";
 import { isElsewhere, namespaceWords } from "#core/inspect/contents/contract.ts";
-import type { DifferenceRow, DiffLine, FieldDifference } from "./contract.ts";
+import type { DifferenceRow, DiffLine } from "./contract.ts";
 
 export function toDifferenceRow(line: DifferenceLine): DifferenceRow {
   const [partition, namespace] = line.ns.split("/");
@@ -48,20 +44,6 @@ export function toKeyRow(
 
 function toSide(side: LineSide | null) {
   return side === null ? null : { bytes: side.valueBytes ?? side.bytes, modifyIndex: side.modifyIndex };
-}
-
-export function toFieldDifference({ path, before, after, churn }: EngineFieldDifference): FieldDifference {
-  return {
-    path: path.reduce<string>((text, part) => text + toStep(part, text === ""), ""),
-    ...(before !== undefined && { before: toPlainJson(before) }),
-    ...(after !== undefined && { after: toPlainJson(after) }),
-    churn,
-  };
-}
-
-function toStep(part: string | number, isFirst: boolean): string {
-  if (typeof part === "number") return `[${part}]`;
-  return isFirst ? part : `.${part}`;
 }
 
 /** The hunks for the page, or a sentence that explains why there are none. */

@@ -2,10 +2,10 @@ import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import { diffFields, diffTexts } from "#core/engine/archive/compare/index.ts";
 import type { RecordFields, RecordKind } from "#core/engine/archive/index.ts";
 import { namespaceWords } from "#core/inspect/contents/contract.ts";
-import { type ContentsService, findRecord } from "#core/inspect/contents/index.ts";
+import { type ContentsService, findRecord, toFieldDifference } from "#core/inspect/contents/index.ts";
 import { AppError, conflict, toAppError } from "#core/kernel/errors.ts";
 import type { RecordDifference, ValueDifference } from "./contract.ts";
-import { toFieldDifference, toTextHunks } from "./rows.ts";
+import { toTextHunks } from "./rows.ts";
 
 type Archives = readonly [StoredArchive, StoredArchive];
 

@@ -217,6 +217,15 @@ export const keyValue = z.object({
 });
 export type KeyValue = z.infer<typeof keyValue>;
 
+export const fieldDifference = z.object({
+  /** `Service.Port`, `Policies[0].ID`. */
+  path: z.string(),
+  /** Absent on a side: undefined. Secrets are RedactedValue. */
+  before: z.json().optional(),
+  after: z.json().optional(),
+  churn: z.boolean(),
+});
+
 /** Why a user reveals a redacted value, for the audit log. */
 export const revealReason = z
   .string()

@@ -1,4 +1,5 @@
+export { toFieldDifference } from "./field-difference.ts";
 export { comparedSnapshotsMax, missingWithinMs } from "./key-history.ts";
 export { createContentsOperations, judgeValues } from "./operations.ts";
-export { folderLabel, keyLabel } from "./rows.ts";
+export { folderLabel, keyLabel, toKeyValue } from "./rows.ts";
 export { type ContentsService, createContentsService, findRecord } from "./service.ts";

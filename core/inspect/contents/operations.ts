@@ -27,7 +27,7 @@ import { folderLabel, keyIdOf, keyLabel } from "./rows.ts";
 import type { ContentsService } from "./service.ts";
 
 /** An answer without a value is no reading. */
-export const judgeValues = (...values: (KeyValue | null)[]) =>
+export const judgeValues = (...values: (Pick<KeyValue, "value"> | null)[]) =>
   values.some((one) => one?.value.state === "open") ? { outcome: "ok" as const } : null;
 
 export function createContentsOperations(deps: {

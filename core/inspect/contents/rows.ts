@@ -77,12 +77,12 @@ export function toRecordRow({ kind, identity, typeName, bytes, fields }: Indexed
 }
 
 /** A value for a page. It is redacted if its name requires that, unless it is revealed. */
-export function toKeyValue(
-  entry: KeyEntry,
+export function toKeyValue<Entry extends Pick<KeyEntry, "closed">>(
+  entry: Entry,
   value: Uint8Array | null,
   fingerprintKey: string,
   isRevealed = false,
-): KeyValue {
+): { entry: Entry; value: KeyValue["value"] } {
   const bytes = value ?? new Uint8Array();
   if (entry.closed === null || isRevealed) return { entry, value: { state: "open", ...toRevealed(value) } };
   const fingerprint = createFingerprinter(fingerprintKey)(bytes);

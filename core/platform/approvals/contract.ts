@@ -16,6 +16,8 @@ export const approval = z.object({
   places: z.array(z.object({ clusterId: z.string().nullable(), datacenter: z.string().nullable() })),
   /** Whether the caller requested it and therefore can't approve it. */
   isOwn: z.boolean(),
+  /** The plan, if the change is a partial restore. */
+  recoveryId: z.string().optional(),
 });
 export const approvalList = z.object({ waiting: z.array(approval) });
 export type ApprovalList = z.infer<typeof approvalList>;

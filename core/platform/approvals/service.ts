@@ -143,20 +143,23 @@ export function createApprovalService(deps: {
         return withLabel(text, dc, labelOf(dc));
       };
       return {
-        waiting: waiting.map(({ id, operation, clusterId, datacenter, text, byUserId, byName, at }) => ({
-          id,
-          clusterId,
-          datacenter,
-          ...requirementOf({ operation, clusterId, datacenter }),
-          text:
-            refusalOf(caller, { operation, clusterId, datacenter }) === null
-              ? shown(text, clusterId, datacenter)
-              : textForAll({ operation, text }),
-          byName,
-          at: at.toISOString(),
-          expiresAt: new Date(at.getTime() + validMs).toISOString(),
-          isOwn: byUserId !== null && byUserId === userIdOf(caller),
-        })),
+        waiting: waiting.map(
+          ({ id, operation, clusterId, datacenter, text, state, byUserId, byName, at }) => ({
+            id,
+            clusterId,
+            datacenter,
+            ...requirementOf({ operation, clusterId, datacenter }),
+            text:
+              refusalOf(caller, { operation, clusterId, datacenter }) === null
+                ? shown(text, clusterId, datacenter)
+                : textForAll({ operation, text }),
+            byName,
+            at: at.toISOString(),
+            expiresAt: new Date(at.getTime() + validMs).toISOString(),
+            isOwn: byUserId !== null && byUserId === userIdOf(caller),
+            ...(operation === "recoveries.apply" && { recoveryId: state }),
+          }),
+        ),
       };
     },
 

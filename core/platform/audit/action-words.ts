@@ -177,10 +177,10 @@ export const actionWords: Readonly<Record<string, Words>> = {
   "schedule.remove": "remove the schedule for {datacenter}",
   "schedule.runs": "list the scheduled runs",
   "schedule.set": setOrChange("the schedule for {datacenter}"),
-  "secret.reveal": ({ detail }) =>
+  "secret.reveal": ({ detail, target }) =>
     detail?.startsWith("folder ")
       ? "reveal a folder's secrets in {snapshot}"
-      : "reveal a secret in {snapshot}",
+      : `reveal a secret in ${snapshotOrPlan(target)}`,
   "session.confirm": "confirm their identity",
   "session.end": ({ target, actorName }) =>
     target === actorName ? "end one or more of their sessions" : "end the sessions of {user}",
@@ -215,10 +215,14 @@ export const actionWords: Readonly<Record<string, Words>> = {
   "snapshot.take": ({ target }) =>
     `take a ${restoreSuffix.test(target) ? "safety " : ""}snapshot of {datacenter}`,
   "snapshot.upload": "upload {file}",
-  "snapshot.values": "read a value in {snapshot}",
+  "snapshot.values": ({ target }) => `read a value in ${snapshotOrPlan(target)}`,
   "snapshot.verify": "verify {snapshot} again",
   "token.create": "create {token}",
   "token.list": "list the API tokens",
   "token.revoke": "revoke {token}",
   "token.use": "use {token}",
 };
+
+function snapshotOrPlan(target: string): string {
+  return target.startsWith("part of ") ? "the plan to restore {selection}" : "{snapshot}";
+}

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { keyName } from "#core/inspect/contents/contract.ts";
+import { fieldDifference, keyName, keyValue, revealReason } from "#core/inspect/contents/contract.ts";
 import { consulToken } from "#core/kernel/consul-token.ts";
 import { origin } from "#core/restore/origin/contract.ts";
 import { explainedStep } from "#core/restore/verdict/contract.ts";
@@ -8,6 +8,7 @@ import {
   partialRestoreActions,
   partialRestoreResults,
   partialRestoreStates,
+  prefixCharsMax,
   restorableKinds,
   selectionsMax,
 } from "./names.ts";
@@ -38,7 +39,7 @@ export const selection = z.union([
   /** A key's bytes in base64url, as the contents pages name keys. */
   z.object({ keyId: z.string().min(1).max(200_000), onlyMissing, lossId }),
   /** All keys with this prefix. An empty prefix means every key. */
-  z.object({ prefix: z.string().max(2_000), onlyMissing, lossId }),
+  z.object({ prefix: z.string().max(prefixCharsMax), onlyMissing, lossId }),
   z.object({ kind: z.enum(restorableKinds), identity: z.string().min(1).max(20_000), onlyMissing, lossId }),
   /** All missing records of a kind. Strict, so that an invalid identity doesn't select them all. */
   z
@@ -109,6 +110,7 @@ const planWarning = z.object({
     "deleted_items",
     "lifted_denies",
     "origin",
+    "keys_below",
   ]),
   title: z.string(),
   detail: z.string(),
@@ -119,6 +121,10 @@ const planWarning = z.object({
     .array(z.object({ accessorId: z.string(), description: z.string() }))
     .optional()
     .describe("Only for deleted_tokens: the first 200, by description."),
+  folders: z
+    .array(z.string())
+    .optional()
+    .describe("Only for keys_below: the prefixes that POST /recoveries/{id}/add-folders adds."),
 });
 export type PlanWarning = z.infer<typeof planWarning>;
 
@@ -186,11 +192,16 @@ export const partialRestore = z.object({
   correlationId: z.string(),
 });
 export type PartialRestore = z.infer<typeof partialRestore>;
-export const onePartialRestore = partialRestore.extend({
+const onePartialRestore = partialRestore.extend({
   /** Why someone else must approve the plan before it can be applied, or null. */
   approvalText: z.string().nullable(),
 });
 export type OnePartialRestore = z.infer<typeof onePartialRestore>;
+export const partialRestoreDetail = onePartialRestore.extend({
+  /** Why the caller only gets the sizes of its values, or null. */
+  withoutValuesText: z.string().nullable(),
+});
+export type PartialRestoreDetail = z.infer<typeof partialRestoreDetail>;
 export const partialRestorePage = z.object({
   rows: z.array(partialRestore),
   nextCursor: z.string().nullable(),
@@ -215,6 +226,34 @@ export const partialRestoreItemsPage = z.object({
   nextCursor: z.string().nullable(),
 });
 export type PartialRestoreItemsPage = z.infer<typeof partialRestoreItemsPage>;
+
+export const itemValuesInput = partialRestoreRef.extend({
+  item: z.string().min(1).max(30_000).describe("The key field of a row of GET /recoveries/{id}/items."),
+});
+export const revealItemInput = itemValuesInput.extend({ reason: revealReason });
+const plannedValue = keyValue.extend({
+  entry: keyValue.shape.entry.pick({ valueBytes: true, flags: true, closed: true }),
+});
+/** A key as the plan has stored it. null: it doesn't exist on that side. */
+export const plannedValues = z.object({ before: plannedValue.nullable(), after: plannedValue.nullable() });
+export type PlannedValues = z.infer<typeof plannedValues>;
+const liveItem = z.object({
+  state: z
+    .enum(["unchanged", "changed", "matched", "unknown"])
+    .describe("changed: applying skips it. matched: someone else has already made the planned change."),
+  /** Why it is unknown. Otherwise empty. */
+  text: z.string(),
+});
+export type LiveItem = z.infer<typeof liveItem>;
+export const itemValues = plannedValues.extend({
+  /** The changes of a config entry or policy, which has neither `before` nor `after`. null for a key. */
+  fields: z.array(fieldDifference).nullable(),
+  /** Whether it has changed in Consul since the plan was created. null once the plan was applied. */
+  live: liveItem.nullable(),
+});
+export type ItemValues = z.infer<typeof itemValues>;
+
+export const addFoldersInput = partialRestoreRef.extend({ token });
 
 const reason = z.string().trim().min(3, "Enter a reason").max(500);
 /** Without a token, because waiting requests are stored. */

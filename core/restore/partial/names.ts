@@ -46,6 +46,7 @@ export const shareWithoutApproval = 0.2;
 /** Consul's limit for operations per transaction. */
 export const transactionOpsMax = 64;
 export const selectionsMax = 200;
+export const prefixCharsMax = 2_000;
 export const exceptionsMax = 1_000;
 /** A warning is stored in the plan's row, so it names only so many records. The plan's list has all. */
 export const warnedNamesMax = 200;
@@ -74,3 +75,7 @@ export const partialRestoreResults = [
   "undo_conflict",
   "matched",
 ] as const;
+
+/** Whether a plan shows the values of an item. It stores none for an item that it doesn't write. */
+export const showsValues = ({ kind, action }: { kind: string; action: string }): boolean =>
+  action !== "unchanged" && ["kv", "config-entry", "acl-policy"].includes(kind);

@@ -1,17 +1,19 @@
 import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
 import { type ActContext, operation } from "#core/engine/db/index.ts";
-import { conflict, nullIfNotFound } from "#core/kernel/errors.ts";
+import { conflict } from "#core/kernel/errors.ts";
 import { utcDayKey, utcTime } from "#core/kernel/time-words.ts";
+import { evaluate, neededRoles } from "#core/platform/access/contract.ts";
 import { savedRef } from "#core/platform/approvals/contract.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
 import { checkAccepted } from "./accepted.ts";
 import {
+  addFoldersInput,
   applyInput,
   countWrites,
-  onePartialRestore,
   type PlanInput,
+  partialRestoreDetail,
   partialRestoreItemsInput,
   partialRestoreItemsPage,
   partialRestoreListInput,
@@ -25,6 +27,8 @@ import { assertNotIntended, type FindLoss, readLosses } from "./selection/loss-r
 import { selectsAcls, toChoice } from "./selection/selection.ts";
 import { labelOf } from "./selection/selection-names.ts";
 import type { PartialRestoreService } from "./service.ts";
+import { createTargets } from "./targets.ts";
+import { createValueOperations } from "./values/operations.ts";
 
 const allPartialRestores = { kind: "recovery", id: null, label: "recoveries" };
 
@@ -36,17 +40,13 @@ export function createPartialRestoreOperations(deps: {
   findLoss: FindLoss;
 }) {
   const { partialRestores, clusters, snapshots, approvals } = deps;
-  const targetOf = async (id: string) => {
-    const row = await partialRestores.get(id);
-    const { snapshotId, clusterId, datacenter } = row;
-    return { kind: "recovery", id, label: labelOf(row), snapshotId, scopes: [{ clusterId, datacenter }] };
-  };
-  /** A plan contains data of two datacenters: that of the snapshot and the target. Users need access to both. */
-  const bothTarget = async (id: string) => {
-    const target = await targetOf(id);
-    const from = await snapshots.scopeOf(target.snapshotId).catch(nullIfNotFound);
-    return from === null ? target : { ...target, scopes: [...target.scopes, from] };
-  };
+  const { targetOf, bothTarget, valuesTarget } = createTargets(deps);
+  async function whyWithoutValues({ caller }: ActContext, id: string): Promise<string | null> {
+    const obstacle = await partialRestores.values.whyUnavailable(await partialRestores.row(id));
+    if (obstacle !== null || caller.kind === "system") return obstacle;
+    if (evaluate(caller, "snapshot.values", (await valuesTarget(id)).scopes).allowed) return null;
+    return `To see values, you need the ${neededRoles("snapshot.values")} role for the source and the target.`;
+  }
   const choose = async (input: PlanInput) => {
     const datacenters = [input, await snapshots.scopeOf(input.snapshotId)];
     return toChoice(input.selections, await readLosses(input, datacenters, deps.findLoss));
@@ -73,9 +73,12 @@ export function createPartialRestoreOperations(deps: {
       api: ["GET /recoveries/{id}", "Get a partial restore"],
       ...readAccess,
       input: partialRestoreRef,
-      output: onePartialRestore,
+      output: partialRestoreDetail,
       auditAction: "recovery.get",
-      run: ({ reach }, input) => partialRestores.get(input.id, reach),
+      run: async (context, { id }) => ({
+        ...(await partialRestores.get(id, context.reach)),
+        withoutValuesText: await whyWithoutValues(context, id),
+      }),
     }),
     "recoveries.items": operation({
       api: ["GET /recoveries/{id}/items", "List the planned change of each key and record"],
@@ -85,6 +88,7 @@ export function createPartialRestoreOperations(deps: {
       auditAction: "recovery.items",
       run: (_, input) => partialRestores.items(input),
     }),
+    ...createValueOperations(deps),
     "recoveries.plan": operation({
       api: ["POST /recoveries", "Plan a partial restore; nothing is written", { status: 202 }],
       uses: "restore",
@@ -102,6 +106,30 @@ export function createPartialRestoreOperations(deps: {
         return beginAfterCommit(
           context,
           await partialRestores.preparePlan(request, startedBy(context), context.tx),
+        );
+      },
+    }),
+    "recoveries.addFolders": operation({
+      api: [
+        "POST /recoveries/{id}/add-folders",
+        "Plan again, with the missing keys of the warning keys_below",
+        { status: 202 },
+      ],
+      uses: "restore",
+      input: addFoldersInput,
+      output: partialRestoreRef,
+      permission: "restore.run",
+      audit: "long-act",
+      auditAction: "recovery.plan",
+      seenWith: "restore.read",
+      target: (_, input) => bothTarget(input.id),
+      before: async ({ id }) => snapshots.checkArchive((await partialRestores.row(id)).snapshotId),
+      run: async (context, { id, token }) => {
+        const request = await partialRestores.withFolders(id, choose);
+        context.subject.target = { ...context.subject.target, label: labelOf(request) };
+        return beginAfterCommit(
+          context,
+          await partialRestores.preparePlan({ ...request, token }, startedBy(context), context.tx),
         );
       },
     }),

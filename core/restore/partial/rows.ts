@@ -16,6 +16,7 @@ import {
 } from "./contract.ts";
 import type { PartialRestoreState } from "./names.ts";
 import { nothingMissing } from "./outcome/missing.ts";
+import { byteRange } from "./plan-files/plan-item.ts";
 import type { PartialRestoreRecord } from "./store.ts";
 import { noCounts } from "./writing/run.ts";
 
@@ -47,6 +48,8 @@ const planFacts = z.object({
   origin: shape.origin.default(null),
   /** The servers that the plan was created for. */
   servers: serverList.default([]),
+  /** Where the plan's file has the selection from a list of differences. Only stored if a warning offers a new plan. */
+  listedAt: byteRange.nullable().default(null),
   counts: shape.counts,
 });
 /** The data of a row outside of its columns: the counts, the plan's notes, and facts about the snapshot. */

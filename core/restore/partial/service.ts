@@ -42,7 +42,9 @@ import {
   undoableStates,
 } from "./rows.ts";
 import type { Choice } from "./selection/selection.ts";
+import { type Choose, withFolders } from "./selection/with-folders.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
+import { createPlanValues } from "./values/service.ts";
 import { noCounts } from "./writing/run.ts";
 
 export type PartialRestoreServiceDeps = OriginDeps & {
@@ -55,6 +57,7 @@ export type PartialRestoreServiceDeps = OriginDeps & {
   box: SecretBox;
   timeouts: SnapshotTimeouts;
   runner: string;
+  fingerprintKey: string;
   /** The folder for plans. */
   folder: string;
   restores: RestoresThere;
@@ -135,6 +138,9 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
     },
     items: (input: z.output<typeof partialRestoreItemsInput>): Promise<PartialRestoreItemsPage> =>
       readItems(files, input),
+    row,
+    values: createPlanValues({ ...deps, files, guard }),
+    withFolders: async (id: string, choose: Choose) => withFolders(files, await row(id), choose),
     createdAcls: (id: string) => readCreatedAcls(files, id),
 
     /** Writes the row. Call `start` after the commit. */
@@ -153,6 +159,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
         keys: null,
         origin: null,
         servers: [],
+        listedAt: null,
         snapshotTakenAt: archive.takenAt.toISOString(),
         snapshotDatacenter: archive.datacenter,
       };

@@ -20,7 +20,7 @@ it.each([true, false])(
     const html = renderToString(
       <MantineProvider>
         <QueryClientProvider client={client}>
-          <Items id="v-1" show={null} hasItems={hasItems} />
+          <Items id="v-1" show={null} hasItems={hasItems} toRow={({ label }) => label} />
         </QueryClientProvider>
       </MantineProvider>,
     );

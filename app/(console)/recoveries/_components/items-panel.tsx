@@ -2,46 +2,66 @@
 
 import { Button } from "@mantine/core";
 import { useInfiniteQuery } from "@tanstack/react-query";
+import type { ReactNode } from "react";
 import { textParam } from "#app/_client/url-params.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { LongList } from "#app/_ui/restores/long-list.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { Tag } from "#app/_ui/status/state-badge.tsx";
-import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { ChangeSymbol } from "#app/_ui/values/change-symbol.tsx";
-import { KeyName } from "#app/_ui/values/key-name.tsx";
-import type { PartialRestore, PartialRestoreItem } from "#core/restore/partial/contract.ts";
+import type { PartialRestoreDetail, PartialRestoreItem } from "#core/restore/partial/contract.ts";
 import { countWrites } from "#core/restore/partial/names.ts";
-import {
-  actionWords,
-  type Filter,
-  filtersOf,
-  isShow,
-  partsWords,
-  resultStates,
-  type Show,
-  sizeWords,
-} from "../_lib/item-words.ts";
+import { type Filter, filtersOf, isShow, type Show } from "../_lib/item-words.ts";
 import { countOfSelected } from "../_lib/partial-restore-words.ts";
 import { partialRestoreItemsQuery } from "../queries.ts";
+import { ItemRow } from "./item-row.tsx";
 import classes from "./partial-restores.module.css";
 
 const params = { show: textParam };
 
-/** Every key and record of the plan, with its action and result. Names only, never values. */
-export function ItemsPanel({ row }: { row: PartialRestore }) {
-  const [{ show: asked }, setParams] = useUrlState(params);
-  const show = asked !== null && isShow(asked) ? asked : null;
-  const total = countWrites(row.counts) + row.counts.unchanged;
+/** A shorter list is quicker to read than to filter. */
+const unfilteredMax = 20;
+
+const countItems = ({ counts }: PartialRestoreDetail): number => countWrites(counts) + counts.unchanged;
+
+export function ItemsPanel({ row }: { row: PartialRestoreDetail }) {
   return (
     <Panel aria-label="Plan">
-      <PanelHeader title="Plan" sub={countOfSelected(row, total)} />
-      <Filters filters={filtersOf(row.counts)} chosen={show} onChoose={(next) => setParams({ show: next })} />
-      <Items id={row.id} show={show} hasItems={total > 0} />
+      <PanelHeader title="Plan" sub={countOfSelected(row, countItems(row))} />
+      <ItemList row={row} />
     </Panel>
+  );
+}
+
+/** Every key and record of the plan, with its action and result. */
+export function ItemList({ row }: { row: PartialRestoreDetail }) {
+  const [{ show: asked }, setParams] = useUrlState(params);
+  const show = asked !== null && isShow(asked) ? asked : null;
+  const total = countItems(row);
+  // Reading a value is audited, so no other row opens without a click.
+  const startsOpen = total === 1 && row.state === "planned";
+  return (
+    <div className={classes.list}>
+      {(total > unfilteredMax || show !== null) && (
+        <Filters
+          filters={filtersOf(row.counts)}
+          chosen={show}
+          onChoose={(next) => setParams({ show: next })}
+        />
+      )}
+      <Items
+        id={row.id}
+        show={show}
+        hasItems={total > 0}
+        toRow={(item) => (
+          <ItemRow key={item.key} plan={row} item={item} startsOpen={startsOpen && item.kind === "kv"} />
+        )}
+      />
+      {total > 0 && row.withoutValuesText !== null && (
+        <p className={`t3 fs12 ${classes.more}`}>Only sizes are shown. {row.withoutValuesText}</p>
+      )}
+    </div>
   );
 }
 
@@ -79,7 +99,14 @@ function Filters({ filters, chosen, onChoose }: FiltersProps) {
   );
 }
 
-export function Items({ id, show, hasItems }: { id: string; show: Show | null; hasItems: boolean }) {
+type ItemsProps = {
+  id: string;
+  show: Show | null;
+  hasItems: boolean;
+  toRow: (item: PartialRestoreItem) => ReactNode;
+};
+
+export function Items({ id, show, hasItems, toRow }: ItemsProps) {
   const query = useInfiniteQuery({
     ...partialRestoreItemsQuery(id, show ?? ""),
     // A page that was opened during the planning came with an empty list.
@@ -109,9 +136,7 @@ export function Items({ id, show, hasItems }: { id: string; show: Show | null; h
   return (
     <>
       <LongList className={classes.items} label="Planned changes">
-        {rows.map((item) => (
-          <Item key={item.key} item={item} />
-        ))}
+        {rows.map(toRow)}
       </LongList>
       {query.hasNextPage && (
         <div className={classes.more}>
@@ -122,33 +147,5 @@ export function Items({ id, show, hasItems }: { id: string; show: Show | null; h
         </div>
       )}
     </>
-  );
-}
-
-function Item({ item }: { item: PartialRestoreItem }) {
-  const result = item.result === null ? null : resultStates[item.result];
-  const parts = partsWords(item);
-  const isDeleted = item.action === "delete" && item.result === "applied";
-  return (
-    <li>
-      <ChangeSymbol {...actionWords[item.action]} />
-      <span className={classes.name}>
-        <KeyName
-          text={item.name?.text ?? item.label}
-          isUtf8={item.name?.isUtf8 ?? true}
-          className={item.kind === "kv" ? "trunc" : classes.label}
-        />
-        {item.closed !== null && <Tag>redacted</Tag>}
-        {parts !== "" && <span className="t3 fs12">{parts}</span>}
-      </span>
-      <span className="t3 fs12 tn nowrap">{sizeWords(item)}</span>
-      <span data-result>
-        {result !== null && (
-          <StateText small state={result.state} word={isDeleted ? "Deleted" : result.word} />
-        )}
-      </span>
-      {item.detail !== "" && <span className={classes.said}>{item.detail}</span>}
-      {item.resultText !== "" && <span className={classes.said}>{item.resultText}</span>}
-    </li>
   );
 }

@@ -16,7 +16,7 @@ import { Announcement } from "#app/_ui/status/announcement.tsx";
 import { LoadError } from "#app/_ui/status/load-error.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
-import type { OnePartialRestore, PartialRestoreState } from "#core/restore/partial/contract.ts";
+import type { PartialRestoreState, PartialRestoreDetail as Row } from "#core/restore/partial/contract.ts";
 import { LateTryIt } from "../../datacenters/index.ts";
 import { PendingApprovals } from "../../schedules/index.ts";
 import {
@@ -26,11 +26,10 @@ import {
   partialRestoreVerdict,
 } from "../_lib/partial-restore-words.ts";
 import { partialRestoreItemsQuery, partialRestoreQuery } from "../queries.ts";
-import { ItemsPanel } from "./items-panel.tsx";
+import { ItemList, ItemsPanel } from "./items-panel.tsx";
 import { PartialRestoreFacts } from "./partial-restore-facts.tsx";
 import { PartialRestoreRail } from "./partial-restore-rail.tsx";
 import { PartialRestoreVerdict } from "./partial-restore-verdict.tsx";
-import { TokensPanel } from "./tokens-panel.tsx";
 
 /** A partial restore: the plan, its result, and how to undo it. */
 export function PartialRestoreDetail({ id, demo }: { id: string; demo: string | null }) {
@@ -64,7 +63,7 @@ export function PartialRestoreDetail({ id, demo }: { id: string; demo: string | 
   );
 }
 
-function Detail({ row }: { row: OnePartialRestore }) {
+function Detail({ row }: { row: Row }) {
   const times = useTimes();
   const shown = partialRestoreState(row.state);
   useItemsAfter(row.id, row.state);
@@ -84,16 +83,13 @@ function Detail({ row }: { row: OnePartialRestore }) {
   );
 }
 
-function Plan({ row }: { row: OnePartialRestore }) {
+function Plan({ row }: { row: Row }) {
   return (
     <>
       <div className={layout.grid}>
         <div className={layout.column}>
           {row.approvalText !== null && <PendingApprovals />}
-          <PartialRestoreVerdict row={row} />
-          {row.canApply && <TokensPanel row={row} />}
-          <NextSteps steps={row.nextSteps} />
-          <ItemsPanel row={row} />
+          <PartialRestoreVerdict row={row} list={<ItemList row={row} />} />
         </div>
         <PartialRestoreRail row={row} />
       </div>
@@ -107,7 +103,7 @@ function Plan({ row }: { row: OnePartialRestore }) {
 }
 
 /** The list is collapsed, unless it names what went wrong. */
-function Result({ row }: { row: OnePartialRestore }) {
+function Result({ row }: { row: Row }) {
   const isIncomplete = !isMoving(row) && row.state !== "applied" && row.state !== "undone";
   return (
     <>

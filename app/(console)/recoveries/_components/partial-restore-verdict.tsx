@@ -1,4 +1,5 @@
 import { Button } from "@mantine/core";
+import type { ReactNode } from "react";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
@@ -15,18 +16,21 @@ import {
   partialRestoreState,
   partialRestoreVerdict,
 } from "../_lib/partial-restore-words.ts";
+import { AddFolders } from "./add-folders.tsx";
 import { AppliedRequest } from "./partial-restore-facts.tsx";
 import classes from "./partial-restores.module.css";
+import { TokensPanel } from "./tokens-panel.tsx";
 import { Undo } from "./undo.tsx";
 
 /** Says first what the plan does or did, and what it skips. */
-export function PartialRestoreVerdict({ row }: { row: PartialRestore }) {
+export function PartialRestoreVerdict({ row, list }: { row: PartialRestore; list?: ReactNode }) {
   const isLacking = row.state === "planned" && missingIn(row) !== null;
   const shown = partialRestoreState(isLacking ? "partial" : row.state);
   const percent = row.progress === null ? null : row.progress * 100;
   return (
     <ResultPanel
-      label="Result"
+      label={row.state === "planned" ? "Plan" : "Result"}
+      list={list}
       state={shown}
       title={partialRestoreVerdict(row)}
       meaning={row.waitingText ?? partialRestoreMeaning(row)}
@@ -42,10 +46,11 @@ export function PartialRestoreVerdict({ row }: { row: PartialRestore }) {
       {isMoving(row) && <ProgressBar percent={percent} label={partialRestoreVerdict(row)} />}
       {row.warnings.length > 0 && (
         <ul className={classes.warnings} aria-label="Warnings">
-          {row.warnings.map(({ name, title, detail, todo }) => (
+          {row.warnings.map(({ name, title, detail, todo, folders = [] }) => (
             <li key={name}>
               <Note tone="warn" title={`${row.state === "planned" ? "" : "Before the restore: "}${title}.`}>
                 {detail} {todo} <ManualLink href={docsOf(name)} about={title} />
+                {row.canApply && folders.length > 0 && <AddFolders row={row} />}
               </Note>
             </li>
           ))}
@@ -58,6 +63,7 @@ export function PartialRestoreVerdict({ row }: { row: PartialRestore }) {
           ))}
         </ul>
       )}
+      {row.canApply && <TokensPanel row={row} />}
     </ResultPanel>
   );
 }

@@ -36,7 +36,7 @@ export function TokensPanel({ row }: { row: PartialRestore }) {
   );
   const tokens = row.warnings.flatMap((warning) => warning.tokens ?? []);
   if (tokens.length === 0) return null;
-  const isFromList = selections.length === 0;
+  const isFromList = selections.length < row.selections.length;
   return (
     <Panel aria-label={title}>
       <PanelHeader

@@ -1,8 +1,10 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
+import { usePathname } from "next/navigation";
 import { useAction } from "#app/_client/use-action.ts";
 import { useMay } from "#app/_client/viewer.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { Ago, Time } from "#app/_ui/text/time.tsx";
@@ -28,13 +30,15 @@ export function useChangesToApprove(): Waiting[] {
 }
 
 export function PendingApproval({
-  one: { id, text, byName, at, expiresAt, isOwn, permission, places: scopes },
+  one: { id, text, byName, at, expiresAt, isOwn, permission, places: scopes, recoveryId },
 }: {
   one: Waiting;
 }) {
   const end = useAction((isApproved: boolean) =>
     isApproved ? approveChange({ id }) : declineChange({ id }),
   );
+  const planHref = `/recoveries/${recoveryId}`;
+  const isOnPlan = usePathname() === planHref;
   const common = { permission, scopes, size: "xs" } as const;
   return (
     <div id={id}>
@@ -57,7 +61,12 @@ export function PendingApproval({
         }
       >
         Waiting for approval. Requested <Ago at={at} suffix=" ago" />, expires{" "}
-        <Time at={expiresAt} as="short" />.
+        <Time at={expiresAt} as="short" />.{" "}
+        {recoveryId !== undefined && !isOnPlan && (
+          <Link className="link" href={planHref}>
+            Review the plan
+          </Link>
+        )}
       </Note>
       {end.isError && <ErrorNote title="Could not complete the request." error={end.error} />}
     </div>

@@ -44,6 +44,9 @@ export function toKeyPath(key: Buffer): string {
   return `/v1/kv/${path}`;
 }
 
+/** The start of the names below a key. */
+export const folderOf = (name: string): string => (name.endsWith("/") ? name : `${name}/`);
+
 /** A shorter prefix to use if this one is refused: without trailing blanks, or otherwise one folder up. */
 export function shorterPrefix(prefix: Buffer): Buffer {
   const text = prefix.toString("latin1");

@@ -35,6 +35,21 @@ export async function readItems(
   return { rows, nextCursor: null };
 }
 
+/** Finds an item by the `key` of its row. */
+export async function findItem(
+  files: PartialRestoreFiles,
+  id: string,
+  key: string,
+): Promise<PlanItem | null> {
+  // Parsing 200,000 lines would take seconds. Only the start is compared, because rows shorten long names.
+  const idStart = JSON.stringify(key.slice(key.indexOf(":") + 1)).slice(0, 1_000);
+  for await (const { text } of files.lines(id, "items")) {
+    const item = text.includes(idStart) ? parsePlanItem(text) : null;
+    if (item !== null && toRow(item, undefined).key === key) return item;
+  }
+  return null;
+}
+
 /** The labels of the ACL records that a plan creates, by their identity in the snapshot. */
 export async function readCreatedAcls(files: PartialRestoreFiles, id: string): Promise<Map<string, string>> {
   const labels = new Map<string, string>();

@@ -4,7 +4,7 @@ import { partialRestoreItem } from "../contract.ts";
 import type { PlainFields } from "../records/kind.ts";
 
 /** A range in a file: its first byte and its length. */
-const byteRange = z.tuple([z.number(), z.number()]).readonly();
+export const byteRange = z.tuple([z.number(), z.number()]).readonly();
 export type ByteRange = z.infer<typeof byteRange>;
 
 /** A value in the plan's file. `flags` is decimal: beyond 2^53 a number would lose digits. */

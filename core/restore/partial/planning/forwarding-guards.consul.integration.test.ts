@@ -22,6 +22,7 @@ const selection = { kind: "config-entry", identity: "service-defaults/web" } as 
 const wanted: Wanted = {
   records: [{ ...selection, fields: { Kind: entry.Kind, Entry: { ...entry, Protocol: "grpc" } } }],
   keys: new Map(),
+  below: new Map(),
   allKeys: 0,
   absent: { prefixes: new Set(), keys: new Set(), lostKeys: 0 },
   acls: [],

@@ -23,6 +23,7 @@ import { entryIn } from "../records/config-entry.ts";
 import type { PlainFields } from "../records/kind.ts";
 import { hasWildcard, type Intention, intentionsIn } from "../records/wildcards.ts";
 import { type Choice, listedName, nameOfKey } from "../selection/selection.ts";
+import { createKeysBelow, type KeysBelow } from "./keys-below.ts";
 
 export type WantedKey = { value: StoredValue; bytes: number; digest: string; isLock: boolean };
 /** `isEntryItem`: it is one source or service of a config entry. */
@@ -38,6 +39,7 @@ export type Wanted = {
   allKeys: number;
   /** The selected prefixes and single keys of which the snapshot has nothing, and how many keys of the losses it lacks. */
   absent: { prefixes: Set<string>; keys: Set<string>; lostKeys: number };
+  below: KeysBelow;
   records: WantedRecord[];
   /** All ACL records, selected or not. Empty if none was selected. */
   acls: WantedRecord[];
@@ -73,10 +75,12 @@ export async function readWanted(
     keys: new Set(choice.keys),
     lostKeys: choice.keysToFind.reduce((sum, { count }) => sum + count, 0),
   };
+  const keysBelow = createKeysBelow();
   const wanted: Wanted = {
     keys: new Map(),
     allKeys: 0,
     absent,
+    below: keysBelow.below,
     records: [],
     acls: [],
     wildcards: [],
@@ -94,7 +98,9 @@ export async function readWanted(
     absent.keys.delete(listedName(name));
     for (const prefix of absent.prefixes) if (name.startsWith(prefix)) absent.prefixes.delete(prefix);
     for (const { has } of choice.keysToFind) if (isHere && has(record.key)) absent.lostKeys -= 1;
-    if (!choice.wantsKey(name)) return;
+    const isSelected = choice.wantsKey(name);
+    if (isHere) keysBelow.take(name, record, isSelected);
+    if (!isSelected) return;
     if (isHere ? elsewhere.has(name) : wanted.keys.delete(name)) ambiguous.add(name);
     if (!isHere) {
       if (elsewhere.size >= plannedKeysMax) throw tooMuch();

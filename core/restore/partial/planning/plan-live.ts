@@ -75,11 +75,12 @@ export async function readLive(
     });
   };
 
+  const deleted = new Set(choice.deletions.keys.map(nameOfKey));
   for (const prefix of choice.prefixes) {
-    for await (const { name, live } of list(reading, prefix)) {
+    for await (const { name, live } of listKeys(reading, prefix)) {
       const want = wanted.keys.get(name);
       if (want !== undefined) take(name, want, live);
-      else if (choice.wantsKey(name)) liveKeys.liveOnly += 1;
+      else if (choice.wantsKey(name) && !deleted.has(name)) liveKeys.liveOnly += 1;
       if (plan.isFull()) await plan.flush();
     }
   }
@@ -101,7 +102,7 @@ export async function readLive(
   return liveKeys;
 }
 
-async function* list(reading: Reading, prefix: string) {
+export async function* listKeys(reading: Reading, prefix: string) {
   const { client, datacenter, token, signal } = reading;
   for (let head = keyOfName(prefix); ; head = shorterPrefix(head)) {
     const path = `${toListPath(head)}?recurse=&dc=${encodeURIComponent(datacenter)}&consistent=`;

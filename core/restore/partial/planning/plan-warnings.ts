@@ -14,6 +14,8 @@ import { getOne } from "../records/ask.ts";
 import { authRouteOf } from "../records/auth-writes.ts";
 import { textIn } from "../records/kind.ts";
 import type { Choice } from "../selection/selection.ts";
+import type { KeysBelow } from "./keys-below.ts";
+import { keysBelowWarning } from "./keys-below-warning.ts";
 import {
   changedAcls,
   deletedEntryItems,
@@ -32,7 +34,12 @@ type PlanFacts = {
   snapshotVersion: string | null;
   choice: Choice;
   wanted: Wanted;
-  keys: { written: readonly string[]; unchanged: readonly string[]; writtenLocks: readonly string[] };
+  keys: {
+    written: readonly string[];
+    unchanged: readonly string[];
+    writtenLocks: readonly string[];
+    below: KeysBelow;
+  };
   records: PlannedRecords;
 };
 
@@ -52,6 +59,7 @@ const checks: readonly (readonly [PlanWarning["name"], (facts: PlanFacts) => Wor
   ["dropped_fields", droppedFields],
   ["deleted_items", deletedEntryItems],
   ["lifted_denies", liftedDenies],
+  ["keys_below", ({ reading, keys }) => keysBelowWarning(reading, keys.below)],
 ];
 
 export async function findWarnings(facts: PlanFacts): Promise<PlanWarning[]> {

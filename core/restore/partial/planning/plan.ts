@@ -1,5 +1,4 @@
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
-import { shortKey, toKeyName } from "#core/engine/archive/contents-index/index.ts";
 import { credentialRule } from "#core/engine/archive/redaction/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { countOf } from "#core/kernel/words.ts";
@@ -11,8 +10,10 @@ import { type Cause, toMissing } from "../outcome/missing.ts";
 import type { PartialRestoreFiles } from "../plan-files/files.ts";
 import type { NewItem } from "../plan-files/plan-item.ts";
 import type { Facts } from "../rows.ts";
-import { type Choice, keyOfName } from "../selection/selection.ts";
+import { toListedBytes } from "../selection/listed-choice.ts";
+import { type Choice, keyOfName, labelOfName } from "../selection/selection.ts";
 import { createListCheck, type ListCheck } from "./as-listed.ts";
+import type { KeysBelow } from "./keys-below.ts";
 import { readWanted, type Wanted } from "./plan-archive.ts";
 import { planDeletions } from "./plan-deletions.ts";
 import { type LiveKeys, readLive } from "./plan-live.ts";
@@ -20,7 +21,7 @@ import { type PlanNotes, toNotes } from "./plan-notes.ts";
 import { type PlannedRecords, planRecords, type RecordSources } from "./plan-records.ts";
 import { findWarnings } from "./plan-warnings.ts";
 
-type Planned = Pick<Facts, "notes" | "missing" | "keys" | "created"> & {
+type Planned = Pick<Facts, "notes" | "missing" | "keys" | "created" | "listedAt"> & {
   counts: Record<NewItem["action"], number>;
   warnings: PlanWarning[];
 };
@@ -62,6 +63,8 @@ export async function createPlan(deps: PlanDeps, choice: Choice): Promise<Planne
     const records = await planRecords({ ...deps, listCheck }, choice, wanted, plan);
     for (const item of records.items) await add(item);
     const warnings = await findWarnings({ ...deps, choice, wanted, keys, records });
+    const listed = warnings.some(({ folders }) => folders !== undefined) ? toListedBytes(choice) : null;
+    const listedAt = listed && plan.add(listed);
     await plan.close();
     await items.close();
     const written = records.items.filter(({ want }) => want !== null);
@@ -84,6 +87,7 @@ export async function createPlan(deps: PlanDeps, choice: Choice): Promise<Planne
         ["leftOut", kept.labels],
       ]),
       warnings,
+      listedAt,
       keys: { written: keys.written.length, all: wanted.allKeys },
       created: {
         acl: created.filter(isAclKind).length,
@@ -105,7 +109,7 @@ function missingByCause(keys: KeyNotes, records: PlannedRecords, { elsewhere }: 
     ["leftOut", [...records.leftOut, ...keys.refused]],
     ["withheld", records.withheld],
     ["hidden", [...keys.hidden]],
-    ["unsupported", [...keys.unreachable, ...[...elsewhere].map(labelOf)]],
+    ["unsupported", [...keys.unreachable, ...[...elsewhere].map(labelOfName)]],
     ["notInSnapshot", [...records.notInSnapshot, ...keys.missing, ...prefixes, ...lostKeys]],
   ];
 }
@@ -121,6 +125,7 @@ async function planKeys(
   const written: string[] = [];
   const unchanged: string[] = [];
   const writtenLocks: string[] = [];
+  const below: KeysBelow = new Map();
   const locks: string[] = [];
   const refused: string[] = [];
   const unreachable: string[] = [];
@@ -128,10 +133,12 @@ async function planKeys(
     if (live.hidden.has(name) || live.left.has(name)) continue;
     const isLock = isLockIn(name, wanted, live);
     const item = live.refused.has(name) ? null : toKeyItem(name, wanted, live);
-    if (isLock && !choice.isNamed(name)) locks.push(labelOf(name));
-    else if (item === null) (isPathKey(keyOfName(name)) ? refused : unreachable).push(labelOf(name));
+    if (isLock && !choice.isNamed(name)) locks.push(labelOfName(name));
+    else if (item === null) (isPathKey(keyOfName(name)) ? refused : unreachable).push(labelOfName(name));
     else if (item.want === null || !listCheck.skips(item)) {
       await add(item);
+      const keysBelow = wanted.below.get(name);
+      if (keysBelow !== undefined) below.set(name, keysBelow);
       (item.want === null ? unchanged : written).push(item.label);
       if (item.want !== null && isLock) writtenLocks.push(item.label);
     }
@@ -141,21 +148,19 @@ async function planKeys(
     liveOnly: live.liveOnly,
     left: live.left.size,
     elsewhere: wanted.elsewhere.size - wanted.ambiguous.size,
-    ambiguous: [...wanted.ambiguous].map(labelOf),
-    hidden: [...live.hidden].map(labelOf),
+    ambiguous: [...wanted.ambiguous].map(labelOfName),
+    hidden: [...live.hidden].map(labelOfName),
     refused,
     unreachable,
-    missing: [...wanted.absent.keys].map(labelOf),
+    missing: [...wanted.absent.keys].map(labelOfName),
     absentLostKeys: wanted.absent.lostKeys,
-    emptyPrefixes: [...wanted.absent.prefixes].map(labelOf),
+    emptyPrefixes: [...wanted.absent.prefixes].map(labelOfName),
   };
-  return { written, unchanged, writtenLocks, notes };
+  return { written, unchanged, writtenLocks, below, notes };
 }
 
 export const isLockIn = (name: string, wanted: Wanted, live: LiveKeys): boolean =>
   wanted.keys.get(name)?.isLock === true || live.matches.get(name)?.isLock === true;
-
-const labelOf = (name: string): string => toKeyName(shortKey(keyOfName(name))).text;
 
 /** Returns null for a key that can be written neither in a transaction nor by path. */
 function toKeyItem(name: string, wanted: Wanted, live: LiveKeys): NewItem | null {
@@ -165,7 +170,7 @@ function toKeyItem(name: string, wanted: Wanted, live: LiveKeys): NewItem | null
   const fits = isTransactionKey(key) && want.bytes <= transactionValueBytesMax;
   if (!fits && !isPathKey(key)) return null;
   const match = live.matches.get(name);
-  const text = labelOf(name);
+  const text = labelOfName(name);
   const common = {
     kind: "kv" as const,
     id: key.toString("base64url"),

@@ -4,16 +4,22 @@ import { isFields, type Json, listIn, type PlainFields } from "./kind.ts";
 
 /** The names of the fields that differ between two records, by the rules of every comparison of snapshots. */
 export function differingFields(a: PlainFields, b: PlainFields): string[] {
-  const [left, right] = [withSortedItems(a), withSortedItems(b)];
-  const meaningOf = (name: string, record: PlainFields, compared: PlainFields): string =>
-    canonicalField(
-      asStored(name, record[name] ?? null, compared[name]),
-      { path: ["Entry", name], names: "fields" },
-      null,
-    );
+  const [left, right] = toComparable(a, b);
+  const meaningOf = (name: string, record: PlainFields): string =>
+    canonicalField(record[name] ?? null, { path: ["Entry", name], names: "fields" }, null);
   return Object.keys({ ...left, ...right })
-    .filter((name) => meaningOf(name, left, right) !== meaningOf(name, right, left))
+    .filter((name) => meaningOf(name, left) !== meaningOf(name, right))
     .sort();
+}
+
+/** Both records in one form, whether they are from a snapshot or from Consul's API. */
+export function toComparable(a: PlainFields, b: PlainFields): [PlainFields, PlainFields] {
+  const [left, right] = [withSortedItems(a), withSortedItems(b)];
+  const convert = (record: PlainFields, compared: PlainFields): PlainFields =>
+    Object.fromEntries(
+      Object.entries(record).map(([name, value]) => [name, asStored(name, value, compared[name])]),
+    );
+  return [convert(left, right), convert(right, left)];
 }
 
 /** The order of sources, services and listeners only shows which one was written first. */

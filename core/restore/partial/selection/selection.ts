@@ -1,4 +1,4 @@
-import { isLongKey, keyBytesOfId, shortKey } from "#core/engine/archive/contents-index/index.ts";
+import { isLongKey, keyBytesOfId, shortKey, toKeyName } from "#core/engine/archive/contents-index/index.ts";
 import { type OtherRecord, ownerOf } from "#core/engine/archive/index.ts";
 import { isOneOfSeveral } from "#core/inspect/contents/names.ts";
 import { AppError } from "#core/kernel/errors.ts";
@@ -8,6 +8,7 @@ import { allRecords, type Entry, type LossRecords } from "./loss-records.ts";
 /** Keys as text with one character per byte, so that maps can hold them and sort them by bytes. */
 export const nameOfKey = (key: Uint8Array): string => Buffer.from(key).toString("latin1");
 export const keyOfName = (name: string): Buffer => Buffer.from(name, "latin1");
+export const labelOfName = (name: string): string => toKeyName(shortKey(keyOfName(name))).text;
 /** Lists shorten a long name, so a selection from a list has only that. */
 export const listedName = (name: string): string =>
   isLongKey(name.length) ? nameOfKey(shortKey(keyOfName(name))) : name;
@@ -51,6 +52,8 @@ export type Choice = {
    * missing.
    */
   listedIndexes: ReadonlyMap<string, number>;
+  /** Each key and record that the user has selected in that list. null: the plan isn't from a list. */
+  listed: readonly Selection[] | null;
 };
 
 /** What the snapshot doesn't have, and the user has chosen to delete. */
@@ -104,6 +107,7 @@ export function toChoice(
     notes: [...new Set(lost.flatMap(({ loss }) => loss.notes))],
     deletions: { keys: [], configEntries: [] },
     listedIndexes: new Map(),
+    listed: null,
   };
 }
 
@@ -163,7 +167,13 @@ export function toBulkChoice(
   selections: readonly Selection[],
   fromList: Pick<Choice, "deletions" | "listedIndexes">,
 ): Choice {
-  return { ...toChoice(selections), isNamed: () => false, records: new Set(), ...fromList };
+  return {
+    ...toChoice(selections),
+    isNamed: () => false,
+    records: new Set(),
+    listed: selections,
+    ...fromList,
+  };
 }
 
 function toKeys(

@@ -58,6 +58,19 @@ async function readItemRecords(reading: Reading, item: PlanItem, values: ValueRe
   };
 }
 
+/** What `putRecord` would find now. */
+export async function readRecordState(
+  reading: Reading,
+  item: PlanItem,
+  values: ValueReader,
+): Promise<"unchanged" | "changed" | "matched"> {
+  const { wanted, find } = await readItemRecords(reading, item, values);
+  const live = await find();
+  if (hasVersion(live, item.index) && !(await hasNewSurroundings(reading, wanted))) return "unchanged";
+  const isDone = item.action === "delete" ? live === null : isBack(live, wanted);
+  return isDone ? "matched" : "changed";
+}
+
 /**
  * Writes a record through its endpoint if it hasn't changed since the plan was created. These endpoints have no
  * transactions, and only config entries have check-and-set. If someone else writes between the check and our write,

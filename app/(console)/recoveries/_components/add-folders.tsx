@@ -1,0 +1,33 @@
+"use client";
+
+import { useRouter } from "next/navigation";
+import { useState } from "react";
+import { useAction } from "#app/_client/use-action.ts";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { OwnToken } from "#app/_ui/controls/own-token.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import type { PartialRestore } from "#core/restore/partial/contract.ts";
+import { planWithFolders } from "../actions.ts";
+import classes from "./partial-restores.module.css";
+
+/** Opens a new plan that also has the missing keys below the selected ones. */
+export function AddFolders({ row }: { row: PartialRestore }) {
+  const router = useRouter();
+  const [token, setToken] = useState("");
+  const plan = useAction(planWithFolders, ({ id }) => router.push(`/recoveries/${id}`));
+  return (
+    <div className={classes.offer}>
+      <GuardedButton
+        permission="restore.run"
+        scopes={[row]}
+        size="xs"
+        loading={plan.isPending}
+        onClick={() => plan.mutate({ id: row.id, ...(token === "" ? {} : { token }) })}
+      >
+        Plan with the missing keys
+      </GuardedButton>
+      <OwnToken value={token} onChange={setToken} purpose="the new plan" />
+      {plan.isError && <ErrorNote title="Could not create the plan." error={plan.error} />}
+    </div>
+  );
+}

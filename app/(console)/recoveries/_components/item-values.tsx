@@ -1,0 +1,81 @@
+"use client";
+
+import { Button } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { unwrapped } from "#app/_client/action-result.ts";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
+import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
+import { FieldChanges } from "#app/_ui/values/field-changes.tsx";
+import { ValueView } from "#app/_ui/values/value-view.tsx";
+import type { LiveItem, PartialRestore, PartialRestoreItem } from "#core/restore/partial/contract.ts";
+import { valueHeadings } from "../_lib/value-headings.ts";
+import { revealPlannedValue } from "../actions.ts";
+import { itemValuesQuery } from "../queries.ts";
+import classes from "./partial-restores.module.css";
+
+/** The values that the plan has stored for an item, and whether Consul still has the first one. */
+export function ItemValues({ plan, item }: { plan: PartialRestore; item: PartialRestoreItem }) {
+  const { data: values, error, refetch } = useQuery(itemValuesQuery(plan.id, item.key));
+  if (error !== null) {
+    return (
+      <ErrorNote title="Could not load the values." error={error}>
+        <Button size="xs" onClick={() => void refetch()}>
+          Try again
+        </Button>
+      </ErrorNote>
+    );
+  }
+  if (values === undefined) return <SkeletonList rows={2} />;
+  const { live, fields } = values;
+  const headings = valueHeadings(item.result, live?.state ?? null);
+  return (
+    <>
+      {live !== null && <LiveNote live={live} noun={item.kind === "kv" ? "key" : "record"} />}
+      <div className={classes.values}>
+        {fields === null ? (
+          <ValueView
+            name={item.label}
+            values={values}
+            layout="split"
+            headings={headings}
+            scopes={[plan]}
+            onReveal={(reason) => unwrapped(revealPlannedValue({ id: plan.id, item: item.key, reason }))}
+          />
+        ) : (
+          <>
+            <p className={classes.sides}>{headings.join(" → ")}</p>
+            <FieldChanges fields={fields} />
+          </>
+        )}
+      </div>
+    </>
+  );
+}
+
+function LiveNote({ live: { state, text }, noun }: { live: LiveItem; noun: string }) {
+  switch (state) {
+    case "unchanged":
+      return null;
+    case "changed":
+      return (
+        <Note tone="warn" role="status" title={`Snapkeep will skip this ${noun}.`}>
+          It has changed in Consul since the plan was created. To restore it anyway, create a new plan.
+        </Note>
+      );
+    case "matched":
+      return (
+        <Note role="status" title={`Snapkeep will skip this ${noun}.`}>
+          The planned change has already been made in Consul.
+        </Note>
+      );
+    case "unknown":
+      return (
+        <Note tone="warn" role="status" title={`Snapkeep can't tell whether this ${noun} has changed.`}>
+          {text}
+        </Note>
+      );
+    default:
+      return state satisfies never;
+  }
+}

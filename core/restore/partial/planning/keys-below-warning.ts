@@ -1,0 +1,63 @@
+// A large Terraform state is a key that names its chunks, which are below that key. Without them, it is unreadable.
+import { isUtf8 } from "node:buffer";
+import { countOf } from "#core/kernel/words.ts";
+import { prefixCharsMax, selectionsMax, transactionOpsMax } from "../contract.ts";
+import { folderOf } from "../keys/keys.ts";
+import { type Reading, readKeys } from "../keys/read-keys.ts";
+import { keyOfName, labelOfName } from "../selection/selection.ts";
+import type { KeysBelow } from "./keys-below.ts";
+import type { Words } from "./overwrite-warnings.ts";
+import { listKeys } from "./plan-live.ts";
+import { quotedNames } from "./plan-notes.ts";
+
+/** @param below only for the keys that are in the plan. */
+export async function keysBelowWarning(reading: Reading, below: KeysBelow): Promise<Words> {
+  const { missing, unreadable } = await findMissing(reading, below);
+  const parents = [...below]
+    .filter(
+      ([, { names, count }]) =>
+        names.length < count || names.some((name) => missing.has(name) || unreadable.has(name)),
+    )
+    .map(([parent]) => parent);
+  if (parents.length === 0) return null;
+  const isUnsure =
+    unreadable.size > 0 || [...below.values()].some(({ names, count }) => names.length < count);
+  const where = `below ${parents.length === 1 ? "a selected key" : "selected keys"}`;
+  const sentences = [
+    `In the snapshot, ${quotedNames(parents.map(labelOfName))} ${parents.length === 1 ? "is also a folder" : "are also folders"}.`,
+    missing.size > 0 && `Missing and not in this plan: ${quotedNames([...missing].map(labelOfName))}.`,
+    isUnsure && "Snapkeep could not check all keys there.",
+    "A value that refers to such keys, like a large Terraform state, is unreadable without them.",
+  ];
+  return {
+    title:
+      missing.size === 0
+        ? `Keys may be missing ${where}`
+        : `${countOf(missing.size, "key is", "keys are")} missing ${where}`,
+    detail: sentences.filter(Boolean).join(" "),
+    todo: "Restore them, too, unless they were deleted on purpose.",
+    accept: "The keys below aren't needed",
+    folders: [...new Set(parents.map(folderOf))]
+      .map(keyOfName)
+      .filter((folder) => isUtf8(folder) && folder.length <= prefixCharsMax)
+      .slice(0, selectionsMax)
+      .map(String),
+  };
+}
+
+/** A list is quicker for a large folder, but silently leaves out what the token can't read. So the rest is read by name. */
+async function findMissing(reading: Reading, below: KeysBelow) {
+  const unseen = new Set([...below.values()].flatMap(({ names }) => names));
+  for (const [parent, { names }] of below)
+    if (names.length > transactionOpsMax)
+      for await (const { name } of listKeys(reading, folderOf(parent))) unseen.delete(name);
+  const [missing, unreadable] = [new Set<string>(), new Set<string>()];
+  const names = [...unseen];
+  for (let from = 0; from < names.length; from += transactionOpsMax) {
+    const batch = names.slice(from, from + transactionOpsMax);
+    const answers = await readKeys(reading, batch.map(keyOfName));
+    for (const [at, name] of batch.entries())
+      if (typeof answers[at] !== "object") (answers[at] === "absent" ? missing : unreadable).add(name);
+  }
+  return { missing, unreadable };
+}

@@ -1,0 +1,30 @@
+import type { KvRecord } from "#core/engine/archive/index.ts";
+import { plannedKeysMax } from "../contract.ts";
+import { folderOf } from "../keys/keys.ts";
+import { isLock } from "../keys/locks.ts";
+
+/** By selected key: the snapshot's keys below it that aren't selected. `count` includes those that `names` has no space for. */
+export type KeysBelow = Map<string, { names: string[]; count: number }>;
+
+/** Takes the keys of an archive in Consul's order, in which all names that start with a key directly follow it. */
+export function createKeysBelow() {
+  const below: KeysBelow = new Map();
+  /** The selected keys that the current name starts with. */
+  const starts: string[] = [];
+  let nameCount = 0;
+  return {
+    below,
+    take(name: string, record: KvRecord, isSelected: boolean): void {
+      while (!name.startsWith(starts.at(-1) ?? "")) starts.pop();
+      if (isSelected) starts.push(name);
+      if (isSelected || starts.length === 0 || isLock({ ...record, flags: String(record.flags) })) return;
+      for (const parent of starts.filter((start) => name.startsWith(folderOf(start)))) {
+        const keys = below.get(parent) ?? { names: [], count: 0 };
+        below.set(parent, keys);
+        keys.count += 1;
+        nameCount += 1;
+        if (nameCount <= plannedKeysMax) keys.names.push(name);
+      }
+    },
+  };
+}

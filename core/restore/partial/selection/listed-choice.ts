@@ -1,0 +1,34 @@
+// The row of a plan from a list of differences only names groups, and the list ends with its comparison. To be planned
+// again, the selection has to be stored in full.
+import { z } from "zod";
+import { storedJson } from "#core/kernel/stored-json.ts";
+import { type Selection, selection } from "../contract.ts";
+import { type Choice, keyOfName, nameOfKey, toBulkChoice } from "./selection.ts";
+
+const listedChoice = z.object({
+  selections: z.array(selection).readonly(),
+  deletedKeys: z.array(z.string()),
+  deletedEntries: z.array(z.string()).readonly(),
+  indexes: z.array(z.tuple([z.string(), z.number()])),
+});
+const storedChoice = storedJson("the selection of a partial restore", listedChoice);
+
+/** Returns null if the choice isn't from a list. */
+export function toListedBytes({ listed, deletions, listedIndexes }: Choice): Buffer | null {
+  if (listed === null) return null;
+  const stored: z.infer<typeof listedChoice> = {
+    selections: listed,
+    deletedKeys: deletions.keys.map(nameOfKey),
+    deletedEntries: deletions.configEntries,
+    indexes: [...listedIndexes],
+  };
+  return Buffer.from(JSON.stringify(stored));
+}
+
+export function parseListedChoice(bytes: Buffer, added: readonly Selection[]): Choice {
+  const { selections, deletedKeys, deletedEntries, indexes } = storedChoice.read(bytes.toString());
+  return toBulkChoice([...selections, ...added], {
+    deletions: { keys: deletedKeys.map(keyOfName), configEntries: deletedEntries },
+    listedIndexes: new Map(indexes),
+  });
+}

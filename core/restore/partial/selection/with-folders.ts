@@ -1,0 +1,43 @@
+import { conflict } from "#core/kernel/errors.ts";
+import type { PlanInput } from "../contract.ts";
+import type { PartialRestoreFiles } from "../plan-files/files.ts";
+import { assertReadable, parseFacts, parseSelections } from "../rows.ts";
+import type { PartialRestoreRecord } from "../store.ts";
+import { parseListedChoice } from "./listed-choice.ts";
+import type { Choice } from "./selection.ts";
+
+export type Choose = (input: PlanInput) => Promise<Choice>;
+
+/**
+ * The request for a new plan with the same selection, and what is missing in the folders of its warning.
+ * @throws AppError `conflict`
+ */
+export function withFolders(files: PartialRestoreFiles, plan: PartialRestoreRecord, choose: Choose) {
+  assertReadable(plan);
+  const { snapshotId, clusterId, clusterName, datacenter } = plan;
+  const { warnings, listedAt } = parseFacts(plan);
+  const added = warnings
+    .flatMap(({ folders = [] }) => folders)
+    .map((prefix) => ({ prefix, onlyMissing: true }));
+  if (clusterId === null || plan.state !== "planned")
+    throw conflict("This plan was already used or isn't ready. Create a new one.");
+  if (added.length === 0) throw conflict("This plan has no folders to add.");
+  const request = {
+    snapshotId,
+    clusterId,
+    clusterName,
+    datacenter,
+    selections: [...parseSelections(plan), ...added],
+  };
+  return {
+    ...request,
+    async choose(): Promise<Choice> {
+      const selections = request.selections.flatMap((selection) =>
+        "differences" in selection ? [] : [selection],
+      );
+      if (listedAt === null) return choose({ ...request, selections });
+      const values = await files.openValues(plan.id);
+      return parseListedChoice(await values.read(listedAt).finally(values.close), added);
+    },
+  };
+}

@@ -1,0 +1,48 @@
+import { type ActContext, operation } from "#core/engine/db/index.ts";
+import { judgeValues, keyLabel } from "#core/inspect/contents/index.ts";
+import { itemValues, itemValuesInput, plannedValues, revealItemInput } from "../contract.ts";
+import { createTargets, type TargetDeps } from "../targets.ts";
+
+const itemLabel = (item: string): string =>
+  item.startsWith("kv:") ? `key ${keyLabel(item.slice("kv:".length))}` : item.replace(":", " ").slice(0, 200);
+
+export function createValueOperations(deps: TargetDeps) {
+  const { row, values } = deps.partialRestores;
+  const { valuesTarget } = createTargets(deps);
+  const common = {
+    uses: "contents" as const,
+    seenWith: "restore.read" as const,
+    target: (_: ActContext, { id }: { id: string }) => valuesTarget(id),
+    detail: ({ item }: { item: string }) => `${itemLabel(item)}, before and after`,
+  };
+  return {
+    "recoveries.value": operation({
+      api: [
+        "GET /recoveries/{id}/value",
+        "Get an item of a plan before and after the restore",
+        { alsoPost: true },
+      ],
+      ...common,
+      input: itemValuesInput,
+      output: itemValues,
+      permission: "snapshot.values",
+      audit: "read",
+      auditAction: "snapshot.values",
+      judge: ({ before, after, fields }) =>
+        fields === null ? judgeValues(before, after) : { outcome: "ok" },
+      run: async (_, { id, item }) => values.read(await row(id), item),
+    }),
+    "recoveries.reveal": operation({
+      api: ["POST /recoveries/{id}/value/reveal", "Reveal a redacted key of a plan; requires a reason"],
+      ...common,
+      input: revealItemInput,
+      output: plannedValues,
+      permission: "secret.reveal",
+      audit: "act",
+      signIn: "recent",
+      auditAction: "secret.reveal",
+      reason: (input) => input.reason,
+      run: async (_, { id, item }) => values.reveal(await row(id), item),
+    }),
+  };
+}
