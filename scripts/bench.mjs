@@ -1,6 +1,7 @@
 // npm run bench: measures the figures of the manual on this host. CONTRIBUTING.md says which part feeds which page.
-// --only a,b         of usual, tenfold, gigabyte, crowd, memory, keys, search, audit, take-over, losses, live, pages, fleet (all)
-// --runs N           rounds per figure (5, but 1 for tenfold and gigabyte)
+// --only a,b         of accidents, accidents-tenfold, usual, tenfold, gigabyte, crowd, memory, keys, search, audit,
+//                    take-over, losses, live, pages, fleet (all)
+// --runs N           rounds per figure (5, but 1 at ten times the size and for gigabyte)
 // --databases a,b    for the fleet: sqlite, postgresql (both)
 // --days N           for the fleet: the length of its history (365)
 // --quick            a tenth of the sizes: only for work on the benchmark itself
@@ -11,6 +12,7 @@ import path from "node:path";
 import { parseArgs } from "node:util";
 import { findConsul } from "../testing/consul-binary.mjs";
 import { findProgram } from "../testing/programs/find-program.mjs";
+import { measureAccidents } from "./bench/accident-figures.mjs";
 import { measureAudit } from "./bench/audit-figures.mjs";
 import { measureChanges } from "./bench/change-figures.mjs";
 import { isThere } from "./bench/commands.mjs";
@@ -37,6 +39,8 @@ import { runMain, Trouble } from "./lib/trouble.mjs";
 const findPostgresql = async () => (await findProgram("postgresql", { fetch: true, say })).path;
 
 const names = [
+  "accidents",
+  "accidents-tenfold",
   "usual",
   "tenfold",
   "gigabyte",
@@ -54,6 +58,8 @@ const names = [
 
 /** The states whose snapshots and restores are timed. A round of the larger ones takes minutes. */
 const timedStates = [
+  { name: "accidents", sizeName: "usual", kind: "usual", rounds: 5, measure: measureAccidents },
+  { name: "accidents-tenfold", sizeName: "tenfold", kind: "usual", rounds: 1, measure: measureAccidents },
   { name: "usual", kind: "usual", rounds: 5 },
   { name: "tenfold", kind: "usual", rounds: 1 },
   { name: "gigabyte", kind: "text", rounds: 1 },
@@ -147,7 +153,7 @@ function createParts({ runs: chosenRuns, size, fleet }, sandbox, consulBinary) {
   const fleetEnvironment = { ...environment, CONSUL_BIN: consulBinary, NODE_ENV: undefined };
   const runs = chosenRuns ?? 5;
   const onNoise = (name, keys, step, work) => onStage(sandbox, { name, kind: "noise", keys }, step, work);
-  const timedParts = timedStates.map(({ name, kind, rounds }) => {
+  const timedParts = timedStates.map(({ name, sizeName = name, kind, rounds, measure = measureRestores }) => {
     const kit = {
       label: name,
       hasLargeValues: kind === "text",
@@ -155,11 +161,8 @@ function createParts({ runs: chosenRuns, size, fleet }, sandbox, consulBinary) {
       consulBinary,
       folder,
     };
-    const options = { name, kind, keys: size.keys[name] };
-    return [
-      name,
-      (step) => onStage(sandbox, options, step, (stage) => measureRestores({ ...kit, stage }, step)),
-    ];
+    const options = { name, kind, keys: size.keys[sizeName] };
+    return [name, (step) => onStage(sandbox, options, step, (stage) => measure({ ...kit, stage }, step))];
   });
   return {
     ...Object.fromEntries(timedParts),

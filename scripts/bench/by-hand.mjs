@@ -17,19 +17,45 @@ const firstPort = 8800;
  * @param {{ consulBinary: string, archive: string, prefix: string, address: string, folder: string }} options
  * `address` is that of the datacenter, and the export goes into `folder`.
  */
-export async function restoreFolderByHand({ consulBinary, archive, prefix, address, folder }) {
-  const runAt = (/** @type {string} */ at, /** @type {string[]} */ args) =>
-    timed(consulBinary, args, { env: { CONSUL_HTTP_ADDR: at } });
+export function restoreFolderByHand({ consulBinary, archive, prefix, address, folder }) {
   const file = path.join(folder, "folder.json");
+  return withLoadedArchive(consulBinary, archive, async (loadedAt) => {
+    writeFileSync(file, (await runAt(consulBinary, loadedAt, ["kv", "export", prefix])).output);
+    await runAt(consulBinary, address, ["kv", "import", `@${file}`]);
+    return {};
+  });
+}
+
+/**
+ * Reads an earlier value without Snapkeep. The time ends before the temporary Consul is stopped.
+ * @param {{ consulBinary: string, archive: string, key: string }} options
+ */
+export function readValueByHand({ consulBinary, archive, key }) {
+  const startedAt = performance.now();
+  return withLoadedArchive(consulBinary, archive, async (loadedAt) => {
+    const { output } = await runAt(consulBinary, loadedAt, ["kv", "get", key]);
+    return { values: [output.trim()], ms: performance.now() - startedAt };
+  });
+}
+
+/** @type {(consulBinary: string, address: string, args: string[]) => ReturnType<typeof timed>} */
+const runAt = (consulBinary, address, args) =>
+  timed(consulBinary, args, { env: { CONSUL_HTTP_ADDR: address } });
+
+/**
+ * @template Result
+ * @param {string} consulBinary
+ * @param {string} archive
+ * @param {(address: string) => Promise<Result>} work
+ */
+async function withLoadedArchive(consulBinary, archive, work) {
   const agent = await startDevAgent(consulBinary);
   try {
-    await runAt(agent.address, ["snapshot", "restore", archive]);
-    writeFileSync(file, (await runAt(agent.address, ["kv", "export", prefix])).output);
-    await runAt(address, ["kv", "import", `@${file}`]);
+    await runAt(consulBinary, agent.address, ["snapshot", "restore", archive]);
+    return await work(agent.address);
   } finally {
     await agent.stop();
   }
-  return {};
 }
 
 /**

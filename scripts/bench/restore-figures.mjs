@@ -1,32 +1,11 @@
 import path from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
-import { Trouble } from "../lib/trouble.mjs";
-import { restoreFolderByHand } from "./by-hand.mjs";
-import { settleDisk, timed } from "./commands.mjs";
+import { timed } from "./commands.mjs";
 import { forgetPeak, peakBytes } from "./memory.mjs";
+import { afterLoss, alternate, deleteFolder, isAnswered } from "./rounds.mjs";
 import { formatSeconds, toFigure, toRow } from "./statistics.mjs";
 
-const lostFolder = "config/app-0/";
-const lostKeyCount = 100;
 const memoryTargetBytes = 250e6;
 const snapshotTargets = { usual: 1, tenfold: 1.3 };
-
-/**
- * Runs every side once per round, and reverses the order each time, so that no side has an advantage.
- * @returns one list of results per side
- */
-async function alternate(runs, sides, step) {
-  /** @type {Record<string, any[]>} */
-  const results = Object.fromEntries(sides.map(([name]) => [name, []]));
-  for (let round = 0; round < runs; round++) {
-    for (const [name, run] of round % 2 === 0 ? sides : sides.toReversed()) {
-      step.detail(`round ${round + 1} of ${runs}, ${name}`);
-      await settleDisk();
-      results[name].push(await run());
-    }
-  }
-  return results;
-}
 
 /**
  * A datacenter loses a folder or everything, and gets it back from Snapkeep or from Consul's own commands. With large
@@ -39,7 +18,6 @@ export async function measureRestores({ stage, label, hasLargeValues, runs, fold
   const env = { CONSUL_HTTP_ADDR: stage.consul.address };
   const command = (...args) => timed(consulBinary, ["snapshot", ...args], { env });
   const onlyRestore = () => command("restore", stage.archiveFile(row.id));
-  const deleteFolder = () => isAnswered(stage, `kv/${lostFolder}?recurse`, { method: "DELETE" });
   const body = Buffer.from(stage.consul.emptyArchive, "base64");
   const deleteAll = () => isAnswered(stage, "snapshot", { method: "PUT", body });
   const saveAndRestore = async () => {
@@ -47,16 +25,12 @@ export async function measureRestores({ stage, label, hasLargeValues, runs, fold
     return { saveMs, restoreMs: (await onlyRestore()).ms };
   };
   const restore = () => stage.restore(row.id);
-  const byHand = { consulBinary, archive: stage.archiveFile(row.id), address: stage.consul.address, folder };
   const sides = Object.entries({
     full: () => afterLoss(stage, deleteFolder, restore),
     consul: () => afterLoss(stage, deleteFolder, saveAndRestore),
     ...(!hasLargeValues && {
       empty: () => afterLoss(stage, deleteAll, restore),
       consulEmpty: () => afterLoss(stage, deleteAll, onlyRestore),
-      folder: () => afterLoss(stage, deleteFolder, () => stage.restoreFolder(row.id, lostFolder)),
-      byHand: () =>
-        afterLoss(stage, deleteFolder, () => restoreFolderByHand({ ...byHand, prefix: lostFolder })),
       partial: () => afterLoss(stage, deleteFolder, () => stage.restoreDifferences(row.id)),
     }),
     take: () => takeAndIndex(stage),
@@ -87,9 +61,7 @@ const fromConfirmation = (of) => ({
 function toComparisons(of, snapshotTarget) {
   const restore = (name) => ({ against: "consul snapshot restore", rival: of("consulEmpty", name) });
   const both = (name) => againstBoth(of, name);
-  const byHand = { against: "agent -dev, kv export and kv import", rival: of("byHand", "backMs") };
   return [
-    { name: "deleted folder, all keys are back", ours: of("folder", "backMs"), ...byHand, target: 0.5 },
     { name: "empty servers, data is back", ours: of("empty", "backMs"), ...restore("backMs"), target: 1.25 },
     {
       name: "empty servers, from the confirmation",
@@ -130,44 +102,4 @@ async function takeAndIndex(stage) {
   const indexMs = performance.now() - endedAt;
   await stage.finishBackgroundWork();
   return { ms, indexMs };
-}
-
-/** Deletes data, and measures when Consul serves the whole folder again and when `bringBack` ends. */
-async function afterLoss(stage, lose, bringBack) {
-  if (!(await lose())) throw new Trouble("Consul didn't delete the data.");
-  const startedAt = performance.now();
-  let endedAt = 0;
-  const untilBack = async () => {
-    for (;;) {
-      const isLastTry = endedAt > 0;
-      if ((await countKeys(stage)) === lostKeyCount) return performance.now() - startedAt;
-      if (isLastTry) throw new Trouble("The deleted folder didn't come back.");
-      await sleep(40);
-    }
-  };
-  const work = bringBack().finally(() => {
-    endedAt = performance.now();
-  });
-  const [result, backMs] = await Promise.all([work, untilBack()]);
-  await stage.finishBackgroundWork();
-  const sinceConfirmedMs = startedAt + backMs - (result.confirmedAt ?? startedAt);
-  return {
-    ...result,
-    backMs,
-    sinceConfirmedMs,
-    ms: endedAt - startedAt,
-    backgroundMs: performance.now() - endedAt,
-  };
-}
-
-async function countKeys({ consul }) {
-  const response = await fetch(`${consul.address}/v1/kv/${lostFolder}?keys`);
-  const text = await response.text();
-  return response.ok ? JSON.parse(text).length : 0;
-}
-
-async function isAnswered({ consul }, route, request = {}) {
-  const response = await fetch(`${consul.address}/v1/${route}`, request);
-  await response.arrayBuffer();
-  return response.ok;
 }

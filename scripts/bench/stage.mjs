@@ -109,11 +109,24 @@ export class Stage {
     return this.ask("execute", { name, input });
   }
 
-  /** Loads a page or a download to its end. */
-  async load(address) {
+  async #get(address) {
     const response = await fetch(`${this.url}${address}`, { headers: { cookie: this.cookie } });
     if (!response.ok) throw new Trouble(`Snapkeep responded with ${response.status} to ${address}.`);
-    await response.body?.pipeTo(new WritableStream());
+    return response;
+  }
+
+  /** Loads a page or a download to its end. */
+  async load(address) {
+    await (await this.#get(address)).body?.pipeTo(new WritableStream());
+  }
+
+  /** Asks the API what the page of a key's history asks: the history, and then its values in these snapshots. */
+  async readVersions(key, snapshotIds) {
+    const startedAt = performance.now();
+    await this.load(`/api/v1/clusters/${this.#clusterId}/datacenters/dc1/keys/history?name=${key}`);
+    const read = async (id) => (await this.#get(`/api/v1/snapshots/${id}/value?key=${key}`)).json();
+    const answers = await Promise.all(snapshotIds.map(read));
+    return { values: answers.map(({ value }) => atob(value.base64)), ms: performance.now() - startedAt };
   }
 
   async findCluster() {

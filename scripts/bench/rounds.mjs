@@ -1,0 +1,65 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { Trouble } from "../lib/trouble.mjs";
+import { settleDisk } from "./commands.mjs";
+
+export const lostFolder = "config/app-0/";
+const lostKeyCount = 100;
+
+export const deleteFolder = (stage) => isAnswered(stage, `kv/${lostFolder}?recurse`, { method: "DELETE" });
+
+/**
+ * Runs every side once per round, and reverses the order each time, so that no side has an advantage.
+ * @returns one list of results per side
+ */
+export async function alternate(runs, sides, step) {
+  /** @type {Record<string, any[]>} */
+  const results = Object.fromEntries(sides.map(([name]) => [name, []]));
+  for (let round = 0; round < runs; round++) {
+    for (const [name, run] of round % 2 === 0 ? sides : sides.toReversed()) {
+      step.detail(`round ${round + 1} of ${runs}, ${name}`);
+      await settleDisk();
+      results[name].push(await run());
+    }
+  }
+  return results;
+}
+
+/** Deletes data, and measures when Consul serves the whole folder again and when `bringBack` ends. */
+export async function afterLoss(stage, lose, bringBack) {
+  if (!(await lose(stage))) throw new Trouble("Consul didn't delete the data.");
+  const startedAt = performance.now();
+  let endedAt = 0;
+  const untilBack = async () => {
+    for (;;) {
+      const isLastTry = endedAt > 0;
+      if ((await countKeys(stage)) === lostKeyCount) return performance.now() - startedAt;
+      if (isLastTry) throw new Trouble("The deleted folder didn't come back.");
+      await sleep(40);
+    }
+  };
+  const work = bringBack().finally(() => {
+    endedAt = performance.now();
+  });
+  const [result, backMs] = await Promise.all([work, untilBack()]);
+  await stage.finishBackgroundWork();
+  const sinceConfirmedMs = startedAt + backMs - (result.confirmedAt ?? startedAt);
+  return {
+    ...result,
+    backMs,
+    sinceConfirmedMs,
+    ms: endedAt - startedAt,
+    backgroundMs: performance.now() - endedAt,
+  };
+}
+
+async function countKeys({ consul }) {
+  const response = await fetch(`${consul.address}/v1/kv/${lostFolder}?keys`);
+  const text = await response.text();
+  return response.ok ? JSON.parse(text).length : 0;
+}
+
+export async function isAnswered({ consul }, route, request = {}) {
+  const response = await fetch(`${consul.address}/v1/${route}`, request);
+  await response.arrayBuffer();
+  return response.ok;
+}
