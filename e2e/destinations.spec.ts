@@ -24,6 +24,10 @@ test("a second destination is added, tried out, filled and encrypted", async ({ 
     const latest = await take(page, { datacenter: "dc1" });
     await page.goto("/destinations");
     await expect(page.getByText("No destinations yet")).toBeVisible();
+    await expect(page.getByRole("main").getByRole("heading")).toHaveText([
+      "Destinations",
+      "No destinations yet",
+    ]);
     await page.getByRole("button", { name: "Add destination…" }).click();
     const dialog = page.getByRole("dialog");
     await dialog.getByLabel("Name").fill("second disk");

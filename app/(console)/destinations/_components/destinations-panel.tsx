@@ -8,7 +8,6 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import type { Dialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelBody } from "#app/_ui/layout/panel.tsx";
 import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
-import { Empty } from "#app/_ui/status/empty.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
@@ -19,6 +18,7 @@ import { destinationsQuery } from "../queries.ts";
 import { destinationColumns, type Host, isHost } from "./destination-columns.tsx";
 import type { Act, OpenDestinationDialog } from "./destination-dialogs.tsx";
 import css from "./destinations.module.css";
+import { NoDestinations } from "./no-destinations.tsx";
 
 type Test = Pick<UseMutationResult<unknown, Error, string>, "error" | "isSuccess" | "mutate">;
 
@@ -59,12 +59,7 @@ export function DestinationsPanel({ dialog, test }: { dialog: Dialog<OpenDestina
           }
         />
       )}
-      {query.data?.destinations.length === 0 && (
-        <Empty title="No destinations yet" picture={false}>
-          Archives are stored only on the Snapkeep host. To keep off-host copies, add a network share, an S3
-          bucket or an Azure container.
-        </Empty>
-      )}
+      {query.data?.destinations.length === 0 && <NoDestinations mayManage />}
     </Panel>
   );
 }

@@ -6,6 +6,7 @@ import { unwrapped } from "#app/_client/action-result.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
+import { Panel } from "#app/_ui/layout/panel.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { WrittenAt } from "#app/_ui/text/local-times.tsx";
 import { everywhere } from "#core/kernel/scope.ts";
@@ -17,6 +18,7 @@ import { DestinationDialogs, type OpenDestinationDialog } from "./destination-di
 import { DestinationsPanel } from "./destinations-panel.tsx";
 import { LossAnswer } from "./loss-answer.tsx";
 import { LossPanel } from "./loss-panel.tsx";
+import { NoDestinations } from "./no-destinations.tsx";
 import { OwnBackupsPanel } from "./own-backups-panel.tsx";
 
 /** The destinations, and then which datacenters have an off-host copy. */
@@ -48,16 +50,26 @@ export function DestinationsView() {
           [2, 52],
         ]}
       >
-        {(found) => (
-          <WrittenAt value={coverage.dataUpdatedAt}>
-            <LossAnswer answer={found.answer} dialog={dialog} mayManage={mayManage} />
-            <LossPanel coverage={found} />
-          </WrittenAt>
-        )}
+        {(found) =>
+          found.destinations.length === 0 ? (
+            !mayManage && (
+              <Panel>
+                <NoDestinations mayManage={false} />
+              </Panel>
+            )
+          ) : (
+            <WrittenAt value={coverage.dataUpdatedAt}>
+              <LossAnswer answer={found.answer} dialog={dialog} mayManage={mayManage} />
+              <LossPanel coverage={found} />
+            </WrittenAt>
+          )
+        }
       </ListFrame>
 
       {mayManage && <OwnBackupsPanel dialog={dialog} />}
-      {coverage.data !== undefined && <CopyProblemsPanel coverage={coverage.data} mayManage={mayManage} />}
+      {coverage.data !== undefined && coverage.data.destinations.length > 0 && (
+        <CopyProblemsPanel coverage={coverage.data} mayManage={mayManage} />
+      )}
       <DestinationDialogs dialog={dialog} onAdded={test.mutate} />
     </>
   );
