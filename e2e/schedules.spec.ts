@@ -20,7 +20,7 @@ test("a schedule is shown before it is saved, refused where it makes no sense, c
   await page.getByLabel("Time zone").fill("Asia/Kolkata");
   await expect(next.getByRole("listitem").first()).toContainText("23:00");
   await expect(next.getByRole("listitem").first()).toContainText("04:30 in Kolkata");
-  await expect(next.getByRole("listitem")).toHaveCount(5);
+  await expect(next.getByRole("listitem")).toHaveCount(3);
   await page.getByRole("button", { name: "Save" }).click();
   const list = page.getByRole("table", { name: "Schedules" });
   await expect(list).toContainText("Daily at 04:30 Asia/Kolkata");

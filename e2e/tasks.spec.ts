@@ -84,6 +84,7 @@ test("a question about backups is answered within three clicks of the overview",
   await test.step("what does retention delete next?", async () => {
     await set("/retention", { clusterId, datacenter: "dc1", last: 1 });
     await askSchedules();
+    await expect(rowOf("dc1")).toContainText("Keeps last 1");
     const next = page.getByRole("region", { name: "Expires next" }).getByRole("listitem").first();
     await expect(next).toContainText(/dc1 .*Retention keeps only the latest snapshot/);
     await next.getByRole("button", { name: /^Keep the snapshot of dc1/ }).click();

@@ -12,12 +12,21 @@ import {
   keptQuery,
   outlookQuery,
   recentQuery,
+  retentionsQuery,
   storedQuery,
 } from "./queries.ts";
 
 export const metadata: Metadata = { title: "Schedules" };
 
-const queries = [schedulesQuery, recentQuery, storedQuery, drillSchedulesQuery, keptQuery, approvalsQuery];
+const queries = [
+  schedulesQuery,
+  recentQuery,
+  retentionsQuery,
+  storedQuery,
+  drillSchedulesQuery,
+  keptQuery,
+  approvalsQuery,
+];
 
 export default async function SchedulesPage(props: Search) {
   const { cursor } = await readUrl({ cursor: textParam }, props);

@@ -4,11 +4,13 @@ import { utcMinute } from "#core/kernel/time-words.ts";
 import { Time, Until, useTimes } from "../text/time.tsx";
 import css from "./timetable.module.css";
 
+const shownRuns = 3;
+
 /** The next times of a schedule, saved or not, in the page's time zone and in its own. */
 export function NextTimes({ table }: { table: Timetable }) {
   const data = useTimetable(table);
   const times = useTimes();
-  const next = data?.next ?? [];
+  const next = data?.next.slice(0, shownRuns) ?? [];
   if (next.length === 0) {
     return (
       <p className="t3" style={{ padding: "12px 16px" }}>

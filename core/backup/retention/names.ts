@@ -6,6 +6,12 @@
 export const ruleNames = ["last", "hourly", "daily", "weekly", "monthly", "yearly"] as const;
 export type RuleName = (typeof ruleNames)[number];
 
+/** The rules that keep something, shortest period first: `last 24`, `30 daily`. */
+export const keptWords = (rules: Record<RuleName, number>): string[] =>
+  ruleNames
+    .filter((name) => rules[name] > 0)
+    .map((name) => (name === "last" ? `last ${rules.last}` : `${rules[name]} ${name}`));
+
 /**
  * Why a snapshot stays besides the rules. `age`: it is below the minimum age. `newest`, `proven`: the latest verified
  * one of its datacenter, and the latest that a drill or a restore has proven. `full`: the latest one with the usual

@@ -1,4 +1,4 @@
-import { ruleNames } from "#core/backup/retention/names.ts";
+import { keptWords } from "#core/backup/retention/names.ts";
 import { cronWords } from "#core/kernel/cron.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Permission } from "#core/kernel/permission.ts";
@@ -121,10 +121,7 @@ function retentionFact({ retention }: Protection): FactContent {
       short: "Off",
       action: toSchedules("Turn on retention…", "retention"),
     };
-  const rules = ruleNames.filter((name) => retention[name] > 0);
-  const kept = rules.map((name) =>
-    name === "last" ? `last ${retention.last}` : `${retention[name]} ${name}`,
-  );
+  const kept = keptWords(retention);
   return {
     title: "Retention is on",
     short: kept.at(-1) ?? "On",

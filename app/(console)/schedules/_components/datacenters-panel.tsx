@@ -13,7 +13,8 @@ import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import { Time, Until } from "#app/_ui/text/time.tsx";
 import { scheduleWords } from "#app/_ui/timetable/repeats.ts";
 import { DrillScheduleCell } from "#app/(console)/drills/index.ts";
-import type { Outlook } from "#core/backup/retention/contract.ts";
+import type { Outlook, Retention } from "#core/backup/retention/contract.ts";
+import { keptWords } from "#core/backup/retention/names.ts";
 import type {
   RecentRuns,
   Schedule,
@@ -22,8 +23,9 @@ import type {
 } from "#core/backup/schedules/contract.ts";
 import { keyOf } from "#core/kernel/scope.ts";
 import { countOf } from "#core/kernel/words.ts";
+import { holdsFor } from "#core/platform/clusters/names.ts";
 import { runCells, runState, scheduledName } from "../_lib/run-words.ts";
-import { recentQuery, storedQuery } from "../queries.ts";
+import { recentQuery, retentionsQuery, storedQuery } from "../queries.ts";
 import css from "./datacenters.module.css";
 import { ScheduleMenu } from "./schedule-menu.tsx";
 
@@ -33,6 +35,7 @@ type RowProps = {
   recent: RecentRuns["places"][number] | undefined;
   /** Of all datacenters, once it is loaded. */
   stored: Outlook["places"] | undefined;
+  retentions: readonly Retention[] | undefined;
 };
 /** `dc` is null if the schedule applies to no datacenter: none is known yet, or each has its own. */
 type Row = RowProps | { dc: null; schedule: Schedule };
@@ -68,7 +71,7 @@ const columns: readonly Column<Row>[] = [
     sortFirst: "descending",
   },
   { head: "Next run", cell: ofDatacenter(Next), sortBy: ({ dc }) => dc?.nextAt ?? null },
-  { head: "Retention", cell: ofDatacenter(Kept) },
+  { head: "Retention", className: css.rules, cell: ofDatacenter(Kept) },
   { head: "Restore drills", cell: ({ dc }) => dc && <DrillScheduleCell dc={dc} /> },
 ];
 
@@ -78,11 +81,13 @@ const columnsBeforeFirstRun = columns.filter(({ head }) => head !== "Last 30 run
 export function DatacentersPanel({ list: { schedules, places: datacenters } }: { list: ScheduleList }) {
   const recentRuns = useQuery(recentQuery).data?.places;
   const stored = useQuery(storedQuery).data?.datacenters;
+  const retentions = useQuery(retentionsQuery).data?.retentions;
   const rows: Row[] = [
     ...datacenters.map((dc) => ({
       dc,
       recent: recentRuns?.find((runs) => isAt(runs, dc)),
       stored,
+      retentions,
       schedule: schedules.find(({ id }) => id === dc.scheduleId) ?? null,
     })),
     ...schedules
@@ -202,22 +207,25 @@ function Next({ dc: { nextAt }, schedule }: RowProps) {
   );
 }
 
-function Kept({ dc, stored }: RowProps) {
+function Kept({ dc, stored, retentions }: RowProps) {
+  if (retentions === undefined) return null;
+  const rules = holdsFor(retentions, dc);
   const kept = stored?.find((one) => isAt(one, dc));
-  if (stored === undefined) return null;
-  if (kept === undefined || kept.kept === 0) return <span className="t3">no snapshots yet</span>;
   return (
     <>
-      {countOf(kept.kept, "snapshot")}
-      <small>
-        {kept.isOn ? (
-          <>
-            {formatBytes(kept.keptBytes)}, oldest from <Time at={kept.oldestAt} as="short" />
-          </>
-        ) : (
-          "retention is off"
-        )}
-      </small>
+      <Link href={settingsHref("edit", "retention", dc)} prefetch={false}>
+        {rules?.enabled ? ruleText(rules) : "Off, keeps everything"}
+      </Link>
+      {kept !== undefined && kept.kept > 0 && (
+        <small>
+          {formatBytes(kept.keptBytes)} since <Time at={kept.oldestAt} as="day" />
+        </small>
+      )}
     </>
   );
+}
+
+function ruleText(rules: Retention): string {
+  const byAge = rules.leastDays > 0 ? [`all for ${countOf(rules.leastDays, "day")}`] : [];
+  return `Keeps ${[...byAge, ...keptWords(rules)].join(", ")}`;
 }

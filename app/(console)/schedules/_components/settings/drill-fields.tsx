@@ -1,6 +1,5 @@
 "use client";
 import { Switch } from "@mantine/core";
-import { NextTimes } from "#app/_ui/timetable/next-times.tsx";
 import { TimetableFields } from "#app/_ui/timetable/timetable-fields.tsx";
 import type { DrillDraft } from "../../_lib/settings-draft.ts";
 
@@ -16,14 +15,11 @@ export function DrillFields({ value, onChange }: Props) {
         onChange={(event) => onChange({ ...value, enabled: event.currentTarget.checked })}
       />
       {value.enabled && (
-        <>
-          <TimetableFields
-            value={value}
-            onChange={(table) => onChange({ ...value, ...table })}
-            choices={["daily", "weekly"]}
-          />
-          <NextTimes table={value} />
-        </>
+        <TimetableFields
+          value={value}
+          onChange={(table) => onChange({ ...value, ...table })}
+          choices={["daily", "weekly"]}
+        />
       )}
     </>
   );
