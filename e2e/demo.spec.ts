@@ -4,7 +4,7 @@ import type { Page } from "@playwright/test";
 import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
 import type { AuditEntry } from "#core/platform/audit/contract.ts";
 import { applyPlan, stored } from "./support/acts.ts";
-import { dc1Page, partsOf } from "./support/datacenter-page.ts";
+import { cardOf, dc1Page, partsOf } from "./support/datacenter-page.ts";
 import { commandOf, type Demo, startDemo, tryItOf } from "./support/demo.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 
@@ -41,6 +41,7 @@ async function restoreWithTwoClicks(page: Page, demo: Demo): Promise<void> {
   expect((await tryItOf(page).boundingBox())?.height).toBeLessThan(48);
   await expectStatuses(page, { dc1: "loss", dc2: "protected" });
   await expect.poll(demo.output).toContain("Alert: dc1 is missing 30 keys.");
+  await expect(cardOf(page, "dc1").getByRole("button", { name: "Restore 30 keys…" })).toBeInViewport();
   await tryItOf(page).getByRole("button", { name: "Restore it…" }).click();
   await page.getByRole("button", { name: "Restore 30 keys in dc1" }).click();
   await expect(page.getByRole("heading", { name: "30 keys restored in dc1" })).toBeVisible();
@@ -61,6 +62,15 @@ async function followLinks(page: Page): Promise<void> {
     await tryItOf(page).getByRole("link", { name }).click();
     await expect(page.getByRole("row").filter({ hasText: text }).first()).toBeVisible();
   }
+}
+
+async function expectOnlyAllowedLinks(page: Page, demo: Demo): Promise<void> {
+  await page.evaluate(() => localStorage.clear());
+  await page.goto("about:blank");
+  await demo.signIn(page, "developer");
+  await expect(tryItOf(page).getByRole("link")).toHaveText(["history", "drills"]);
+  await commandOf(page, "curl -o");
+  await expect(tryItOf(page).getByRole("link")).toHaveCount(0);
 }
 
 async function deleteAndRestore(page: Page, demo: Demo): Promise<void> {
@@ -118,6 +128,7 @@ test("the demo opens with a lost folder, two clicks restore it, and each step to
     await deleteAndRestore(page, demo);
     await saveAndUpload(page, demo);
     await pauseAndResume(page, demo);
+    await expectOnlyAllowedLinks(page, demo);
     expect(errors).toEqual([]);
     expect(existsSync(demo.dataFolder)).toBe(true);
   } finally {

@@ -3,7 +3,7 @@ import { startFleetFront } from "#testing/consul/fleet-front.ts";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { ended, send, stored, take } from "./support/acts.ts";
-import { partsOf } from "./support/datacenter-page.ts";
+import { cardOf, partsOf } from "./support/datacenter-page.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 import { signUp, startSnapkeep } from "./support/snapkeep.ts";
 
@@ -61,12 +61,12 @@ test("two clusters with a dc1 have different names, also in the confirmation of 
     }
     await page.goto("/");
     const attention = page.getByRole("list", { name: "Alerts by cause" });
-    const table = page.getByRole("table", { name: "Datacenters" });
-    await expect(table).toContainText("staging/dc1 has no good snapshot.");
-    await expect(table).toContainText("default/dc1 has no good snapshot.");
+    for (const label of ["default/dc1", "staging/dc1"])
+      await expect(cardOf(page, label).getByRole("heading")).toHaveText(
+        `Snapkeep hasn't taken a good snapshot of ${label}`,
+      );
     await expect(attention).toContainText("Snapkeep has never connected to typo.");
-    await expect(page.getByRole("heading", { name: "Both datacenters are in trouble" })).toBeVisible();
-    await expect(table.getByRole("rowheader")).toHaveText(["default/dc1", "staging/dc1"]);
+    await expect(page.getByText("Both datacenters are in trouble")).toBeVisible();
 
     const { clusters } = await stored<{ clusters: { id: string; name: string }[] }>(page, "/api/v1/clusters");
     const clusterId = clusters.find(({ name }) => name === "staging")?.id ?? "";
@@ -77,6 +77,9 @@ test("two clusters with a dc1 have different names, also in the confirmation of 
     const { id } = (await begun.json()) as { id: string };
     const read = () => stored<SnapshotDetail>(page, `/api/v1/snapshots/${id}`);
     await expect.poll(async () => (await read()).state).toBe("verified");
+    await expect(page.getByRole("table", { name: "Latest snapshots" })).toContainText("staging/dc1");
+    await expect(cardOf(page, "staging/dc1")).toContainText("None stale or failed");
+    await expect(cardOf(page, "default/dc1")).toContainText("No snapshots");
     await page.goto(`/restores/new?snapshot=${id}`);
     await expect(page.getByRole("heading", { name: /staging\/dc1/ }).first()).toBeVisible();
     const word = page.getByLabel(/Type staging\/dc1/);
@@ -170,7 +173,7 @@ test("among 37 datacenters, each of the four in trouble is found without scrolli
 
     await page.goto("/schedules");
     const forecast = page.getByRole("region", { name: "Expires next" });
-    await expect(page.getByRole("row", { name: /^site-35/ })).toContainText("retention is off");
+    await expect(page.getByRole("row", { name: /^site-35/ })).toContainText("Off, keeps everything");
     await expect(forecast).toContainText("Loading…");
     await forecast.scrollIntoViewIfNeeded();
     await expect(forecast).toContainText("No snapshots are deleted automatically.");

@@ -20,7 +20,7 @@ type Row = { address: string | ((ids: Ids) => string); says: string };
 
 /** Every page of the console, by its folder. This test fails if a new one is missing here. */
 const pages: Record<string, Row> = {
-  "": { address: "", says: "Off-host copy" },
+  "": { address: "", says: "Last 7 days" },
   access: { address: "access", says: "ops-primary" },
   account: { address: "account", says: "this session" },
   alerts: { address: "alerts", says: "Notification channels" },

@@ -21,6 +21,8 @@ export const snapshotListQuery = (input: ListInput) =>
     every: (page) => (page?.rows.some(isInProgress) ? busyMs : pollInterval(quietMs)),
   });
 
+export const latestSnapshotsQuery = snapshotListQuery({ limit: 5 });
+
 /** One snapshot, polled often while it is in progress and rarely afterwards. */
 export const snapshotDetailQuery = (id: string) =>
   apiQuery<SnapshotDetail>("snapshots", apiPath`/snapshots/${id}`, {

@@ -90,7 +90,7 @@ export async function expectNothingCut(page: Page, where: string): Promise<void>
             getComputedStyle(one).overflowX !== "visible",
         )
         // A row of the history and the evidence of an audit entry get one line, so a long text is in its tooltip.
-        .filter((one) => one.closest('table[aria-label="Snapshots"] [title]') === null)
+        .filter((one) => one.closest('table[aria-label$="snapshots" i] [title]') === null)
         .filter((one) => !one.matches('table[aria-label="Audit log entries"] [title]'))
         .map((one) => (one.textContent ?? "").slice(0, 80))
         .filter((text) => text !== ""),

@@ -3,6 +3,9 @@ import type { Page } from "@playwright/test";
 /** The page of dc1 in the cluster from CONSUL_HTTP_ADDR. */
 export const dc1Page = "/datacenters/c-environment/dc1";
 
+/** A datacenter's card on the overview. */
+export const cardOf = (page: Page, label: string) => page.getByRole("region", { name: label, exact: true });
+
 /** The parts of a datacenter's page. */
 export function partsOf(page: Page) {
   const region = (name: string) => page.getByRole("region", { name, exact: true });

@@ -7,6 +7,7 @@ import { minuteMs } from "#core/kernel/durations.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { registerChild } from "#testing/leftovers.ts";
 import { StopWaiting, waitFor } from "#testing/wait-for.ts";
+import { cardOf } from "./datacenter-page.ts";
 import { expect } from "./fixtures.ts";
 
 export type Demo = Awaited<ReturnType<typeof startDemo>>;
@@ -46,7 +47,7 @@ export async function startDemo(options: SpawnOptions = {}, [command = "", ...ar
       await page.getByLabel("Username").fill(username);
       await page.getByLabel("Password", { exact: true }).fill(password);
       await page.getByRole("button", { name: "Sign in", exact: true }).click();
-      await expect(page.getByRole("table", { name: "Datacenters" })).toBeVisible();
+      await expect(cardOf(page, "dc1")).toBeVisible();
     },
     /** Runs a command of *Try it* in the demo's temporary folder. */
     run: (line: string) => execSync(line, { cwd: dirname(dataFolder), stdio: "ignore" }),

@@ -76,6 +76,7 @@ export function inputsFor(world: ClusterWorld, userId = "u-nobody"): Inputs {
     "clusters.datacenters": {},
     "clusters.health": {},
     "datacenters.list": {},
+    "datacenters.cards": {},
     "datacenters.get": dc,
     "datacenters.check": dc,
     "datacenters.neededSnapshots": { snapshotId },

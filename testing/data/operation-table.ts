@@ -68,6 +68,7 @@ export const operationTable: Record<OperationName, Line> = {
   "clusters.datacenters": ["none", "cluster.datacenters", all, "somewhere"],
   "clusters.health": ["none", "cluster.datacenters", all, "somewhere"],
   "datacenters.list": ["none", "datacenter.read", all, "somewhere"],
+  "datacenters.cards": ["none", "datacenter.read", all, "somewhere"],
   "datacenters.get": ["none", "datacenter.read", all, "target"],
   "datacenters.check": ["none", "datacenter.read", all, "target", "answer"],
   "datacenters.neededSnapshots": ["none", "snapshot.list", all, "somewhere"],

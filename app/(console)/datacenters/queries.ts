@@ -4,7 +4,7 @@ import { pollInterval } from "#app/_client/changes.ts";
 import { type DatacenterUrl, periods } from "#app/_client/datacenter-url.ts";
 import { datacenterPath } from "#app/_client/verdict-queries.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import type { PickedSnapshot, Timeline } from "#core/monitoring/datacenters/contract.ts";
+import type { CardList, PickedSnapshot, Timeline } from "#core/monitoring/datacenters/contract.ts";
 
 /** @param cursor of a folded row, for its snapshots */
 export const timelineQuery = (
@@ -25,6 +25,9 @@ export const timelineQuery = (
     refetchInterval: () => pollInterval(5_000),
     placeholderData: keepPreviousData,
   });
+
+export const cardsQuery = (timeZone: string) =>
+  apiListQuery<CardList>("verdicts", "/verdicts/cards", { input: { timeZone } });
 
 export const pickQuery = (dc: Datacenter, snapshotId: string, { key, row }: DatacenterUrl) =>
   apiListQuery<PickedSnapshot>("verdicts", `${datacenterPath(dc)}${apiPath`/snapshots/${snapshotId}`}`, {

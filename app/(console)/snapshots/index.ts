@@ -1,3 +1,5 @@
+export { contactOf, leaderOf } from "./_components/history/cells.tsx";
+export { LatestSnapshots } from "./_components/history/latest-snapshots.tsx";
 export { TakeHost } from "./_components/take/take-host.tsx";
 export { contactWords } from "./_lib/contact-words.ts";
 export { openTake, showTakeProgress } from "./_lib/take-store.ts";

@@ -20,13 +20,15 @@ type Props = {
   cells: readonly StripCell[];
   /** Whose these are: "dc1, last 30 days". */
   label: string;
+  /** Makes it a time axis of the full width, with room for this many cells. */
+  columns?: number;
 };
 
 /**
  * One cell per event, with a shape and a color. It is a slider: the Tab key stops once, and arrow keys move inside. A
  * fleet has thousands of cells, so they have no labels or handlers of their own.
  */
-export function OutcomeStrip({ cells, label }: Props) {
+export function OutcomeStrip({ cells, label, columns }: Props) {
   const [shown, setShown] = useState<number | null>(null);
   const { short } = useTimes();
   const last = cells.length - 1;
@@ -45,7 +47,10 @@ export function OutcomeStrip({ cells, label }: Props) {
   return (
     <div className={css.wrap}>
       <div
-        className={css.days}
+        className={columns === undefined ? css.days : `${css.days} ${css.axis}`}
+        style={
+          columns === undefined ? undefined : { gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))` }
+        }
         role="slider"
         tabIndex={0}
         aria-label={label}
@@ -66,7 +71,7 @@ export function OutcomeStrip({ cells, label }: Props) {
         ))}
       </div>
       {shown !== null && (
-        <div role="tooltip" className={css.tip} style={tipPosition(at, cells.length)}>
+        <div role="tooltip" className={css.tip} style={tipPosition(at, columns ?? cells.length)}>
           <b className="med">{short(cell.at)}</b> {cell.text}
         </div>
       )}
@@ -85,7 +90,5 @@ function Cross() {
 /** Over its cell, but never past the ends of the strip. */
 function tipPosition(index: number, count: number) {
   const share = (index + 0.5) / count;
-  if (share < 0.25) return { left: 0 };
-  if (share > 0.75) return { right: 0 };
-  return { left: `${share * 100}%`, transform: "translateX(-50%)" };
+  return { left: `${share * 100}%`, transform: `translateX(-${share * 100}%)` };
 }

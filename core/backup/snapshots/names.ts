@@ -85,12 +85,12 @@ export const measureNames = ["size", "duration", "staleness"] as const;
 export type Measure = (typeof measureNames)[number];
 
 /** The figures that the history compares, in bytes and ms. `measureSql` has the same rules for the database. */
-export const measureOf: Record<Measure, (snapshot: Measured) => number | null> = {
+export const measureOf = {
   size: ({ archiveBytes }) => archiveBytes,
   // The time that an upload or a failure took says nothing about how long snapshots take.
   duration: ({ mode, archiveBytes, durationMs = null }) =>
     mode === "file" || archiveBytes === null ? null : durationMs,
   // Without a leader, 0 doesn't mean that the server is up to date.
-  staleness: ({ lastContactMs, knownLeader }) =>
+  staleness: ({ lastContactMs, knownLeader }: Pick<Measured, "knownLeader" | "lastContactMs">) =>
     lastContactMs === 0 && knownLeader === false ? null : lastContactMs,
-};
+} satisfies Record<Measure, (snapshot: Measured) => number | null>;

@@ -5,12 +5,14 @@ import { datacenterHealth, serverAnswer } from "#core/platform/clusters/contract
 import { snapshotChoice } from "#core/restore/full/contract.ts";
 import { offerKinds, tones } from "./names.ts";
 import { datacenterAction, verdict } from "./verdict-contract.ts";
+import { week } from "./week-contract.ts";
 
 export type { Fact } from "#core/monitoring/protection/contract.ts";
 export * from "./fleet-contract.ts";
 export * from "./names.ts";
 export * from "./timeline-contract.ts";
 export * from "./verdict-contract.ts";
+export * from "./week-contract.ts";
 
 export const datacenterRow = z.object({
   clusterId: z.string(),
@@ -118,3 +120,10 @@ export const neededSnapshots = z.object({
   rows: z.array(z.object({ snapshotId: z.string(), text: z.string(), blocksDeletion: z.boolean() })),
 });
 export type NeededSnapshots = z.infer<typeof neededSnapshots>;
+
+const datacenterCard = datacenterPage.extend({ week });
+export type DatacenterCard = z.infer<typeof datacenterCard>;
+
+/** null: the caller can see more than `cardsMax` datacenters. */
+export const cardList = z.object({ datacenters: z.array(datacenterCard).nullable() });
+export type CardList = z.infer<typeof cardList>;

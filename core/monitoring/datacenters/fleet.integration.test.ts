@@ -69,6 +69,14 @@ it("finds the last key of a snapshot, however slow the host is", async () => {
   expect(rows).toMatchObject([{ text: "zz/needle" }]);
 });
 
+it("has cards only for a user who can see a few datacenters", async () => {
+  expect(await snapkeep.execute("datacenters.cards", {})).toEqual({ datacenters: null });
+  const viewer = userWith("viewer", { clusterId, datacenter: "site-03" });
+  expect((await snapkeep.execute("datacenters.cards", {}, viewer)).datacenters).toMatchObject([
+    { datacenter: "site-03" },
+  ]);
+});
+
 it("names the token if Consul doesn't know it or denies snapshots, and groups its alerts", async () => {
   const made = await callConsul<{ SecretID: string }>(consul.target(), "PUT", "/v1/acl/token", {});
   const tokens = { unknown: randomUUID(), weak: made.SecretID };

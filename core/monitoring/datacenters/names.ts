@@ -23,6 +23,13 @@ export type Tone = (typeof tones)[number];
 export const offerKinds = ["new_servers", "behind", "maybe_behind"] as const;
 export type OfferKind = (typeof offerKinds)[number];
 
+/** Up to this many datacenters have a card on the overview. */
+export const cardsMax = 6;
+export const daysPerWeek = 7;
+/** What can go wrong with the snapshots of a week, worst first. */
+export const weekTroubles = ["damaged", "failed", "missed", "stale"] as const;
+export type WeekTrouble = (typeof weekTroubles)[number];
+
 export const timelineRowsMax = 200;
 /** How many names a group of the picked snapshot lists. */
 export const groupNamesMax = 100;

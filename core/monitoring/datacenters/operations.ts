@@ -14,6 +14,7 @@ import {
 } from "#core/platform/clusters/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import {
+  cardList,
   datacenterPage,
   neededSnapshots,
   neededSnapshotsInput,
@@ -24,6 +25,7 @@ import {
   verdictKinds,
   verdictList,
   verdictListInput,
+  weekInput,
 } from "./contract.ts";
 import type { Outages } from "./outages/service.ts";
 import type { DatacenterService } from "./service.ts";
@@ -148,6 +150,19 @@ function listOperations({ datacenters, health, alerts }: Deps) {
       target,
       auditAction: "datacenter.read",
       run: ({ caller }, { limit }) => datacenters.list(viewerOf(caller), limit),
+    }),
+    "datacenters.cards": operation({
+      api: [
+        "GET /verdicts/cards",
+        "List the status and the last seven days of each datacenter, if there are at most six",
+      ],
+      input: weekInput,
+      sharesRun: true,
+      output: cardList,
+      ...reading,
+      target,
+      auditAction: "datacenter.read",
+      run: ({ caller }, { timeZone }) => datacenters.cards(viewerOf(caller), timeZone),
     }),
     "clusters.datacenters": operation({
       api: ["GET /datacenters", "List datacenters and their health"],

@@ -77,6 +77,9 @@ describe("the page of a datacenter", () => {
     expect((await snapkeep().execute("datacenters.list", {})).datacenters).toMatchObject([
       { verdict: { kind: "gap" }, facts: facts.map(({ name, state, title }) => ({ name, state, title })) },
     ]);
+    expect((await snapkeep().execute("datacenters.cards", {})).datacenters).toMatchObject([
+      { verdict: { kind: "gap", actions: [{ kind: "take" }] }, week: { latest: { id: fixture.snapshotId } } },
+    ]);
   });
 
   it("is green once no gap counts", async () => {
@@ -188,7 +191,7 @@ describe("the page of a datacenter", () => {
         counts: { bad: 1 },
       });
     const caller = userWith("administrator", { clusterId: other.id, datacenter: null });
-    for (const name of ["datacenters.list", "clusters.datacenters"] as const)
+    for (const name of ["datacenters.list", "datacenters.cards", "clusters.datacenters"] as const)
       expect(JSON.stringify(await snapkeep().execute(name, {}, caller)), name).not.toContain(clusterId);
     const notFound = { code: "not_found" };
     for (const name of ["datacenters.get", "datacenters.check", "datacenters.timeline"] as const)

@@ -3,10 +3,19 @@ import type { Losses } from "#core/inspect/changes/index.ts";
 import type { Rights } from "#core/kernel/operation.ts";
 import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
 import { suggestedOf } from "#core/restore/full/choice/index.ts";
-import type { DatacenterPage, DatacenterRow, pickInput, timelineInput, VerdictKind } from "./contract.ts";
+import type {
+  CardList,
+  DatacenterCard,
+  DatacenterPage,
+  DatacenterRow,
+  pickInput,
+  timelineInput,
+  VerdictKind,
+} from "./contract.ts";
 import { fleetOf } from "./fleet.ts";
 import { createKeyTimeline } from "./key-timeline.ts";
 import { offeredSnapshotOf } from "./loss-words.ts";
+import { cardsMax } from "./names.ts";
 import { createNeededSnapshots } from "./needed-snapshots.ts";
 import { nowOf } from "./now.ts";
 import { createPick } from "./pick.ts";
@@ -17,6 +26,8 @@ import { createSituations, type FullSituation, type SituationDeps } from "./situ
 import { stepsOf } from "./steps.ts";
 import { createTimeline } from "./timeline.ts";
 import { verdictOf } from "./verdict.ts";
+import { readWeek } from "./week.ts";
+import type { WeekStore } from "./week-store.ts";
 
 export type DatacenterService = ReturnType<typeof createDatacenterService>;
 type Deps = SituationDeps &
@@ -24,7 +35,7 @@ type Deps = SituationDeps &
   Parameters<typeof createNeededSnapshots>[0] &
   Parameters<typeof createTimeline>[0] &
   Parameters<typeof createKeyTimeline>[0] &
-  Parameters<typeof createPick>[0] & { losses: Pick<Losses, "watch"> };
+  Parameters<typeof createPick>[0] & { losses: Pick<Losses, "watch">; store: WeekStore };
 
 function rowOf(situation: FullSituation): DatacenterRow {
   const { health, facts, lastGoodForPrograms: lastGood } = situation;
@@ -50,6 +61,8 @@ export function createDatacenterService(deps: Deps) {
   const situations = createSituations(deps);
   const builds = createServerBuilds(deps);
   const [timeline, keyTimeline, pick] = [createTimeline(deps), createKeyTimeline(deps), createPick(deps)];
+  const get = async (viewer: Rights | null, dc: Datacenter) =>
+    pageOf(await situations.of(viewer, dc), builds.of(dc));
 
   return {
     list: async (viewer: Rights | null, limit?: number) => fleetOf(await situations.all(viewer), limit),
@@ -59,8 +72,7 @@ export function createDatacenterService(deps: Deps) {
       const kinds = new Map(all.map((situation) => [keyOf(situation.health), verdictOf(situation).kind]));
       return (dc) => kinds.get(keyOf(dc)) ?? "unknown";
     },
-    get: async (viewer: Rights | null, dc: Datacenter) =>
-      pageOf(await situations.of(viewer, dc), builds.of(dc)),
+    get,
     /** Speeds up the live check, and asks the servers if there is no leader. */
     async check(viewer: Rights | null, dc: Datacenter): Promise<DatacenterPage> {
       await situations.askServers(dc);
@@ -75,6 +87,17 @@ export function createDatacenterService(deps: Deps) {
       return timeline(input, await situations.suggested(input), (await situations.labels(viewer))(input));
     },
     neededSnapshots: createNeededSnapshots(deps),
+    /** In one answer, because a request for each card after every change would soon reach the rate limit. */
+    async cards(viewer: Rights | null, timeZone?: string): Promise<CardList> {
+      const visible = await situations.visible(viewer);
+      if (visible.length > cardsMax) return { datacenters: null };
+      const cards: DatacenterCard[] = [];
+      for (const { clusterId, datacenter } of visible) {
+        const page = await get(viewer, { clusterId, datacenter });
+        cards.push({ ...page, week: await readWeek(deps.store, page.health, deps.clock.nowMs(), timeZone) });
+      }
+      return { datacenters: cards };
+    },
     pick: async (input: z.output<typeof pickInput>) => pick(input, await situations.lastGood(input)),
   };
 }

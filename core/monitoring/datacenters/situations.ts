@@ -181,6 +181,7 @@ export function createSituations(deps: SituationDeps) {
       await chooseToRestore(situation);
       return situation;
     },
+    visible: async (viewer: Rights | null) => (await listFor(viewer)).seen,
     labels: async (viewer: Rights | null) => (await listFor(viewer)).labelOf,
     lastGood: async (dc: Datacenter) => (await deps.snapshots.lastGood([dc])).get(keyOf(dc)) ?? null,
     suggested: async (dc: Datacenter) => (await deps.snapshots.lastSuggested([dc])).get(keyOf(dc)) ?? null,

@@ -2,6 +2,7 @@ import type { Database } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { createApprovalReader } from "#core/platform/audit/index.ts";
 import { createRestoreStore } from "#core/restore/full/index.ts";
+import { createWeekStore } from "./week-store.ts";
 
 export type DatacenterStore = ReturnType<typeof createDatacenterStore>;
 /** A period. Its end isn't included, and null means that it has none. */
@@ -26,6 +27,7 @@ export function createDatacenterStore(db: Database) {
   const approvals = createApprovalReader(db);
   const restoreStore = createRestoreStore(db);
   return {
+    ...createWeekStore(db),
     snapshots: (dc: Datacenter, period: Period, take: number) =>
       prisma.snapshot.findMany({
         where: { ...only(dc), ...listed, takenAt: within(period) },

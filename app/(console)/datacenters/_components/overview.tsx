@@ -7,16 +7,18 @@ import { NoCluster } from "#app/_ui/clusters/no-cluster.tsx";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { WrittenAt } from "#app/_ui/text/local-times.tsx";
+import { hasCards } from "../_lib/has-cards.ts";
 import { onlyDatacenter } from "../_lib/only-datacenter.ts";
 import { NotLoaded } from "./not-loaded.tsx";
 
-// An installation needs only one of the two.
+// An installation needs only one of the three.
+const Cards = lazy(() => import("./cards/cards.tsx").then((module) => ({ default: module.Cards })));
 const Fleet = lazy(() => import("./fleet/fleet.tsx").then((module) => ({ default: module.Fleet })));
 const DatacenterView = lazy(() =>
   import("./datacenter-view.tsx").then((module) => ({ default: module.DatacenterView })),
 );
 
-/** The page of the only datacenter, or else the fleet. */
+/** The page of the only datacenter, cards for a few, or else the fleet's table. */
 export function Overview({ demo }: { demo: string | null }) {
   const { data: list, error, dataUpdatedAt, refetch } = useQuery(verdictsQuery);
   if (list === undefined) return <NotLoaded title="Overview" error={error} onRetry={() => void refetch()} />;
@@ -28,11 +30,12 @@ export function Overview({ demo }: { demo: string | null }) {
       </>
     );
   const only = onlyDatacenter(list);
+  const Several = hasCards(list) ? Cards : Fleet;
   const waiting = <NotLoaded title="Overview" error={null} onRetry={refetch} />;
   return (
     <WrittenAt value={dataUpdatedAt}>
       <LazyContent fallback={waiting}>
-        {only === null ? <Fleet list={list} demo={demo} /> : <DatacenterView dc={only} demo={demo} />}
+        {only === null ? <Several list={list} demo={demo} /> : <DatacenterView dc={only} demo={demo} />}
       </LazyContent>
     </WrittenAt>
   );

@@ -72,7 +72,7 @@ export function stepsToTry(
     <>
       <p>Pause two servers, and {toDatacenter} loses its leader. The alert takes a few minutes.</p>
       <Command text={commands.pause} label="Copy the command that pauses two servers" />
-      <p>Resume them:</p>
+      <p className="nowrap">Resume them:</p>
       <Command text={commands.resume} label="Copy the command that resumes them" />
     </>,
   ];

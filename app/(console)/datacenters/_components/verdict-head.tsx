@@ -13,13 +13,17 @@ const icons = {
   bad: IconCircleX,
 };
 
+export function VerdictGlyph({ tone }: { tone: Tone }) {
+  return <Glyph tone={toneOf[tone]} icon={icons[tone]} size="lg" />;
+}
+
 type Props = { tone: Tone; headline: ReactNode; sentence: string | Phrase; children?: ReactNode };
 
 /** The server's verdict as the head of the page, with its buttons. Screen readers announce a new headline. */
 export function VerdictHead({ tone, headline, sentence, children }: Props) {
   return (
     <section className={css.head} aria-label="Summary">
-      <Glyph tone={toneOf[tone]} icon={icons[tone]} size="lg" />
+      <VerdictGlyph tone={tone} />
       <div className={css.words}>
         <h1 aria-live="polite">{headline}</h1>
         <p className="t2">

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { AlertGroup, FleetRow } from "#core/monitoring/datacenters/contract.ts";
-import { isShared, type Line, lacksLine, linesByDatacenter } from "./alert-lines.ts";
+import { isInStatus, isShared, type Line, lacksLine, linesByDatacenter } from "./alert-lines.ts";
 
 const action = { kind: "link", label: "Open", href: "/" } as const;
 const alertOf = (datacenter: string | null) =>
@@ -55,5 +55,19 @@ it.each([
   (kind, isInTrouble, conditions, lacks) => {
     const lines = conditions.map((condition) => ({ condition }) as Line);
     expect(lacksLine({ kind, isInTrouble } as FleetRow["verdict"], lines)).toBe(lacks);
+  },
+);
+
+it.each([
+  ["no_leader", "no-leader", "critical", true],
+  ["no_leader", "loss", "critical", false],
+  ["removal", "loss", "critical", true],
+  ["loss", "drill", "warning", false],
+  ["warning", "drill", "warning", true],
+  ["warning", "size", "notice", false],
+] as const)(
+  "the status %s on a card stands for the alert %s (%s): %s",
+  (kind, condition, severity, isSaid) => {
+    expect(isInStatus(kind, { condition, severity })).toBe(isSaid);
   },
 );

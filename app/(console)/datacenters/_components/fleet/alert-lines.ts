@@ -1,7 +1,7 @@
 import { groupBy } from "#core/kernel/group-by.ts";
 import { keyOf } from "#core/kernel/scope.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
-import type { AlertGroup, FleetRow } from "#core/monitoring/datacenters/contract.ts";
+import type { AlertGroup, FleetRow, VerdictKind } from "#core/monitoring/datacenters/contract.ts";
 
 /** What the overview says about one cause. `alerts` are those that its button silences. */
 export type Line = AlertView & { alerts: readonly AlertView[] };
@@ -41,4 +41,20 @@ export const isLoss = (name: string): boolean => name === "loss" || name === "re
 /** Whether a row's problem has no line. Its alert waits for a second check, or is silenced. */
 export function lacksLine({ kind, isInTrouble }: FleetRow["verdict"], lines: readonly Line[]): boolean {
   return isLoss(kind) ? !lines.some(({ condition }) => isLoss(condition)) : isInTrouble && lines.length === 0;
+}
+
+const conditionOfKind: Partial<Record<VerdictKind, Line["condition"]>> = {
+  unreachable: "unreachable",
+  no_leader: "no-leader",
+  none: "no-snapshot",
+  overdue: "overdue",
+};
+
+/** Whether a card's status already says this. The status `warning` names the worst alert, and counts the others. */
+export function isInStatus(
+  kind: VerdictKind,
+  { condition, severity }: Pick<Line, "condition" | "severity">,
+): boolean {
+  if (kind === "warning") return severity !== "notice";
+  return isLoss(kind) ? isLoss(condition) : condition === conditionOfKind[kind];
 }

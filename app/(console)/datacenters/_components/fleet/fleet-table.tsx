@@ -5,7 +5,6 @@ import { useMemo } from "react";
 import { useUrlState } from "#app/_client/use-url-state.ts";
 import { FilterChip, ToggleChip } from "#app/_ui/controls/chip.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
-import { Note } from "#app/_ui/status/note.tsx";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
@@ -17,6 +16,7 @@ import { lacksLine, linesByDatacenter } from "./alert-lines.ts";
 import { fleetColumns } from "./columns.tsx";
 import { fleetParams, hasGap, hasStanding, type Standing, standings } from "./filters.ts";
 import css from "./fleet-table.module.css";
+import { KeyNote } from "./key-note.tsx";
 
 const filter = {
   label: "Filter by name",
@@ -96,11 +96,7 @@ export function FleetTable({
   );
   return (
     <>
-      {key !== "" && (
-        <Note>
-          Choose a datacenter to see the history of <bdi className="mono">{key}</bdi>.
-        </Note>
-      )}
+      <KeyNote name={key} />
       <Panel>
         <SortableTable
           label="Datacenters"

@@ -1,11 +1,7 @@
 "use client";
 
-import { Button } from "@mantine/core";
-import { IconBellOff } from "@tabler/icons-react";
-import { Link } from "#app/_ui/controls/link.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
-import { countOf } from "#core/kernel/words.ts";
 import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
 import { Approvals } from "../approvals.tsx";
 import { LateTryIt } from "../late-try-it.tsx";
@@ -13,6 +9,7 @@ import { VerdictHead } from "../verdict-head.tsx";
 import { AlertGroups } from "./alert-groups.tsx";
 import { isShared } from "./alert-lines.ts";
 import { FleetTable } from "./fleet-table.tsx";
+import { SilencedLink } from "./silenced-link.tsx";
 
 type Props = { list: VerdictList; demo: string | null };
 
@@ -23,11 +20,7 @@ export function Fleet({ list, demo }: Props) {
   return (
     <>
       <VerdictHead tone={tone} headline={<LocalTimes text={headline} />} sentence={sentence}>
-        {list.silencedAlerts > 0 && (
-          <Button component={Link} href="/alerts" variant="ghost" leftSection={<IconBellOff aria-hidden />}>
-            {countOf(list.silencedAlerts, "silenced alert")}
-          </Button>
-        )}
+        <SilencedLink count={list.silencedAlerts} />
       </VerdictHead>
       <LateTryIt demo={demo} datacenters={list.datacenters} />
       <Approvals />

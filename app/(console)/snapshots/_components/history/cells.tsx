@@ -112,7 +112,11 @@ function TakenCell({ row, hasDay }: { row: SnapshotRow; hasDay: boolean }) {
 }
 
 /** What the responding server knew counts, even if another server has named a leader. */
-function leaderOf({ knownLeader, leader, leaderName }: SnapshotRow): ReactNode {
+export function leaderOf({
+  knownLeader,
+  leader,
+  leaderName,
+}: Pick<SnapshotRow, "knownLeader" | "leader" | "leaderName">): ReactNode {
   if (knownLeader === false) return <StateBadge state="stale" word="No leader" />;
   if (leader === null) return null;
   return (
@@ -122,7 +126,9 @@ function leaderOf({ knownLeader, leader, leaderName }: SnapshotRow): ReactNode {
   );
 }
 
-function contactOf(row: SnapshotRow): ReactNode {
+export function contactOf(
+  row: Pick<SnapshotRow, "behindIndex" | "knownLeader" | "lastContactMs">,
+): ReactNode {
   if (measureOf.staleness(row) === null) return null;
   if (isContactLoud(row)) return <StateBadge state="stale" word={contactWords(row)} />;
   return <span className="t2">{formatDuration(row.lastContactMs)}</span>;

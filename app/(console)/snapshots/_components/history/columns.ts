@@ -59,6 +59,9 @@ export function isChosen(column: Column, choices: ColumnChoices): boolean {
   return column.fixed === true || (choices[column.key] ?? column.from !== null);
 }
 
+/** The width of the table before it is measured. */
+export const assumedWidth = 1_198;
+
 /**
  * The visible columns for this width. Columns that the user turned on stay, even if the table has to scroll sideways;
  * the others disappear one by one.

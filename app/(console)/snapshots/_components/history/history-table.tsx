@@ -12,12 +12,17 @@ import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow, SnapshotSort } from "#core/backup/snapshots/contract.ts";
 import { dayWords, groupByDay } from "../../_lib/day-groups.ts";
-import { cellContent } from "./cells.tsx";
-import { type ColumnChoices, columns, type Column as HistoryColumn, visibleColumns } from "./columns.ts";
+import {
+  assumedWidth,
+  type ColumnChoices,
+  columns,
+  type Column as HistoryColumn,
+  visibleColumns,
+} from "./columns.ts";
 import classes from "./history-table.module.css";
 import { type RowActs, RowMenu } from "./row-menu.tsx";
+import { toColumn } from "./to-column.ts";
 import type { Selection } from "./use-selection.ts";
-import { wideCell } from "./wide-cell.tsx";
 
 type Props = {
   rows: SnapshotRow[];
@@ -32,9 +37,6 @@ type Props = {
   /** The rows belong to another filter or page while the new ones load. */
   stale: boolean;
 };
-
-/** The width of the table before it is measured. */
-const assumedWidth = 1_198;
 
 export function HistoryTable({ rows, edges, sort, onSort, choices, selection, acts, wide, stale }: Props) {
   const ref = useRef<HTMLDivElement>(null);
@@ -79,28 +81,6 @@ export function HistoryTable({ rows, edges, sort, onSort, choices, selection, ac
       />
     </div>
   );
-}
-
-function toColumn(
-  { key, label, numeric = false, phone }: HistoryColumn,
-  shown: readonly HistoryColumn[],
-  times: Times,
-  isByDay: boolean,
-): Column<SnapshotRow> {
-  const wideAt = (row: SnapshotRow) => {
-    const wide = wideCell(row);
-    return wide?.keys.includes(key) ? wide : null;
-  };
-  return {
-    id: key,
-    head: key === "taken" ? `${label} (${times.city})` : label,
-    numeric,
-    columnClass: key === "note" ? classes.rest : undefined,
-    phone,
-    sortFirst: "descending",
-    span: (row) => wideAt(row)?.keys.filter((one) => shown.some((column) => column.key === one)).length ?? 1,
-    cell: (row) => wideAt(row)?.content ?? cellContent(key, row, isByDay),
-  };
 }
 
 function selectColumn(rows: readonly SnapshotRow[], selection: Selection, times: Times): Column<SnapshotRow> {

@@ -1,0 +1,60 @@
+"use client";
+
+import { useQuery } from "@tanstack/react-query";
+import { datacenterParams, timelineHref } from "#app/_client/datacenter-url.ts";
+import { panelError } from "#app/_client/staleness.ts";
+import { useUrlState } from "#app/_client/use-url-state.ts";
+import { PageHead } from "#app/_ui/layout/page-head.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { WrittenAt } from "#app/_ui/text/local-times.tsx";
+import { useTimes } from "#app/_ui/text/time.tsx";
+import { LatestSnapshots, TakeHost } from "#app/(console)/snapshots/index.ts";
+import { keyOf } from "#core/kernel/scope.ts";
+import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
+import { cardsQuery } from "../../queries.ts";
+import { Approvals } from "../approvals.tsx";
+import { AlertGroups } from "../fleet/alert-groups.tsx";
+import { isShared, linesByDatacenter } from "../fleet/alert-lines.ts";
+import { KeyNote } from "../fleet/key-note.tsx";
+import { SilencedLink } from "../fleet/silenced-link.tsx";
+import { LateTryIt } from "../late-try-it.tsx";
+import { Card } from "./card.tsx";
+import css from "./cards.module.css";
+
+/** The overview of a few datacenters: the shared alerts, their cards with the worst first, and the latest snapshots. */
+export function Cards({ list, demo }: { list: VerdictList; demo: string | null }) {
+  const [{ key, since }] = useUrlState(datacenterParams);
+  const cards = useQuery(cardsQuery(useTimes().timeZone));
+  const error = panelError(cards);
+  const shared = list.groups.filter(isShared);
+  const lines = linesByDatacenter(list.groups);
+  return (
+    <>
+      <PageHead
+        title="Overview"
+        sub={list.summary.headline}
+        actions={<SilencedLink count={list.silencedAlerts} />}
+      />
+      <LateTryIt demo={demo} datacenters={list.datacenters} />
+      <Approvals />
+      {shared.length > 0 && <AlertGroups groups={shared} />}
+      <KeyNote name={key} />
+      {error !== null && <ErrorNote title="Could not load the details of the datacenters." error={error} />}
+      <WrittenAt value={cards.dataUpdatedAt}>
+        <div className={css.cards}>
+          {list.datacenters.map((row) => (
+            <Card
+              key={keyOf(row)}
+              row={row}
+              card={cards.data?.datacenters?.find((card) => keyOf(card) === keyOf(row))}
+              href={timelineHref(row, { key, since })}
+              lines={lines.get(keyOf(row)) ?? []}
+            />
+          ))}
+        </div>
+      </WrittenAt>
+      <LatestSnapshots />
+      <TakeHost />
+    </>
+  );
+}

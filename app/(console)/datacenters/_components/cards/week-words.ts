@@ -1,0 +1,39 @@
+import type { DayOutcome } from "#app/_ui/status/outcome-strip.tsx";
+import { formatCount } from "#core/kernel/words.ts";
+import type { WeekBlock } from "#core/monitoring/datacenters/contract.ts";
+import { type WeekTrouble, weekTroubles } from "#core/monitoring/datacenters/names.ts";
+
+const outcomes: Record<WeekTrouble, DayOutcome> = {
+  damaged: "failed",
+  failed: "failed",
+  missed: "missing",
+  stale: "stale",
+};
+
+const goodWords: Record<WeekBlock["good"], string> = {
+  stored: "has a good snapshot",
+  deleted: "had a good snapshot, no longer kept",
+  none: "no good snapshot",
+};
+
+/** The worst that happened. A snapshot that was deleted later still went well. */
+export function outcomeOf(block: WeekBlock): DayOutcome {
+  const worst = weekTroubles.find((name) => block[name] > 0);
+  if (worst !== undefined) return outcomes[worst];
+  return block.good === "none" ? "none" : "good";
+}
+
+const troubleWords = (blocks: readonly WeekBlock[]): string[] =>
+  weekTroubles.flatMap((name) => {
+    const count = blocks.reduce((sum, block) => sum + block[name], 0);
+    return count === 0 ? [] : [`${formatCount(count)} ${name}`];
+  });
+
+export const blockWords = (block: WeekBlock): string =>
+  [goodWords[block.good], ...troubleWords([block])].join(", ");
+
+export function weekWords(blocks: readonly WeekBlock[]): string {
+  const troubles = troubleWords(blocks);
+  if (troubles.length > 0) return troubles.join(", ");
+  return blocks.some(({ good }) => good !== "none") ? "None stale or failed" : "No snapshots";
+}

@@ -1,0 +1,53 @@
+"use client";
+
+import { useQuery } from "@tanstack/react-query";
+import { useRef } from "react";
+import { latestSnapshotsQuery } from "#app/_client/snapshot-queries.ts";
+import { useWide } from "#app/_client/use-wide.ts";
+import { useWidth } from "#app/_client/use-width.ts";
+import { Link } from "#app/_ui/controls/link.tsx";
+import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
+import { DataTable } from "#app/_ui/table/data-table.tsx";
+import { useTimes } from "#app/_ui/text/time.tsx";
+import { assumedWidth, visibleColumns } from "./columns.ts";
+import classes from "./history-table.module.css";
+import { toColumn } from "./to-column.ts";
+
+/** The first rows of the history, for the overview. */
+export function LatestSnapshots() {
+  const list = useQuery(latestSnapshotsQuery);
+  const times = useTimes();
+  const ref = useRef<HTMLElement>(null);
+  const width = useWidth(ref);
+  const shown = visibleColumns({ duration: false }, (useWide() && width) || assumedWidth);
+  return (
+    <Panel ref={ref}>
+      <PanelHeader
+        title="Latest snapshots"
+        actions={
+          <Link className="link fs12" href="/snapshots">
+            Show history
+          </Link>
+        }
+      />
+      <ListFrame
+        list={list}
+        failed="Could not load snapshots"
+        goesOn="This doesn't affect scheduled snapshots."
+        shape={[[5, 34]]}
+      >
+        {({ rows }) => (
+          <DataTable
+            label="Latest snapshots"
+            className={classes.table}
+            columns={shown.map((column) => toColumn(column, shown, times, false))}
+            rows={rows}
+            rowKey={({ id }) => id}
+            empty={<PanelBody className="t2">No snapshots yet.</PanelBody>}
+          />
+        )}
+      </ListFrame>
+    </Panel>
+  );
+}
