@@ -1,5 +1,5 @@
 import type { LossKind } from "#core/inspect/changes/names.ts";
-import type { MadeRecord } from "./cluster.ts";
+import { type MadeRecord, upTo } from "./cluster.ts";
 import type { LifeName } from "./lives.ts";
 
 export type Accident = {
@@ -24,6 +24,10 @@ const its =
   (wanted: LossKind): Deletes =>
   ({ kind, name }, application) =>
     kind === wanted && name === application;
+const firstFour =
+  (prefix: string): Deletes =>
+  ({ name }) =>
+    upTo(4).some((number) => name.startsWith(`${prefix}${number}`));
 const itsFolder = itsFolderIn("config/");
 const withPreviews = ["previews", "together"] as const;
 
@@ -35,6 +39,8 @@ export const mainAccidents: Record<string, Accident> = {
   "only token": { lives: withPreviews, deletes: its("acl-token") },
   "only policy": { lives: withPreviews, deletes: its("acl-policy") },
   "only entry": { lives: withPreviews, deletes: its("config-entry") },
+  "four Spring apps": { lives: ["programs"], deletes: firstFour("config/spring-app-") },
+  "four states": { lives: ["programs"], deletes: firstFour("terraform/app-") },
   "second time": { lives: withPreviews, deletes: itsFolder, restoredDaysAgo: 1 },
   "third time": { lives: withPreviews, deletes: itsFolder, restoredDaysAgo: 2 },
 };

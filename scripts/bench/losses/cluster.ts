@@ -8,10 +8,23 @@ const foundedAt = -730 * day;
 
 export type Lifetime = { createdAt: number; deletedAt?: number };
 /** The name of a token stands for its permissions. */
-export type MadeRecord = Lifetime & { kind: LossKind; name: string; isRewrittenNightly?: boolean };
+export type MadeRecord = Lifetime & {
+  kind: LossKind;
+  name: string;
+  valueBytes?: number;
+  isRewrittenNightly?: boolean;
+};
 export type Cluster = ReturnType<typeof createCluster>;
 
+/** Adds what a cluster creates and deletes without any accident. */
+export type Life = (cluster: Cluster) => void;
+
 export const upTo = (count: number): number[] => [...Array(count).keys()];
+
+export const from = (createdAt: number, hours: number): Required<Lifetime> => ({
+  createdAt,
+  deletedAt: createdAt + hours,
+});
 
 export const existsAt = ({ createdAt, deletedAt = Infinity }: Lifetime, hour: number): boolean =>
   createdAt <= hour && hour < deletedAt;
@@ -40,6 +53,9 @@ export function createCluster(seed: number) {
   }
   const longAgo = (): Lifetime => ({ createdAt: -between(60, 700) * day });
 
+  function addKey(name: string, valueBytes: number, lifetime = longAgo()): void {
+    records.push({ kind: "kv", name, valueBytes, ...lifetime });
+  }
   function addKeys(prefix: string, count: number, lifetime = longAgo()): void {
     for (const number of upTo(count)) records.push({ kind: "kv", name: `${prefix}${number}`, ...lifetime });
   }
@@ -52,8 +68,20 @@ export function createCluster(seed: number) {
   function* every(hours: number): Generator<number> {
     for (let hour = between(0, hours - 1) - 130 * day; hour < lastHour; hour += hours) yield hour;
   }
+  /** Most preview environments last a few days, and some for six weeks. */
+  function* previews(): Generator<Lifetime> {
+    for (const hour of every(1)) if (isWorkTime(hour) && between(1, 3) === 1) yield from(hour, hoursOpen());
+  }
+  function hoursOpen(): number {
+    const percentile = between(1, 100);
+    if (percentile <= 50) return between(3, day);
+    return percentile <= 90 ? between(day, 4 * day) : between(7, 42) * day;
+  }
+  /** Random hours since the cluster was founded, on average this far apart. */
+  const roughlyEvery = (hours: number): number[] =>
+    upTo(lastHour - foundedAt).flatMap((passed) => (between(1, hours) === 1 ? foundedAt + passed : []));
 
   for (const number of upTo(20)) addApplication(`app-${number}`);
   for (const folder of ["vault/core/", "vault/sys/policy/", "vault/logical/"]) addKeys(folder, 45);
-  return { records, between, longAgo, addKeys, addApplication, every };
+  return { records, between, longAgo, addKey, addKeys, addApplication, every, roughlyEvery, previews };
 }

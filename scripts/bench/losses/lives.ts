@@ -1,20 +1,12 @@
 // What clusters delete without any accident.
-import { type Cluster, day, isWorkTime, type Lifetime, month, upTo } from "./cluster.ts";
+import { day, from, isWorkTime, type Life, type Lifetime, month, upTo } from "./cluster.ts";
+import { programLives } from "./programs.ts";
 
-type Life = (cluster: Cluster) => void;
-
-const from = (createdAt: number, hours: number): Lifetime => ({ createdAt, deletedAt: createdAt + hours });
 const until = (deletedAt: number, hours: number): Lifetime => from(deletedAt - hours, hours);
 
 const common = {
-  previews({ every, between, addApplication }) {
-    function hoursOpen(): number {
-      const percentile = between(1, 100);
-      if (percentile <= 50) return between(3, day);
-      return percentile <= 90 ? between(day, 4 * day) : between(7, 42) * day;
-    }
-    for (const hour of every(1))
-      if (isWorkTime(hour) && between(1, 3) === 1) addApplication(`preview${hour}`, from(hour, hoursOpen()));
+  previews({ previews, addApplication }) {
+    for (const lifetime of previews()) addApplication(`preview${lifetime.createdAt}`, lifetime);
   },
   releases({ every, addKeys }) {
     for (const hour of every(3.5 * day)) addKeys(`releases/${hour}/`, 30, from(hour, 7 * day));
@@ -76,6 +68,7 @@ export const lives = {
   together(cluster) {
     for (const life of Object.values(common)) life(cluster);
   },
+  ...programLives,
   "tenants leave"({ every, between, addKeys }) {
     for (const number of upTo(100)) addKeys(`tenants/t${number}/`, 12);
     for (const hour of every(day))

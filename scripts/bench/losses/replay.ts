@@ -1,11 +1,11 @@
 // Gives the product's rule what hourly snapshots of a made-up cluster would show. It decides nothing itself.
 import { isNotice } from "#core/inspect/changes/losses/loss.ts";
 import { remembered } from "#core/inspect/changes/remembered.ts";
-import { type Aged, groupsOf, type Lesson, learnedMs, youngMs } from "#core/inspect/changes/rule/ages.ts";
+import { groupsOf, type Lesson, learnedMs, youngMs } from "#core/inspect/changes/rule/ages.ts";
 import { judgeDeletion } from "#core/inspect/changes/rule/judge.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
-import { madeDeletion, noFalls } from "#testing/fixtures/made-deletion.ts";
+import { type MadeDeleted, madeDeletion, noFalls } from "#testing/fixtures/made-deletion.ts";
 import type { Accident } from "./accidents.ts";
 import { type Cluster, day, existsAt, lastHour, type MadeRecord, raftIndexAt } from "./cluster.ts";
 
@@ -25,10 +25,10 @@ export async function replay({ records }: Cluster) {
   const hasName = (record: MadeRecord, hour: number): boolean =>
     namesakes.get(fullName(record))?.some((one) => existsAt(one, hour)) ?? false;
 
-  function toDeleted(record: MadeRecord, hour: number): Aged {
-    const { kind, name, createdAt, isRewrittenNightly } = record;
+  function toDeleted(record: MadeRecord, hour: number): MadeDeleted {
+    const { kind, name, createdAt, valueBytes = 0, isRewrittenNightly } = record;
     const age = ageAt(hour, isRewrittenNightly ? hour - (hour % day) : createdAt);
-    return { kind, name, age, isYoung: !hasName(record, weekBefore(hour)), wasRestored: false };
+    return { kind, name, valueBytes, age, isYoung: !hasName(record, weekBefore(hour)), wasRestored: false };
   }
 
   /** A folder can have thousands of deleted records, so the search begins where it last ended. */
@@ -47,7 +47,7 @@ export async function replay({ records }: Cluster) {
   }
 
   /** Beside an accident, the ordinary deletions count as another loss, so that only the accident can be sent. */
-  async function judge(hour: number, victims: ReadonlyMap<MadeRecord, Aged> = new Map()) {
+  async function judge(hour: number, victims: ReadonlyMap<MadeRecord, MadeDeleted> = new Map()) {
     const atMs = hour * hourMs;
     const ordinary = (deleted.get(hour) ?? [])
       .filter((record) => !hasName(record, hour))

@@ -19,8 +19,8 @@ for (const [name, life] of Object.entries(lives)) {
   const first = hours.filter((hour) => hour < month).length / seeds.length;
   const later = (hours.length / seeds.length - first) / (lastHour / month - 1);
   figures.push([name, `${first.toFixed(1)} alerts in the first month, then ${later.toFixed(1)} a month`]);
-  if (name === "together" && (first > 15 || later > 3))
-    faults.push("The life together raises too many alerts.");
+  if (["together", "programs"].includes(name) && (first > 15 || later > 3))
+    faults.push(`The life "${name}" raises too many alerts.`);
 }
 
 /** The accident happens to four applications of each cluster, at different hours. */
