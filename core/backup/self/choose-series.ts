@@ -8,6 +8,7 @@ import type { NewFiles } from "./create-data-folder.ts";
 import { databaseName } from "./held.ts";
 import { NotSigned, type Reading } from "./read-part.ts";
 import { isDiskFull, type ReadDatabase, readDatabase, readFiles, reasonOf, utc } from "./read-series.ts";
+import { inRestoreOrder } from "./restore-order.ts";
 import { changesName, type Series, seriesIn, shortInstallation } from "./series.ts";
 import type { DestinationContents } from "./with-hidden.ts";
 
@@ -40,7 +41,9 @@ export async function chooseSeries(
   { opened, listed, hidden, hiddenFault, where }: DestinationContents & { where: string },
   { env, identities, installation, until, onBytes }: SeriesChoice,
 ) {
-  const all = seriesIn(listed);
+  const driver = createEncryptingDriver(opened, { recipients: [], identities });
+  const byFileTime = seriesIn(listed);
+  const all = await inRestoreOrder(byFileTime, driver);
   const marker = await readMarker(opened);
   const secret = env.SNAPKEEP_KEY_LOST === true ? undefined : env.SNAPKEEP_SECRET;
   const key = secret === undefined ? null : createSecretBox(secret);
@@ -52,7 +55,6 @@ export async function chooseSeries(
     hasKey: key !== null,
   };
   const { candidates, wanted, passedOver } = candidatesOf(all, asked);
-  const driver = createEncryptingDriver(opened, { recipients: [], identities });
   const faults: string[] = [];
   const noneFits = (): AppError => {
     const whose = wanted === null ? "" : ` of installation ${wanted}`;
@@ -98,7 +100,8 @@ export async function chooseSeries(
         }
         const files = await readFiles(reading, read);
         const lines = [
-          foundLine(all, series, new Date(read.about.at)),
+          foundLine(all, series, new Date(read.about.at), !byFileTime.includes(series)),
+          ...newerFilesLine(series, candidates, candidatesOf(byFileTime, asked).candidates),
           ...othersLines(all, series),
           ...passedOver(series),
           ...faults,
@@ -124,10 +127,28 @@ const isSameOwner = ({ owner }: Series, other: Series): boolean =>
   owner === null || owner.instance === other.owner?.instance;
 
 /** A wrong clock, or a copy that didn't preserve the times of its files, gives one backup two different times. */
-function foundLine(all: readonly Series[], restored: Series, restoredAt: Date): string {
+function foundLine(all: readonly Series[], restored: Series, restoredAt: Date, isRedated: boolean): string {
   const found = `Backups found: ${timesOf(all.filter((one) => isSameOwner(one, restored)))}.`;
   if (timesOf([restored]) === utc(restoredAt)) return found;
-  return `${found} The list shows when their files were last modified. The restored database is from the ${timesOf([restored])} backup. Its own time and --at use the clock of the Snapkeep host that wrote it.`;
+  const times = isRedated
+    ? "the time inside each backup, or its file's time if that is earlier or the file is unreadable"
+    : "when their files were last modified";
+  return `${found} The list shows ${times}. The restored database is from the ${timesOf([restored])} backup. Its own time and --at use the clock of the Snapkeep host that wrote it.`;
+}
+
+/** Names the backup that the files' times would have chosen. It is the latest one if its clock was behind all the time. */
+function newerFilesLine(
+  restored: Series,
+  candidates: readonly Series[],
+  byFileTime: readonly Series[],
+): string[] {
+  const remaining = candidates.slice(candidates.indexOf(restored));
+  const [first = restored] = byFileTime.flatMap(({ id }) => remaining.filter((series) => series.id === id));
+  if (first === restored) return [];
+  const time = timesOf([first]);
+  return [
+    `The ${time} backup was passed over: its files were modified later, but the time inside it is earlier. That is normal in a copied destination. If the Snapkeep host's clock was behind instead, restore again with --at "${time}".`,
+  ];
 }
 
 function needsKit(where: string, faults: readonly string[], candidates: readonly Series[]): AppError {

@@ -1,11 +1,12 @@
 import { createHash } from "node:crypto";
-import { readdirSync, utimesSync } from "node:fs";
+import { mkdirSync, readdirSync, utimesSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { gunzipSync } from "node:zlib";
 import Sqlite from "better-sqlite3";
 import { expect, it } from "vitest";
 import { markerName } from "#core/backup/destinations/ownership/marker.ts";
 import { createFolderDriver } from "#core/engine/storage/folder-driver.ts";
+import { hourMs } from "#core/kernel/durations.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
@@ -254,6 +255,57 @@ it.each<[string, string, BackupChange]>([
   ],
 ])("if %s, a restore from a destination is refused with %s", async (_, reason, change) => {
   expect(await refusal(restoreChosen(change))).toContain(reason);
+});
+
+/** In hours since `now`: the time inside each part, of which the first is also in the name, and that of the files. */
+type Dated = { inside: (number | "unreadable")[]; files: number; installation?: string };
+const hour = (hours: number) => new Date(now.getTime() + hours * hourMs);
+
+async function restoreAmong(backups: Dated[], choice: Partial<SeriesChoice> = {}) {
+  const folder = folderWith({});
+  for (const { inside, files, installation = "11111111" } of backups) {
+    const series = newSeries(hour(Number(inside[0])), { installation, instance: "22222222" });
+    for (const [part, hours] of inside.entries()) {
+      const file = path.join(folder, partName(series, part, false));
+      const content =
+        hours === "unreadable"
+          ? other
+          : await pack(part, { about: { at: hour(hours).toISOString() }, signedAs: { series } });
+      mkdirSync(path.dirname(file), { recursive: true });
+      writeFileSync(file, content);
+      utimesSync(file, hour(files), hour(files));
+    }
+  }
+  const env = readEnv({ SNAPKEEP_DATA: folderWith({}), SNAPKEEP_SECRET: secret });
+  const contents = await findBackups([{ kind: "folder", path: folder }], createTargetPolicy(false));
+  const chosen = await chooseSeries(contents, { env, identities: [], onBytes: () => {}, ...choice });
+  return (await createDataFolder({ env, withArchives: false }, chosen.restore)).backup;
+}
+
+const dated = (inside: Dated["inside"], files: number): Dated => ({ inside, files });
+const copied = [dated([1, 2], 21), dated([3, 4], 22), dated([5, 6], 20)];
+const stranger = (backup: Dated): Dated => ({ ...backup, installation: "33333333" });
+
+it.each<[string, number, boolean, Dated[]]>([
+  ["the files were copied in another order", 6, true, copied],
+  ["the older backup's clock was ahead", 4, false, [dated([90, 91], 2), dated([3, 4], 4)]],
+  ["the latest backup's clock was behind at its start", 4, false, [dated([1, 2], 2), dated([-90, 4], 4)]],
+  ["that destination was copied, too", 4, true, [dated([0], 22), dated([1, 2], 21), dated([-90, 4], 20)]],
+  ["its last part is unreadable", -90, false, [dated([1, 2], 2), dated([-90, "unreadable"], 4)]],
+  ["names and files agree, but the clock was set back", -90, false, [dated([1, 2], 2), dated([3, -90], 4)]],
+  ["only two installations disagree", 1, false, [dated([1], 21), stranger(dated([3], 20))]],
+  ["another installation's files were copied first", 6, true, [...copied, stranger(dated([0], 19))]],
+])("if %s, a restore takes the backup of hour %i", async (_, hours, isOtherNamed, backups) => {
+  const { at, lines } = await restoreAmong(backups);
+  expect([at, lines.join().includes("passed over")]).toEqual([hour(hours).toISOString(), isOtherNamed]);
+});
+
+it("a restore from a copy lists the times inside the backups, and offers the one that it passed over", async () => {
+  expect((await restoreAmong(copied)).lines).toEqual([
+    "Backups found: 2030-01-01 06:00 UTC, 2030-01-01 04:00 UTC, 2030-01-01 02:00 UTC.",
+    expect.stringMatching(/^The 2030-01-01 04:00 UTC backup was passed over.* --at "2030-01-01 04:00 UTC"/),
+  ]);
+  expect((await restoreAmong(copied, { until: hour(4) })).at).toBe(hour(4).toISOString());
 });
 
 const archiveName = "archives/s.snap";

@@ -1,6 +1,6 @@
 import { createHash, timingSafeEqual } from "node:crypto";
 import { open } from "node:fs/promises";
-import { pipeline } from "node:stream";
+import { pipeline, type Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { createGunzip } from "node:zlib";
 import type { Driver } from "#core/engine/storage/index.ts";
@@ -39,6 +39,16 @@ export class NotSigned extends Error {
 }
 
 const sha256Of = (content: Buffer): string => createHash("sha256").update(content).digest("hex");
+const parseAbout = (content: Buffer): PartAbout => partAbout.parse(JSON.parse(content.toString("utf8")));
+const filesIn = (source: Readable) => entriesOf(pipeline(source, createGunzip(), () => undefined));
+
+/** Reads only the start of a part, so its signature isn't checked. @throws if it is unreadable */
+export async function readAbout(driver: Driver, { name }: Part): Promise<PartAbout | null> {
+  const source = await driver.open(name);
+  for await (const entry of source === null ? [] : filesIn(source))
+    return entry.header.name === aboutName ? parseAbout(await buffer(entry)) : null;
+  return null;
+}
 
 /** Reads a whole part before it changes the database. @returns null if it is later than the chosen time. */
 export async function applyPart(
@@ -58,7 +68,7 @@ export async function applyPart(
   const beside = new Map<string, Buffer>();
   const sums = new Map<string, string>();
   let about: PartAbout | null = null;
-  for await (const entry of entriesOf(pipeline(source, createGunzip(), () => undefined))) {
+  for await (const entry of filesIn(source)) {
     const { name } = entry.header;
     if (name === (part === 0 ? databaseName : changesName)) {
       sums.set(name, await newFiles.write(name, entry));
@@ -69,7 +79,7 @@ export async function applyPart(
     beside.set(name, content);
     if (name !== signatureName) sums.set(name, sha256Of(content));
     if (name !== aboutName) continue;
-    about = partAbout.parse(JSON.parse(content.toString("utf8")));
+    about = parseAbout(content);
     if (until !== null && new Date(about.at) > until) return null;
   }
   if (about === null) throw new Error(`${objectName} doesn't say what it is`);

@@ -194,14 +194,14 @@ describe("a series", () => {
     expect(destinations[0]?.backup?.fault).toContain("The database is damaged");
     expect(world.series()).toHaveLength(1);
 
-    await writeEarlierSeries(world.disk, new Date("2027-01-01T00:00Z"), [
+    await writeEarlierSeries(world.disk, new Date("2127-01-01T00:00Z"), [
       whole,
       whole,
       damaged,
       damaged,
       damaged,
     ]);
-    await writeEarlierSeries(world.disk, new Date("2027-01-02T00:00Z"), [damaged]);
+    await writeEarlierSeries(world.disk, new Date("2127-01-02T00:00Z"), [damaged]);
     // With the key, the signed one goes before later ones without a signature.
     const signed = await world.restore();
     expect(signed).toEqual({
@@ -213,7 +213,7 @@ describe("a series", () => {
     const { name, told } = await world.restore({}, {});
     expect(name).toBe("disk");
     expect(told).toContain("can't be used: its database is damaged");
-    expect(told).toContain("The database was damaged after 2027-01-01 00:10 UTC");
+    expect(told).toContain("The database was damaged after 2127-01-01 00:10 UTC");
     expect(told).toContain("Warning: an earlier version of Snapkeep wrote this backup without a signature");
   });
 

@@ -76,9 +76,13 @@ export type Series = {
   begunAt: Date;
   isEncrypted: boolean;
   parts: Part[];
-  /** The time of the last part before a missing one: a restore gets this far. null: the first part is missing. */
+  /** The time of its `lastPartOf`. null: the first part is missing. */
   changedAt: Date | null;
 };
+
+/** The last part before a missing one: a restore gets this far. */
+export const lastPartOf = ({ parts }: Series): Part | undefined =>
+  parts.findLast(({ part }, at) => part === at);
 
 /**
  * The series in a destination, newest first. Uses the destination's own times, because the clock of this host may have
@@ -96,7 +100,7 @@ export function seriesIn(listed: readonly Listed[]): Series[] {
   }
   for (const series of found.values()) {
     series.parts.sort((a, b) => a.part - b.part);
-    series.changedAt = series.parts.findLast(({ part }, at) => part === at)?.changedAt ?? null;
+    series.changedAt = lastPartOf(series)?.changedAt ?? null;
   }
   const timeOf = ({ changedAt }: Series): number => changedAt?.getTime() ?? 0;
   return [...found.values()].sort((a, b) => timeOf(b) - timeOf(a) || (a.id < b.id ? 1 : -1));
