@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
+import { address, browserAfter, password, verdict } from "#testing/fixtures/access-fixture.ts";
 import { type AccountFixture, prepareAccountFixtures } from "#testing/fixtures/account-fixture.ts";
 import { changeSignInKey } from "./key-change.ts";
 
@@ -34,3 +35,23 @@ it("a rotation doesn't overwrite the secrets of an app that a lost key encrypted
   await changeKey(r);
   expect(await r.prisma.twoFactor.findMany()).toMatchObject([{ secret, backupCodes }]);
 });
+
+it.each(["code", "recovery code"] as const)(
+  "after the key is lost, a correct %s is refused with the remedy",
+  async (way) => {
+    const r = await newFixture();
+    const { code, recoveryCode } = await r.addApp();
+    const access = r.build({ box: boxOf("next") });
+    const signIn = () => access.signIn({ username: "ada", password }, new Headers(), address);
+    const remedy = /^conflict: .* instance key that is lost.*"snapkeep user reset-second-factor ada"/;
+    const input = way === "code" ? { code: code(1) } : { recoveryCode };
+    expect(await verdict(access.secondFactor(input, browserAfter(await signIn()), address))).toMatch(remedy);
+    const proof = { with: way, text: input.code ?? recoveryCode };
+    expect(await verdict(access.own.confirmation.confirm(r.caller, proof))).toMatch(remedy);
+    expect(await access.own.account.get(r.caller)).toMatchObject({ recoveryCodesLeft: 0 });
+
+    expect((await signIn()).next).toBe("code");
+    await r.transaction((tx) => access.users.resetSecondFactor(r.ada, tx));
+    expect((await signIn()).next).toBe("done");
+  },
+);

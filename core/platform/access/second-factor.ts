@@ -4,7 +4,8 @@ import { Secret, TOTP } from "otpauth";
 import { encode } from "uqr";
 import type { Tx } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, conflict } from "#core/kernel/errors.ts";
+import { shellQuote } from "#core/kernel/words.ts";
 import type { Auth } from "./auth.ts";
 import type { TotpBegun } from "./contract.ts";
 import { randomText } from "./one-time-password.ts";
@@ -17,6 +18,7 @@ const recoveryCodeCount = 10;
 /** The library's prefix for secrets in base 32. */
 const secretMark = "base32:";
 
+type StoredApp = { userId: string; secret: string; backupCodes: string };
 export type SecondFactor = ReturnType<typeof createSecondFactor>;
 
 /**
@@ -27,13 +29,24 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
   const { auth, store, clock } = deps;
   const key = async () => (await auth.$context).secretConfig;
   const encrypt = async (data: string) => symmetricEncrypt({ key: await key(), data });
-  const open = async (data: string) => symmetricDecrypt({ key: await key(), data });
+  /** @returns null if another instance key has encrypted it. */
+  const decrypt = async (data: string) => symmetricDecrypt({ key: await key(), data }).catch(() => null);
   const totp = (secret: string, name = "") =>
     new TOTP({ ...form, issuer: deps.label, label: name, secret: Secret.fromBase32(secret) });
 
+  /** The app stays in force after its key is lost, because otherwise a password alone would sign in. */
+  async function open(row: StoredApp, field: "secret" | "backupCodes", tx?: Tx): Promise<string> {
+    const text = await decrypt(row[field]);
+    if (text !== null) return text;
+    const name = (await store.findUser(row.userId, tx))?.username ?? "NAME";
+    throw conflict(
+      `Snapkeep can't check this code, because your authenticator app and recovery codes were set up with an instance key that is lost. Ask an administrator to run "snapkeep user reset-second-factor ${shellQuote(name)}" on the Snapkeep host.`,
+    );
+  }
+
   /** @returns the time step that this code belongs to, now or half a minute to either side; null for none. */
-  async function stepOf(encryptedSecret: string, code: string): Promise<number | null> {
-    const secret = (await open(encryptedSecret)).slice(secretMark.length);
+  async function stepOf(row: StoredApp, code: string, tx?: Tx): Promise<number | null> {
+    const secret = (await open(row, "secret", tx)).slice(secretMark.length);
     const timestamp = clock.nowMs();
     const delta = totp(secret).validate({ token: code, timestamp, window: 1 });
     return delta === null ? null : TOTP.counter({ period: form.period, timestamp }) + delta;
@@ -59,8 +72,7 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
 
   async function recoveryCodesOf(userId: string, tx?: Tx): Promise<unknown[]> {
     const row = await enabled(userId, tx);
-    const codes: unknown = row === null ? [] : JSON.parse(await open(row.backupCodes));
-    return Array.isArray(codes) ? codes : [];
+    return parseCodes(row && (await open(row, "backupCodes", tx)));
   }
 
   return {
@@ -71,7 +83,7 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
     /** @returns whether this is an unused code of the user's app. It is used afterwards. */
     async takeCode(userId: string, code: string, tx: Tx): Promise<boolean> {
       const row = await enabled(userId, tx);
-      const step = row === null ? null : await stepOf(row.secret, code);
+      const step = row === null ? null : await stepOf(row, code, tx);
       return step !== null && takeStep(userId, step, tx);
     },
 
@@ -84,7 +96,16 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
       return true;
     },
 
-    recoveryCodesLeft: async (userId: string): Promise<number> => (await recoveryCodesOf(userId)).length,
+    /** The library would fail on unreadable codes without a reason. @throws AppError `conflict` */
+    async assertRecoveryCodesReadable(row: StoredApp): Promise<void> {
+      await open(row, "backupCodes");
+    },
+
+    /** Codes of a lost key don't count. A user with a passkey still needs the account's page, to replace the app. */
+    async recoveryCodesLeft(userId: string): Promise<number> {
+      const row = await enabled(userId);
+      return parseCodes(row && (await decrypt(row.backupCodes))).length;
+    },
 
     /** @throws AppError `conflict` if an app is already set up. It must be disabled first. */
     async begin(userId: string, name: string, tx: Tx): Promise<TotpBegun> {
@@ -105,7 +126,7 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
       if (row === null || row.verified !== false) {
         throw new AppError({ code: "conflict", userMessage: "The setup has expired. Start again." });
       }
-      const step = await stepOf(row.secret, code);
+      const step = await stepOf(row, code, tx);
       if (step === null || !(await takeStep(userId, step, tx))) throw wrongCode();
       const codes = await newCodes();
       await store.confirmTwoFactor(userId, codes.encrypted, tx);
@@ -127,6 +148,11 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
       await store.changeUser(userId, { twoFactorEnabled: false }, tx);
     },
   };
+}
+
+function parseCodes(json: string | null): unknown[] {
+  const codes: unknown = JSON.parse(json ?? "[]");
+  return Array.isArray(codes) ? codes : [];
 }
 
 export const wrongRecoveryCodeWords = "This code is wrong or has already been used. Each code works once.";

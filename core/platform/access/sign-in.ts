@@ -154,9 +154,10 @@ export function createLocalSignIn(deps: {
       const only = forLibrary(headers, address, "two_factor");
       const attempt = newAttempt("password and code", address);
       const { code = "", recoveryCode } = input;
+      if (recoveryCode !== undefined) await secondFactor.assertRecoveryCodesReadable(row);
       // If two sign-ins use the same code, only one gets its time step. For a used code, the library is only called to
       // count the failure.
-      const step = recoveryCode === undefined ? await secondFactor.stepOf(row.secret, code) : null;
+      const step = recoveryCode === undefined ? await secondFactor.stepOf(row, code) : null;
       const fresh = step !== null ? code : "";
       if (step !== null && !(await db.transaction((tx) => secondFactor.takeStep(userId, step, tx))))
         throw wrongSecondFactor(input);
