@@ -242,7 +242,7 @@ export const conditions = {
       ];
     },
   },
-  copies: { label: "Unusable snapshot copies", find: copyProblems },
+  copies: { label: "Copy or destination problem", find: copyProblems },
   locks: {
     label: "Object Lock expiring",
     find: inEach(({ unlocked: { count, text } }, name) => {
