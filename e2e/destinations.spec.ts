@@ -74,7 +74,9 @@ test("a second destination is added, tried out, filled and encrypted", async ({ 
       await page.getByRole("menuitem", { name: item }).click();
     };
     await choose("Test");
-    await expect(page.getByText("Test passed: Snapkeep can write, read and delete files.")).toBeVisible();
+    await expect(
+      page.getByText("Test passed: Snapkeep can write, read, list and delete files."),
+    ).toBeVisible();
 
     await choose("Encrypt…");
     await dialog.getByRole("button", { name: "Create recovery kit" }).click();

@@ -96,6 +96,8 @@ export const destination = z.object({
   byName: z.string(),
   /** Whether the copies would be lost together with the archive disk or this host. null: neither. */
   lostWith: z.enum(lostWith).nullable(),
+  /** Of a folder, as Linux names it: `nfs4`, `fuse.rclone`. null: it is unknown, or no folder. */
+  fileSystem: z.string().nullable(),
   counts: z.object({ good: z.number(), waiting: z.number(), bad: z.number() }),
   bytes: z.number(),
   /** In an encrypted destination, Snapkeep's files that weren't encrypted at the last listing. */

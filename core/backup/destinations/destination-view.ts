@@ -22,8 +22,9 @@ export function createDestinationView(deps: {
   /** For Snapkeep's database. */
   backups: { viewOf(destination: DestinationRecord): Promise<Pick<Destination, "backup" | "databaseUse">> };
   lostWith: (record: DestinationRecord) => Promise<LostWith | null>;
+  findMount: (folder: string) => Promise<{ type: string } | null>;
 }) {
-  const { store, drivers, listingTimes, managed, backups, lostWith } = deps;
+  const { store, drivers, listingTimes, managed, backups, lostWith, findMount } = deps;
   return async (record: DestinationRecord): Promise<Destination> => {
     const {
       sealedConfig: _,
@@ -48,6 +49,10 @@ export function createDestinationView(deps: {
     const count = (...states: CopyState[]) =>
       counts.filter(({ state }) => states.includes(state)).reduce((sum, one) => sum + one._count, 0);
     const good = counts.find(({ state }) => state === "good");
+    const [sharedLoss, mount] = await Promise.all([
+      lostWith(record),
+      config?.kind === "folder" ? findMount(config.path) : null,
+    ]);
     return {
       ...rest,
       place: config === null ? "unknown" : locationWords(config),
@@ -56,7 +61,8 @@ export function createDestinationView(deps: {
       fixed: managed.why(record.id),
       isSealed: drivers.isEncrypted(record),
       rules: ownRules(record),
-      lostWith: await lostWith(record),
+      lostWith: sharedLoss,
+      fileSystem: mount?.type ?? null,
       counts: {
         good: isHeld ? 0 : count("good"),
         waiting: count("waiting", "copying") + (isHeld ? count("good") : 0),

@@ -192,7 +192,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
     "copies.test": operation({
       api: [
         "POST /destinations/{id}/test",
-        "Test a destination by writing, reading and deleting a small file",
+        "Test a destination by writing, reading, listing and deleting a small file",
       ],
       ...managing,
       uses: "answer",

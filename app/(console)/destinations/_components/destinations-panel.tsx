@@ -41,7 +41,11 @@ export function DestinationsPanel({ dialog, test }: { dialog: Dialog<OpenDestina
         <PanelBody>
           {error !== null && <ErrorNote title="Can't use this destination." error={error} />}
           {test.isSuccess && (
-            <Note tone="good" title="Test passed: Snapkeep can write, read and delete files." role="status" />
+            <Note
+              tone="good"
+              title="Test passed: Snapkeep can write, read, list and delete files."
+              role="status"
+            />
           )}
         </PanelBody>
       )}
@@ -83,6 +87,7 @@ function problemsOf(destination: Destination, onAsk: (act: Act) => void) {
     lines.push({ text, href: "/schedules#kept", label: "Show list" });
   }
   if (skippedFolders.length > 0) lines.push({ text: skippedText(skippedFolders) });
+  if (destination.fileSystem === "fuse.rclone") lines.push({ text: rcloneText });
   if (lines.length === 0) return null;
   return lines.map(({ text, act, href, label }) => (
     <div key={text} className={css.more}>
@@ -100,6 +105,9 @@ function problemsOf(destination: Destination, onAsk: (act: Act) => void) {
     </div>
   ));
 }
+
+const rcloneText =
+  "This folder is an rclone mount. A write cache can keep copies on the Snapkeep host, although they count as off-host. Check that it is mounted with --vfs-cache-mode off.";
 
 const namedMost = 5;
 

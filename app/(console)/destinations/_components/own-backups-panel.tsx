@@ -1,6 +1,7 @@
 "use client";
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
+import { Fragment } from "react";
 import type { Dialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { CliStrip } from "#app/_ui/layout/cli-strip.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
@@ -64,11 +65,11 @@ export function OwnBackupsPanel({ dialog }: { dialog: Dialog<OpenDestinationDial
 
 /** The console is lost with its host, so these commands have to be stored somewhere else. */
 function RestoreCommands({ destinations }: { destinations: readonly Destination[] }) {
-  const commands = destinations.flatMap(({ id, name, backup, location, isSealed }) =>
-    backup === null || location === null
-      ? []
-      : [{ id, name, command: `${location.restoreCommand}${isSealed ? " --recovery-key kit.txt" : ""}` }],
-  );
+  const commands = destinations.flatMap((destination) => {
+    const { backup, location, isSealed } = destination;
+    if (backup === null || location === null) return [];
+    return { destination, command: `${location.restoreCommand}${isSealed ? " --recovery-key kit.txt" : ""}` };
+  });
   if (commands.length === 0) return null;
   return (
     <PanelBody className="stack" style={{ gap: 8 }}>
@@ -76,10 +77,24 @@ function RestoreCommands({ destinations }: { destinations: readonly Destination[
         To restore Snapkeep, set the destination's credentials and run its command. Save it outside the
         Snapkeep host.
       </p>
-      {commands.map(({ id, name, command }) => (
-        <CliStrip key={id} command={command} label={`Copy the restore command for ${name}`} />
+      {commands.map(({ destination, command }) => (
+        <Fragment key={destination.id}>
+          <CliStrip command={command} label={`Copy the restore command for ${destination.name}`} />
+          <CaFileNote destination={destination} />
+        </Fragment>
       ))}
     </PanelBody>
+  );
+}
+
+/** The command leaves the file out, because it can have another path on a new host. */
+function CaFileNote({ destination: { name, kind, placeFields } }: { destination: Destination }) {
+  if (!placeFields.caFile) return null;
+  return (
+    <p className="t2" style={{ overflowWrap: "anywhere" }}>
+      {name} has its own CA. Keep a copy of <code>{placeFields.caFile}</code> with this command, and set{" "}
+      <code>{kind === "s3" ? "AWS_CA_BUNDLE" : "NODE_EXTRA_CA_CERTS"}</code> to its path before you restore.
+    </p>
   );
 }
 

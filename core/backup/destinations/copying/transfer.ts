@@ -1,6 +1,5 @@
-import { createHash } from "node:crypto";
-import { Readable } from "node:stream";
-import { type CopyCondition, type Deletion, trialPrefix } from "#core/backup/deletion/index.ts";
+import type { Readable } from "node:stream";
+import type { CopyCondition, Deletion } from "#core/backup/deletion/index.ts";
 import type { Driver, PutOptions, Stored } from "#core/engine/storage/contract.ts";
 import { encryptedSuffix } from "#core/engine/storage/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
@@ -25,8 +24,19 @@ export async function copyTo(
         return { version: null, lockedUntil: null };
       throw error;
     });
+  await assertReadsBack({ readCopy }, driver, copy, stored);
+  return stored;
+}
+
+/** @throws AppError if the stored object is missing or differs. */
+export async function assertReadsBack(
+  { readCopy }: Pick<Deletion, "readCopy">,
+  driver: Driver,
+  copy: Written,
+  stored: Stored,
+): Promise<void> {
   const found: CopyCondition = await readCopy(driver, { ...copy, version: stored.version });
-  if (found === "good") return stored;
+  if (found === "good") return;
   const userMessage =
     found === "gone" || found === "hidden"
       ? "The file was missing right after it was written."
@@ -47,29 +57,4 @@ export async function removeReplacedObjects(
   // A damaged or hidden version, which a bucket with versions keeps. If it is locked, it stays without causing problems.
   if (version !== null && version !== stored.version)
     await removeReplaced(driver, id, { objectName, version }).catch(() => undefined);
-}
-
-/**
- * Tests all operations of a copy with a small file, and deletes it. @throws AppError with what the destination doesn't
- * allow.
- */
-export async function tryDriver(
-  deletion: Pick<Deletion, "readCopy" | "removeTrial">,
-  driver: Driver,
-  { isEncrypted }: { isEncrypted: boolean },
-): Promise<void> {
-  const content = Buffer.from(`Snapkeep destination test, ${new Date().toISOString()}\n`);
-  const objectName = `${trialPrefix}${process.pid}-${Date.now()}${isEncrypted ? encryptedSuffix : ""}`;
-  const copy = {
-    id: objectName,
-    snapshotId: "",
-    objectName,
-    bytes: BigInt(content.length),
-    sha256: createHash("sha256").update(content).digest("hex"),
-  };
-  await driver.check?.();
-  const stored = await copyTo(deletion, driver, copy, Readable.from([content]), { lock: "day" });
-  await deletion.removeTrial(driver, objectName, stored);
-  // A restore finds its files in a listing, which can fail where everything else works.
-  await Readable.from(driver.list(objectName)).toArray();
 }

@@ -35,11 +35,8 @@ export function mountOf(folder: string, table: string): Mount | null {
   return found;
 }
 
-/**
- * Finds out whether copies would be lost together with the archives. Only Linux shows separate disks; elsewhere, every
- * folder counts as a part of this host.
- */
-export function createLostWith(archivesFolder: string) {
+/** Finds the file system of a folder. Only Linux shows it. */
+export function createMountFinder() {
   const asked = new Map<string, Promise<string>>();
 
   /** Follows links. Pages ask often, so they share one request per folder. */
@@ -54,14 +51,18 @@ export function createLostWith(archivesFolder: string) {
     return Promise.race([asking, sleep(patienceMs, typed, { ref: false })]);
   }
 
+  return async (folder: string): Promise<Mount | null> =>
+    mountOf(await real(folder), await readFile("/proc/self/mountinfo", "utf8").catch(() => ""));
+}
+
+/** Finds out whether copies would be lost together with the archives. An unknown disk counts as a part of this host. */
+export function createLostWith(archivesFolder: string, findMount = createMountFinder()) {
   return async (kind: DestinationKind, config: DriverConfig | null): Promise<LostWith | null> => {
     if (kind !== "folder") return null;
     if (config?.kind !== "folder") return "host";
-    const table = await readFile("/proc/self/mountinfo", "utf8").catch(() => "");
-    const [its, own] = await Promise.all([real(config.path), real(archivesFolder)]);
-    const disk = mountOf(its, table);
+    const [disk, archiveDisk] = await Promise.all([findMount(config.path), findMount(archivesFolder)]);
     if (disk === null) return "host";
-    if (disk.device === mountOf(own, table)?.device) return "disk";
+    if (disk.device === archiveDisk?.device) return "disk";
     return onServers.has(disk.type) ? null : "host";
   };
 }

@@ -11,7 +11,7 @@ import { applyRules } from "#testing/data/bucket-rules.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { startGuardedDrivers } from "#testing/fixtures/guarded-drivers.ts";
 import { type S3Server, startS3Server } from "#testing/s3-server.ts";
-import { tryDriver } from "../copying/transfer.ts";
+import { tryDriver } from "../copying/try-driver.ts";
 
 /** More than a part. */
 const severalParts = 20 * 1024 * 1024;

@@ -155,6 +155,10 @@ export function createS3Driver(
     },
     async endTrial(name, { version, lockedUntil }) {
       if (hasLocks && lockedUntil === null) {
+        // The object may have a lock that the key can't see. It can only be hidden then.
+        await removeAt(name, version)
+          .catch(() => removeAt(name, null))
+          .catch(() => undefined);
         const userMessage = `${Bucket} shows no lock on the test object. The key needs s3:GetObjectRetention, or the service doesn't lock objects.`;
         throw new AppError({ code: "storage_failed", userMessage });
       }
