@@ -1,19 +1,15 @@
 "use client";
-import { Button } from "@mantine/core";
-import { IconBellOff } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { useAction } from "#app/_client/use-action.ts";
-import { useCanAll } from "#app/_client/use-can-all.ts";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { Note } from "#app/_ui/status/note.tsx";
-import { Time } from "#app/_ui/text/time.tsx";
+import { lazy } from "react";
+import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { covers } from "#core/kernel/permission.ts";
 import type { Scope } from "#core/kernel/scope.ts";
 import type { SilenceView } from "#core/monitoring/alerts/contract.ts";
-import { titleWithLabel } from "#core/monitoring/alerts/names.ts";
-import { endSilence } from "../actions.ts";
 import { silencesQuery } from "../queries.ts";
+
+const SilenceNote = lazy(() =>
+  import("./silence-note.tsx").then((module) => ({ default: module.SilenceNote })),
+);
 
 /** The active and planned silences, or those that concern one datacenter. */
 export function SilenceNotes({ scope }: { scope?: Scope }) {
@@ -21,44 +17,9 @@ export function SilenceNotes({ scope }: { scope?: Scope }) {
   const concerns = ({ places: scopes }: SilenceView): boolean =>
     scope === undefined ||
     scopes.some((one) => covers(one, scope) && (one.clusterId !== null || one.condition === null));
-  return data?.silences.filter(concerns).map((one) => <SilenceNote key={one.id} silence={one} />);
-}
-
-function scopeWords({ scope, places: [first] }: SilenceView): string {
-  return first === undefined ? scope : titleWithLabel({ ...first, title: scope }, datacenterLabel);
-}
-
-function SilenceNote({ silence }: { silence: SilenceView }) {
-  const { id, state, startsAt, endsAt, byName, reason, places: scopes } = silence;
-  const end = useAction(endSilence);
-  const isPlanned = state === "planned";
-  const button = (
-    <Button size="xs" loading={end.isPending} onClick={() => end.mutate({ id })}>
-      {isPlanned ? "Cancel silence" : "End silence"}
-    </Button>
-  );
-  const mayEnd = useCanAll("alert.silence", scopes).allowed;
-  return (
-    <>
-      <Note
-        icon={IconBellOff}
-        title={
-          <>
-            {isPlanned ? (
-              <>
-                Silence planned from <Time at={startsAt} as="short" />
-              </>
-            ) : (
-              "Silenced"
-            )}{" "}
-            until <Time at={endsAt} as="short" />: {scopeWords(silence)}.
-          </>
-        }
-        action={mayEnd ? button : undefined}
-      >
-        {byName}: <bdi>{reason}</bdi>
-      </Note>
-      {end.error !== null && <ErrorNote title="Could not end the silence." error={end.error} />}
-    </>
-  );
+  return data?.silences.filter(concerns).map((one) => (
+    <LazyContent key={one.id}>
+      <SilenceNote silence={one} />
+    </LazyContent>
+  ));
 }

@@ -1,20 +1,22 @@
 "use client";
 
 import { IconArrowBackUp } from "@tabler/icons-react";
-import { useState } from "react";
+import { lazy, useState } from "react";
 import { whyNotRestorable } from "#app/_client/snapshot-facts.ts";
 import { withoutTokens } from "#app/_client/without-tokens.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { OwnToken } from "#app/_ui/controls/own-token.tsx";
+import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { PickedSnapshot, PickGroup } from "#core/monitoring/datacenters/contract.ts";
 import { isAclKind, selectionsMax } from "#core/restore/partial/names.ts";
 import { useLeftOutTokens } from "../_lib/left-out-tokens.tsx";
 import { usePlan } from "../_lib/use-plan.ts";
-import { Groups } from "./pick-groups.tsx";
 import css from "./picked.module.css";
 import split from "./split.module.css";
+
+const Groups = lazy(() => import("./pick-groups.tsx").then((module) => ({ default: module.Groups })));
 
 type Props = {
   picked: PickedSnapshot;
@@ -46,14 +48,18 @@ export function KnownParts({ picked: { snapshot, comesBack, note }, dc, onChoose
   const unusable = whyNotRestorable(snapshot);
   return (
     <>
-      <Groups
-        title="Deleted since this snapshot"
-        label="Would come back"
-        groups={comesBack}
-        isChosen={isChosen}
-        onToggle={toggle}
-        onToggleToken={toggleToken}
-      />
+      {comesBack.length > 0 && (
+        <LazyContent>
+          <Groups
+            title="Deleted since this snapshot"
+            label="Would come back"
+            groups={comesBack}
+            isChosen={isChosen}
+            onToggle={toggle}
+            onToggleToken={toggleToken}
+          />
+        </LazyContent>
+      )}
       {note !== "" && <p className={split.note}>{note}</p>}
       {comesBack.length > 0 && (
         <div className={css.way}>

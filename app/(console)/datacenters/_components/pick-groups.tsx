@@ -29,7 +29,6 @@ export function Groups({
   groups,
   ...choice
 }: Choice & { title: string; label: string; groups: readonly PickGroup[] }) {
-  if (groups.length === 0) return null;
   return (
     <div className={css.groups}>
       <h3>{title}</h3>

@@ -1,0 +1,51 @@
+"use client";
+import { Button } from "@mantine/core";
+import { IconBellOff } from "@tabler/icons-react";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { useAction } from "#app/_client/use-action.ts";
+import { useCanAll } from "#app/_client/use-can-all.ts";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
+import type { SilenceView } from "#core/monitoring/alerts/contract.ts";
+import { titleWithLabel } from "#core/monitoring/alerts/names.ts";
+import { endSilence } from "../actions.ts";
+
+function scopeWords({ scope, places: [first] }: SilenceView): string {
+  return first === undefined ? scope : titleWithLabel({ ...first, title: scope }, datacenterLabel);
+}
+
+export function SilenceNote({ silence }: { silence: SilenceView }) {
+  const { id, state, startsAt, endsAt, byName, reason, places: scopes } = silence;
+  const end = useAction(endSilence);
+  const isPlanned = state === "planned";
+  const button = (
+    <Button size="xs" loading={end.isPending} onClick={() => end.mutate({ id })}>
+      {isPlanned ? "Cancel silence" : "End silence"}
+    </Button>
+  );
+  const mayEnd = useCanAll("alert.silence", scopes).allowed;
+  return (
+    <>
+      <Note
+        icon={IconBellOff}
+        title={
+          <>
+            {isPlanned ? (
+              <>
+                Silence planned from <Time at={startsAt} as="short" />
+              </>
+            ) : (
+              "Silenced"
+            )}{" "}
+            until <Time at={endsAt} as="short" />: {scopeWords(silence)}.
+          </>
+        }
+        action={mayEnd ? button : undefined}
+      >
+        {byName}: <bdi>{reason}</bdi>
+      </Note>
+      {end.error !== null && <ErrorNote title="Could not end the silence." error={end.error} />}
+    </>
+  );
+}
