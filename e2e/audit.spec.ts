@@ -5,7 +5,7 @@ import { exceptionKinds } from "#core/monitoring/evidence/names.ts";
 import { evidencePage } from "#core/monitoring/evidence/page.ts";
 import type { Activity, AuditFacets, AuditPage } from "#core/platform/audit/contract.ts";
 import { expectGoodLooksOnDesktop, expectGoodLooksOnPhone } from "./support/accessible.ts";
-import { stored, take } from "./support/acts.ts";
+import { chooseAction, openSnapshotTab, stored, take } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
 test.describe.configure({ mode: "serial" });
@@ -170,8 +170,8 @@ test("Back closes an entry that was opened this moment, each time, and stays in 
 
 test("an entry shows its changes, related entries, and its position in the chain", async ({ page }) => {
   await page.goto(`/snapshots/${first}`);
-  await page.getByRole("button", { name: "Pin", exact: true }).click();
-  await expect(page.getByRole("button", { name: "Unpin", exact: true })).toBeVisible();
+  await chooseAction(page, "Pin");
+  await expect(page.getByText("Pinned", { exact: true })).toBeVisible();
   const { rows: pins } = await stored<AuditPage>(page, `/api/v1/audit?action=snapshot.pin&targetId=${first}`);
   const pin = pins[0]?.entry ?? 0;
   await page.goto(`/audit?entry=${pin}`);
@@ -264,20 +264,17 @@ test("the evidence report begins at the installation, and its summary fits one p
   expect(pdf.toString("latin1").match(/\/Type \/Page\b/g)).toHaveLength(1);
 });
 
-/** The panel moves when its content is loaded. */
-async function scrollToActivity(page: Page) {
+async function openActivity(page: Page) {
+  await openSnapshotTab(page, "Details");
   const activity = page.getByRole("region", { name: "Activity" });
-  await expect(async () => {
-    await activity.scrollIntoViewIfNeeded();
-    await expect(activity.getByRole("listitem")).not.toHaveCount(0, { timeout: 2_000 });
-  }).toPass();
+  await expect(activity.getByRole("listitem")).not.toHaveCount(0);
   return activity;
 }
 
 test("a snapshot's page shows its history, and links to the same entries in the log", async ({ page }) => {
   await page.goto(`/snapshots/${second}`);
   const download = page.waitForEvent("download");
-  await page.getByRole("button", { name: "Download", exact: true }).click();
+  await page.getByRole("button", { name: "Download archive" }).click();
   await (await download).path();
   await page.goto(`/comparisons?a=${first}&b=${second}`);
   const compared = page.getByRole("table", { name: "Record types" }).or(page.getByText("No differences"));
@@ -291,7 +288,7 @@ test("a snapshot's page shows its history, and links to the same entries in the 
     .toEqual(expect.arrayContaining(acts));
 
   await page.goto(`/snapshots/${second}`);
-  const activity = await scrollToActivity(page);
+  const activity = await openActivity(page);
   const lines = activity.getByRole("listitem");
   await expect(lines.filter({ hasText: `Compared with ${first} by ops-primary` })).toHaveCount(1);
   await expect(lines.filter({ hasText: /Downloaded by ops-primary from .*request/ })).toHaveCount(1);
@@ -312,7 +309,7 @@ test("the log and an entry are accessible, and fit a phone", async ({ page }) =>
   await expect(drawer(page)).toContainText("Before and after");
   await expectGoodLooksOnDesktop(page, "the entry beside the list");
   await page.goto(`/snapshots/${second}`);
-  await scrollToActivity(page);
+  await openActivity(page);
   await expectGoodLooksOnDesktop(page, "the custody");
 
   await page.setViewportSize({ width: 390, height: 844 });

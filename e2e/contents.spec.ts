@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
 import { type ConsulTarget, callConsul } from "#testing/consul-http.ts";
-import { expectGoodLooks } from "./support/accessible.ts";
-import { take } from "./support/acts.ts";
+import { expectGoodLooks, laptop } from "./support/accessible.ts";
+import { openSnapshotTab, take } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
 test.describe.configure({ mode: "serial" });
@@ -49,12 +49,19 @@ test("the tree opens by mouse and by keyboard, and a value is shown as JSON, tex
   page,
 }) => {
   await page.goto(`/snapshots/${id}`);
+  await page.setViewportSize(laptop);
   await openRow(page, /^checkout\//);
   await openRow(page, /^config\//);
   await openRow(page, /^limits/);
   const value = page.getByRole("region", { name: "Value" });
   await expect(value).toContainText("checkout/config/limits");
   await expect(value).toContainText("ModifyIndex");
+  for (const part of [page.getByRole("heading", { level: 1 }), value])
+    await expect(part).toBeInViewport({ ratio: 1 });
+  await expect(value.getByRole("link", { name: "History" })).toHaveAttribute(
+    "href",
+    /dc1\?key=checkout%2Fconfig%2Flimits$/,
+  );
   // The digits of a large number survive the indenting.
   await expect(value.getByRole("tabpanel")).toContainText('"id": 12345678901234567890');
   await value.getByRole("tab", { name: "Text" }).click();
@@ -104,7 +111,7 @@ test("text, binary and empty values are displayed as such", async ({ page }) => 
 
 test("a pattern finds keys, and is part of the URL", async ({ page }) => {
   await page.goto(`/snapshots/${id}`);
-  await page.getByRole("searchbox", { name: "Prefix or pattern" }).fill("checkout/*_key");
+  await page.getByRole("searchbox", { name: "Find a key or folder" }).fill("checkout/*_key");
   const found = page.getByRole("tree", { name: "Matching keys" });
   await expect(found.getByRole("treeitem")).toHaveCount(1);
   await expect(found.getByRole("treeitem")).toContainText("checkout/config/payment_provider_key");
@@ -112,7 +119,7 @@ test("a pattern finds keys, and is part of the URL", async ({ page }) => {
   await expect(page).toHaveURL(/pattern=/);
   await page.reload();
   await expect(page.getByRole("tree", { name: "Matching keys" }).getByRole("treeitem")).toHaveCount(1);
-  await page.getByRole("searchbox", { name: "Prefix or pattern" }).fill("no-such-key/");
+  await page.getByRole("searchbox", { name: "Find a key or folder" }).fill("no-such-key/");
   await expect(page.getByText("0 keys", { exact: true })).toBeVisible();
 });
 
@@ -188,6 +195,7 @@ test("a folder is downloaded with a reason, after a warning about the import", a
     value: binary.toString("base64"),
   });
   await expect(dialog).toBeHidden();
+  await openSnapshotTab(page, "Details");
   await expect(page.getByRole("main")).toContainText(/folder checkout\/ with \d+ keys/);
 });
 
@@ -223,6 +231,7 @@ test("tables filter, and a token's secret is nowhere", async ({ page, world }) =
   });
 
   await page.goto(`/snapshots/${id}`);
+  await openSnapshotTab(page, "Details");
   await page.getByRole("button", { name: "Show ACL tokens" }).click();
   await expect(page).toHaveURL(/records=acl-token/);
   const table = page.getByRole("table", { name: "ACL tokens" });
@@ -249,6 +258,7 @@ test("the contents are accessible and fit on the screen", async ({ page }) => {
     `?key=${keyId("checkout/config/limits")}`,
     `?key=${keyId("checkout/config/payment_provider_key")}`,
     "?pattern=checkout/",
+    "?tab=details",
     "?records=service",
     "?records=acl-token&text=seeded",
     "?records=acl-policy&record=00000000-0000-0000-0000-000000000001",
@@ -258,10 +268,9 @@ test("the contents are accessible and fit on the screen", async ({ page }) => {
     if (address.includes("record=")) await expect(page.getByText("Rules", { exact: true })).toBeVisible();
     else if (address.startsWith("?records")) {
       await expect(page.getByText(/^[\d,]+ records? shown$/)).toBeVisible();
-    } else await expect(page.getByRole("tree")).toBeVisible();
-    if (address.startsWith("?key")) {
+    } else if (address.startsWith("?key")) {
       await expect(page.getByRole("region", { name: "Value" })).toContainText("ModifyIndex");
-    }
+    } else await expect(page.getByRole("tree").or(page.getByText("Taken by"))).toBeVisible();
     await expectGoodLooks(page, address);
   }
 });

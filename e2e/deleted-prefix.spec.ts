@@ -1,6 +1,6 @@
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { expectGoodLooks } from "./support/accessible.ts";
-import { applyPlan, press, take } from "./support/acts.ts";
+import { applyPlan, openSnapshotTab, press, take } from "./support/acts.ts";
 import { dc1Page, partsOf } from "./support/datacenter-page.ts";
 import { expect, test } from "./support/fixtures.ts";
 
@@ -33,6 +33,7 @@ test("a snapshot lists the keys removed since the previous one, and so does the 
   const row = page.getByRole("row").filter({ hasText: "after it" });
   await expect(row).toContainText("3 removed since the previous snapshot");
   await row.getByRole("link").first().click();
+  await openSnapshotTab(page, "Changes");
   const panel = page.getByRole("region", { name: "What changed" });
   await expect(panel.getByRole("row", { name: "Keys 0 0 3" })).toBeVisible();
   await expect(panel).toContainText(`${prefix}url`);
@@ -55,6 +56,7 @@ test("the history of a key is accessible and fits", async ({ page }) => {
 test("removed records in a comparison can be restored from there", async ({ page }) => {
   await page.goto("/snapshots");
   await page.getByRole("row").filter({ hasText: "after it" }).getByRole("link").first().click();
+  await openSnapshotTab(page, "Changes");
   await page.getByRole("region", { name: "What changed" }).locator('a[href^="/comparisons?"]').click();
   await expect(page.getByRole("table", { name: "Record types" })).toBeVisible();
   await page.getByRole("button", { name: "Restore differences…" }).click();

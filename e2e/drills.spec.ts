@@ -113,12 +113,17 @@ test("an archive without a proof can be drilled from its preflight, which then s
   expect(rows).toMatchObject([{ state: "passed", trigger: "manual" }]);
 });
 
-test("the page of a snapshot offers a drill once, and a link opens its dialog", async ({ page }) => {
+test("the page of a snapshot opens the dialog of a drill from its summary and from a link", async ({
+  page,
+}) => {
   const dialog = page.getByRole("dialog", { name: /^Run drill: dc1/ });
   const id = await take(page, { datacenter: "dc1", note: "never drilled" });
   await page.goto(`/snapshots/${id}#run-drill`);
   await dialog.getByRole("button", { name: "Cancel" }).click();
-  await expect(page.getByText(/^Run drill/)).toHaveCount(1);
+  await expect(page).toHaveURL(`/snapshots/${id}?tab=details`);
+  await page.goto(`/snapshots/${id}`);
+  await page.getByRole("link", { name: "Run drill…" }).click();
+  await expect(dialog).toBeVisible();
 });
 
 test("a schedule is set, refused where it makes no sense, changed and removed", async ({ page }) => {

@@ -1,6 +1,6 @@
 import type { Locator } from "@playwright/test";
 import type { SnapshotPage } from "#core/backup/snapshots/contract.ts";
-import { stored, take } from "./support/acts.ts";
+import { chooseAction, moreAction, stored, take } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
 test.describe.configure({ mode: "serial" });
@@ -24,14 +24,14 @@ test("filters and search are part of the URL and survive a reload", async ({ pag
 test("a pinned snapshot can't be deleted, an unpinned one is deleted with its archive", async ({ page }) => {
   const id = await take(page, { datacenter: "dc1", note: "to be deleted" });
   await page.goto(`/snapshots/${id}`);
-  await page.getByRole("button", { name: "Pin", exact: true }).click();
+  await chooseAction(page, "Pin");
   await expect(page.getByText("Pinned snapshots can't be deleted", { exact: true })).toBeVisible();
   const message = await page.getByRole("region", { name: "Messages" }).boundingBox();
   const headline = await page.getByRole("heading", { level: 1 }).boundingBox();
   expect(message?.y).toBeGreaterThan((headline?.y ?? 0) + (headline?.height ?? 0));
-  await expect(page.getByRole("button", { name: /^Delete…/ })).toBeDisabled();
-  await page.getByRole("button", { name: "Unpin", exact: true }).click();
-  await page.getByRole("button", { name: /^Delete…/ }).click();
+  await expect(await moreAction(page, "Delete…")).toBeDisabled();
+  await page.getByRole("menuitem", { name: "Unpin" }).click();
+  await chooseAction(page, "Delete…");
   const dialog = page.getByRole("dialog");
   await expect(dialog).toContainText("dc1");
   await dialog.getByRole("button", { name: /^Delete/ }).click();
@@ -48,7 +48,7 @@ test("Back leads to the row that was opened, wherever the list had been scrolled
   const link = page.locator(`a[href="/snapshots/${oldest}"]`).first();
   await link.click();
   await expect(page).toHaveURL(new RegExp(oldest));
-  await expect(page.getByRole("button", { name: /^Delete…/ })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Download archive" })).toBeVisible();
   await page.goBack();
   await expect(link).toBeFocused();
   await expect(link).toBeInViewport();

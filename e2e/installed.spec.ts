@@ -168,7 +168,6 @@ test("each SQLite driver of the package restores a snapshot that the other one h
 
 async function restoreEverything(page: Page, snapshotId: string): Promise<void> {
   await page.goto(`/snapshots/${snapshotId}`);
-  await page.getByRole("link", { name: "Restore…" }).click();
   await page.getByRole("link", { name: "Restore everything…" }).click();
   await page.getByLabel("Reason").fill("undo a mistake");
   await page.getByLabel("Type dc1 to confirm").fill("dc1");

@@ -6,7 +6,7 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { desktop, phone } from "./support/accessible.ts";
-import { stored, take, takeInDialog } from "./support/acts.ts";
+import { openSnapshotTab, stored, take, takeInDialog } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
 const consul = process.env.CONSUL_BIN ?? "consul";
@@ -35,10 +35,10 @@ for (const [datacenter, stale] of [
     expect(detail.raftIndex).toBe(detail.meta?.index);
 
     await expect(page.getByRole("heading", { level: 1 })).toContainText(datacenter);
-    const fold = page.locator("summary", { hasText: "Technical details" });
-    await fold.click();
-    // The details are loaded when they come into view.
-    await fold.evaluate((summary) => summary.scrollIntoView());
+    await expect(page.getByRole("region", { name: "Summary" })).toContainText(
+      /Staleness.*X-Consul-Lastcontact: \d.*Leader.*X-Consul-Knownleader: true.*Raft index.*X-Consul-Index: \d/i,
+    );
+    await openSnapshotTab(page, "Details");
     for (const [name, value] of detail.responseHeaders) {
       await expect(page.getByText(name, { exact: true })).toBeVisible();
       if (!/^\d+$/.test(value)) await expect(page.getByText(value, { exact: true }).first()).toBeVisible();
@@ -73,8 +73,7 @@ test("a deleted key is back after a restore in the browser, and gone again after
   await callConsul(world.dc1, "DELETE", `/v1/kv/${key}`);
   expect(await readKey(world.dc1, key)).toBeNull();
 
-  await page.goto(`/snapshots/${id}`);
-  await page.getByRole("link", { name: "Restore…" }).click();
+  await page.goto(`/snapshots/${id}/restore`);
   const ways = page.getByRole("region", { name: "Ways to restore" }).getByRole("link");
   await expect(ways).toHaveText([
     "Browse the snapshot",

@@ -2,7 +2,7 @@ import type { Page } from "@playwright/test";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { expectGoodLooks } from "./support/accessible.ts";
-import { send, stored, take } from "./support/acts.ts";
+import { chooseAction, moreAction, send, stored, take } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 import { type Snapkeep, signUp, startSnapkeep } from "./support/snapkeep.ts";
 import { signInAs } from "./support/users.ts";
@@ -159,11 +159,11 @@ for (const [name, open, theirEdit, myEdit] of forms)
 test("a note that someone else has written meanwhile isn't replaced unseen", async () => {
   for (const [note, page] of Object.entries({ mine, theirs })) {
     await page.goto(`/snapshots/${snapshotId}`);
-    await page.getByRole("button", { name: "Add note" }).click();
+    await chooseAction(page, "Add note");
     await page.getByRole("textbox", { name: "Note" }).fill(note);
   }
   await save(theirs);
-  await expect(theirs.getByRole("button", { name: "Edit note" })).toBeVisible();
+  await expect(await moreAction(theirs, "Edit note")).toBeVisible();
   await save(mine);
   await expect(mine.getByText("note: none → theirs")).toBeVisible();
   expect(await stored(mine, `/api/v1/snapshots/${snapshotId}`)).toMatchObject({ note: "theirs" });

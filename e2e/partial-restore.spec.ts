@@ -4,7 +4,7 @@ import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { aclWords } from "#testing/consul/consul-acls.ts";
 import { type ConsulTarget, callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { desktop, expectGoodLooks, phone } from "./support/accessible.ts";
-import { send, stored, take } from "./support/acts.ts";
+import { openSnapshotTab, send, stored, take } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
 test.describe.configure({ mode: "serial" });
@@ -149,8 +149,8 @@ test("a record of a kind that can come back is chosen in its table, beside a key
   await record.getByRole("button", { name: /^Restore .*…$/ }).click();
   const tray = page.getByRole("region", { name: "Partial restore" });
   await expect(tray.getByRole("listitem")).toHaveCount(1);
-  await page.getByRole("button", { name: "Contents", exact: true }).click();
-  await page.getByRole("searchbox", { name: "Prefix or pattern" }).fill("shop/config/*");
+  await openSnapshotTab(page, "Keys");
+  await page.getByRole("searchbox", { name: "Find a key or folder" }).fill("shop/config/*");
   await page.getByRole("button", { name: "Restore shop/config/…" }).click();
   await expect(tray.getByRole("listitem")).toHaveCount(2);
   await tray.getByRole("button", { name: "Review changes" }).click();

@@ -1,4 +1,4 @@
-import { stored, take } from "./support/acts.ts";
+import { moreAction, stored, take } from "./support/acts.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 import { signInAs } from "./support/users.ts";
 
@@ -27,7 +27,7 @@ test("the operator of one datacenter sees only that one, and the reasons for dis
   expect([ids.includes(own), ids.includes(foreign)]).toEqual([true, false]);
 
   await tab.goto(`/snapshots/${own}`);
-  await expect(tab.getByRole("button", { name: /^Pin/ })).toBeEnabled();
+  await expect(await moreAction(tab, "Pin")).toBeEnabled();
   const download = tab.getByRole("button", { name: /^Download/ });
   await expect(download).toHaveAttribute("aria-disabled", "true");
   await expect(download).toHaveAccessibleDescription("Requires the restorer or administrator role");

@@ -4,7 +4,7 @@ import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { desktop, expectGoodLooks } from "./support/accessible.ts";
-import { ended, send } from "./support/acts.ts";
+import { chooseAction, ended, send } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 import { signUp, startSnapkeep } from "./support/snapkeep.ts";
 
@@ -91,7 +91,6 @@ test("a download of production is restored into staging and rolled back, and pro
   await dialog.locator("input[type=file]").setInputFiles(await download.path());
   await dialog.getByRole("button", { name: "Upload", exact: true }).click();
   await dialog.getByRole("link", { name: "Open" }).click();
-  await page.getByRole("link", { name: "Restore…" }).click();
   await page.getByRole("link", { name: "Restore everything…" }).click();
   await page.getByLabel("Target", { exact: true }).first().click();
   await page.getByRole("option", { name: /staging/ }).click();
@@ -246,8 +245,7 @@ test("a copy of a snapshot that Snapkeep took keeps the target's backups going",
   await send(page, "put", `/clusters/${stagingId}`, connection);
 
   await page.goto(`/snapshots/${productionSnapshotId}`);
-  await page.getByRole("link", { name: "Restore…" }).click();
-  await page.getByRole("link", { name: "Copy into…" }).click();
+  await chooseAction(page, "Copy into…");
   await expect(page.getByRole("heading", { name: "Copy into another cluster" })).toBeVisible();
   await page.getByLabel("Target", { exact: true }).first().click();
   await expect(page.getByRole("option")).toHaveText([/staging/]);

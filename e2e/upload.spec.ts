@@ -60,7 +60,7 @@ test("an unlabelled upload shows its file name, and is compared with the datacen
   await expect(dialog.getByLabel("Note")).toHaveValue("");
 
   await page.goto(href ?? "");
-  await expect(page.getByRole("region", { name: "Details", exact: true })).toContainText("nightly.snap");
+  await expect(page.getByRole("region", { name: "Summary" })).toContainText("nightly.snap");
   await page.goto(`${href}/restore`);
   await page.getByRole("link", { name: "Compare with now" }).click();
   await page.getByRole("button", { name: "Live datacenter" }).click();

@@ -5,6 +5,7 @@ import type { default as Axe, RunOptions } from "axe-core";
 import { expect } from "./fixtures.ts";
 
 export const desktop = { width: 1440, height: 900 };
+export const laptop = { width: 1366, height: 730 };
 export const phone = { width: 390, height: 844 };
 /** For pages whose layout changes several times between a phone and a desktop. */
 export const everyWidth = [phone, { width: 768, height: 900 }, { width: 1024, height: 900 }, desktop];
@@ -98,18 +99,9 @@ export async function expectNothingCut(page: Page, where: string): Promise<void>
   await expect.poll(cut, { message: `${where} cuts these texts` }).toEqual([]);
 }
 
-/**
- * Server-rendered fieldsets are disabled until their code is loaded (`LazyContent`). Below the window, in its last 24 px and in a closed
- * `Fold`, they stay that way.
- */
+/** Server-rendered fieldsets are disabled until their code is loaded (`LazyContent`). */
 export async function untilComplete(page: Page): Promise<void> {
-  await page.waitForFunction(() =>
-    [...document.querySelectorAll("fieldset:disabled > *")].every(
-      (one) =>
-        one.closest("details:not([open])") !== null ||
-        one.getBoundingClientRect().top >= window.innerHeight - 24,
-    ),
-  );
+  await page.waitForFunction(() => document.querySelector("fieldset[data-frame]:disabled > *") === null);
 }
 
 /** A dialog that fades in has weaker colors and therefore less contrast. */

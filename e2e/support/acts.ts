@@ -116,3 +116,17 @@ export async function takeCompared(page: Page, note: string): Promise<string> {
   await expect.poll(isCompared).toBe(true);
   return id;
 }
+
+/** Opens the menu in the head of a page. @returns one of its items. */
+export async function moreAction(page: Page, name: string): Promise<Locator> {
+  await page.getByRole("button", { name: "More actions" }).click();
+  return page.getByRole("menuitem", { name, exact: true });
+}
+
+export async function chooseAction(page: Page, name: string): Promise<void> {
+  await (await moreAction(page, name)).click();
+}
+
+export async function openSnapshotTab(page: Page, name: string): Promise<void> {
+  await page.getByRole("navigation", { name: "Parts of the snapshot" }).getByRole("link", { name }).click();
+}

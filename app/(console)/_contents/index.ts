@@ -1,5 +1,6 @@
-export { contentsParams } from "./_components/contents-params.ts";
-export { Inside } from "./_components/inside.tsx";
-export { OpenTable } from "./_components/open-table.tsx";
-export { useContentsUrl } from "./_components/use-contents-url.ts";
+export { contentsParams, type SnapshotTab, tabParams } from "./_components/contents-params.ts";
+export { KeyBrowser } from "./_components/key-browser.tsx";
+export { ContentsPanel, RecordTables, StoredValue } from "./_components/later.ts";
+export { type ContentsUrl, useContentsUrl } from "./_components/use-contents-url.ts";
 export { contentsQueries } from "./page-queries.ts";
+export { keyValueQuery } from "./queries.ts";

@@ -1,8 +1,7 @@
-export { PartialRestoreBar, PartialRestoreButton } from "./_components/later.tsx";
-export type { InView } from "./_components/partial-restore-bar.tsx";
+export { PartialRestoreButton } from "./_components/later.tsx";
 export { PartialRestoreSummary } from "./_components/partial-restore-summary.tsx";
 export { Tray } from "./_components/tray.tsx";
-export { keyChoice, prefixOfPattern, recordChoice } from "./_lib/choices.ts";
+export { type Choice, folderChoice, keyChoice, prefixOfPattern, recordChoice } from "./_lib/choices.ts";
 export { partialRestoreState } from "./_lib/partial-restore-words.ts";
 export { isRestorable } from "./_lib/restorable.ts";
 export { partialRestoreListQuery } from "./queries.ts";

@@ -1,4 +1,5 @@
 import { apiListQuery, apiPath, apiQuery } from "#app/_client/api-query.ts";
+import { copiesQuery } from "#app/_client/copy-queries.ts";
 import type { WhyKept } from "#core/backup/retention/contract.ts";
 import type { ChartsInput, Measure, SnapshotTrends } from "#core/backup/snapshots/contract.ts";
 import type { NeededSnapshots } from "#core/monitoring/datacenters/contract.ts";
@@ -26,3 +27,5 @@ export const trendsQuery = ({ clusterId, datacenter, from, to }: ChartsInput, me
   apiListQuery<SnapshotTrends>("snapshots", "/snapshots/trends", {
     input: { clusterId, datacenter, from, to, measure: measure ?? "size" },
   });
+
+export const snapshotCopiesQuery = (snapshotId: string) => copiesQuery({ snapshotId, limit: 200 });

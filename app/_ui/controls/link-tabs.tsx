@@ -1,7 +1,8 @@
+import type { MouseEvent, ReactNode } from "react";
 import { Link } from "./link.tsx";
 import css from "./link-tabs.module.css";
 
-type Tab<Name extends string> = { name: Name; href: string; words: string };
+type Tab<Name extends string> = { name: Name; href: string; words: ReactNode };
 
 type Props<Name extends string> = {
   /** The accessible name: "Parts of Access". */
@@ -10,6 +11,8 @@ type Props<Name extends string> = {
   current: Name;
   /** Renders plain links while the page loads. Others would prefetch their pages with all code. */
   still?: boolean;
+  /** Switches within the page, without a request. The links still work in a new tab and without scripts. */
+  onSelect?: (name: Name) => void;
   className?: string;
 };
 
@@ -19,9 +22,15 @@ export function LinkTabs<Name extends string>({
   tabs,
   current,
   still = false,
+  onSelect,
   className,
 }: Props<Name>) {
-  const Way = still ? "a" : Link;
+  const Way = still || onSelect !== undefined ? "a" : Link;
+  const select = (name: Name) => (event: MouseEvent) => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    onSelect?.(name);
+  };
   return (
     <nav className={[css.tabs, className].filter(Boolean).join(" ")} aria-label={label}>
       {tabs.map(({ name, href, words }) => (
@@ -29,6 +38,7 @@ export function LinkTabs<Name extends string>({
           key={name}
           href={href}
           className={css.tab}
+          {...(onSelect && { onClick: select(name) })}
           {...(name === current ? { "aria-current": "page" } : {})}
         >
           {words}

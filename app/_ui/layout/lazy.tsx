@@ -13,8 +13,6 @@ export function LazyControl({ fallback = null, children }: { fallback?: ReactNod
 type ContentProps = {
   /** Shown while loading if the user came from another page. */
   fallback?: ReactNode;
-  /** False: its code can wait. */
-  isWanted?: boolean;
   children: ReactNode;
 };
 
@@ -27,7 +25,7 @@ const frameProps = { "data-frame": true, style: { display: "contents" } };
  * script runs. The browser keeps that HTML until the code is loaded. Until then, fields and buttons are disabled, and
  * other clicks, such as on a row, are repeated afterwards. Folds that the user has opened stay open.
  */
-export function LazyContent({ fallback = null, isWanted = true, children }: ContentProps) {
+export function LazyContent({ fallback = null, children }: ContentProps) {
   const isHydrated = useHydrated();
   const [isSent] = useState(!isHydrated);
   const [isThere, setThere] = useState(false);
@@ -55,8 +53,7 @@ export function LazyContent({ fallback = null, isWanted = true, children }: Cont
           dangerouslySetInnerHTML={asSent}
         />
       )}
-      {!isSent && !isWanted && fallback}
-      {isHydrated && isWanted && (
+      {isHydrated && (
         <Suspense fallback={isSent ? null : fallback}>
           <Arrived
             onArrival={(frame) => {

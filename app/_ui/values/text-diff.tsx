@@ -1,5 +1,5 @@
 "use client";
-import { Fragment, useRef, useState } from "react";
+import { Fragment, useEffect, useRef, useState } from "react";
 import { countOf } from "#core/kernel/words.ts";
 import { showUnseenInLine } from "./show-unseen.ts";
 import css from "./text-diff.module.css";
@@ -39,6 +39,7 @@ export function TextDiff({ hunks, view, label, contextLines }: Props) {
   const folded = isFolded ? hunks.flatMap((hunk) => foldLines(hunk, contextLines)) : hunks;
   const count = folded.reduce((sum, hunk) => sum + hunk.lines.length, 0);
   const shown = all ? folded : firstLines(folded, linesMax);
+  useEffect(() => scrollToFirstChange(frame.current), []);
   function showAll(): void {
     setAll(true);
     // The button that has the focus disappears.
@@ -64,6 +65,12 @@ export function TextDiff({ hunks, view, label, contextLines }: Props) {
       )}
     </section>
   );
+}
+
+/** Only scrolls a diff that has a height of its own, and never the page. */
+function scrollToFirstChange(frame: HTMLElement | null): void {
+  const line = frame?.querySelector<HTMLElement>('[data-kind="removed"], [data-kind="added"]');
+  if (frame && line) frame.scrollTop = line.offsetTop - frame.clientHeight / 2;
 }
 
 const lastNumber = (hunks: readonly TextDiffHunk[]): number => hunks.at(-1)?.lines.at(-1)?.afterLine ?? 0;

@@ -1,24 +1,22 @@
 "use client";
 
 import { IconChevronRight } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import { whyNoArchive } from "#app/_client/snapshot-facts.ts";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatBytes, formatNumber, inSentence } from "#app/_ui/text/format.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { ContentsSummary } from "#core/inspect/contents/contract.ts";
 import { countOf } from "#core/kernel/words.ts";
+import { contentsSummaryQuery } from "../queries.ts";
 import css from "./contents.module.css";
 import { kindsOfType, kindWords, type TableKind } from "./kinds.ts";
 
 type Line = { type: number; name: string; count: number; bytes: number };
-type Props = {
-  /** Consul's record types, as counted when the archive was stored. */
-  records: readonly Line[];
-  /** Undefined while it is loading or if it can't be read. No table can be opened then. */
-  summary: ContentsSummary | undefined;
-  onOpen: (kind: TableKind) => void;
-};
+type Props = { row: SnapshotDetail; onOpen: (kind: TableKind) => void };
 
 /** What users put into Consul, in the order in which they look for it. The rest is Consul's own bookkeeping. */
 const leadingTypes =
@@ -29,8 +27,10 @@ const leadingTypes =
 const largeShare = 0.25;
 
 /** The number and size of the records per type. Types with a table open it. */
-export function ContentsPanel({ records: counted, summary, onOpen }: Props) {
-  const records = [...(summary?.types ?? counted)].sort((a, b) => b.bytes - a.bytes || b.count - a.count);
+export function ContentsPanel({ row, onOpen }: Props) {
+  // Without the summary, the counts are from when the archive was stored, and no table can be opened.
+  const summary = useQuery({ ...contentsSummaryQuery(row.id), enabled: whyNoArchive(row) === null }).data;
+  const records = [...(summary?.types ?? row.records)].sort((a, b) => b.bytes - a.bytes || b.count - a.count);
   if (records.length === 0) return null;
   const count = records.reduce((sum, record) => sum + record.count, 0);
   const bytes = records.reduce((sum, record) => sum + record.bytes, 0);

@@ -1,6 +1,8 @@
-import { fieldParam, textParam } from "#app/_client/url-params.ts";
+import { fieldParam, oneOf, textParam } from "#app/_client/url-params.ts";
 
 export const contentsParams = {
+  /** `records` opens the fourth tab. */
+  tab: oneOf(["keys", "changes", "details"]),
   /** keyIds, since a key can hold any byte. */
   prefix: textParam,
   key: textParam,
@@ -9,3 +11,8 @@ export const contentsParams = {
   record: textParam,
   text: fieldParam,
 };
+
+export type SnapshotTab = "keys" | "records" | "changes" | "details";
+
+export const tabParams = (tab: SnapshotTab) =>
+  tab === "records" ? { tab: null, records: "node" } : { tab, records: null };

@@ -97,8 +97,9 @@ function Child({ row }: { row: Extract<TreeRow, { type: "child" }> }) {
         </span>
       )}
       {closed !== null && <Tag>redacted</Tag>}
-      {child.isFolder && <span className={css.count}>{countOf(child.keys, "key")}</span>}
-      <span className={css.size}>{formatBytes(child.valueBytes)}</span>
+      <span className={css.count}>
+        {child.isFolder ? countOf(child.keys, "key") : formatBytes(child.valueBytes)}
+      </span>
     </>
   );
 }

@@ -4,12 +4,12 @@ import { useWide } from "#app/_client/use-wide.ts";
 import { useWindow } from "#app/_client/use-window.ts";
 import { KeyRow } from "./key-row.tsx";
 import css from "./keys.module.css";
-import { keyRowId, type TreeRow } from "./tree-rows.ts";
+import type { TreeRow } from "./tree-rows.ts";
 
 type Props = {
   label: string;
   rows: readonly TreeRow[];
-  /** The key whose value is shown. */
+  /** The ID of the selected row. */
   selected: string | null;
   onSelect: (row: Extract<TreeRow, { type: "child" }>) => void;
   onOpen: (row: Extract<TreeRow, { type: "child" }>, open: boolean) => void;
@@ -31,7 +31,7 @@ export function KeyTree({ label, rows, selected, onSelect, onOpen, onMore, onEnd
   const scroller = useRef<HTMLDivElement>(null);
   const [currentId, setCurrentId] = useState<string | null>(null);
   const found = rows.findIndex((row) => row.id === currentId);
-  const selectedAt = selected === null ? -1 : rows.findIndex((row) => row.id === keyRowId(selected));
+  const selectedAt = rows.findIndex((row) => row.id === selected);
   const current = found !== -1 ? found : Math.max(0, selectedAt);
   const heights = useMemo(() => Array<number>(rows.length).fill(height), [rows.length, height]);
   const { first, last, seen: inView, tops, show, center } = useWindow(scroller, heights);
@@ -66,12 +66,10 @@ export function KeyTree({ label, rows, selected, onSelect, onOpen, onMore, onEnd
     if (row?.type === "error") row.retry();
     if (row?.type !== "child") return;
     setCurrentId(row.id);
+    // The clicked row is already visible and must not move.
+    shown.current = `${row.id}/${height}`;
     if (row.child.isFolder) onOpen(row, !row.open);
-    else {
-      // The clicked row is already visible and must not move.
-      shown.current = `${row.child.path.keyId}/${height}`;
-      onSelect(row);
-    }
+    else onSelect(row);
   }
 
   function onKeyDown(event: KeyboardEvent) {
@@ -81,11 +79,11 @@ export function KeyTree({ label, rows, selected, onSelect, onOpen, onMore, onEnd
     if (step !== undefined) goTo(step(current, rows.length));
     else if (event.key === "Enter" || event.key === " ") act(row);
     else if (event.key === "ArrowRight" && row?.type === "child" && row.child.isFolder) {
-      if (!row.open) onOpen(row, true);
+      if (!row.open) act(row);
       // Doesn't select the loading row, because it disappears when the children arrive.
       else if (rows[current + 1]?.type === "child") goTo(current + 1);
     } else if (event.key === "ArrowLeft" && row !== undefined) {
-      if (row.type === "child" && row.open) onOpen(row, false);
+      if (row.type === "child" && row.open) act(row);
       else if (row.parent !== -1) goTo(row.parent);
     } else return;
     event.preventDefault();

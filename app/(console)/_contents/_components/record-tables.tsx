@@ -1,11 +1,9 @@
 "use client";
 import { Button } from "@mantine/core";
-import { IconArrowLeft, IconLoader2 } from "@tabler/icons-react";
+import { IconLoader2 } from "@tabler/icons-react";
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
 import { type RefObject, useEffect, useRef } from "react";
 import { PatternField } from "#app/_ui/controls/pattern-field.tsx";
-import pageFill from "#app/_ui/layout/page-fill.module.css";
-import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatNumber, inSentence } from "#app/_ui/text/format.ts";
@@ -25,42 +23,25 @@ type Props = { id: string; kind: TableKind; url: ContentsUrl };
 export function RecordTables({ id, kind, url }: Props) {
   const summary = useQuery(contentsSummaryQuery(id));
   const kinds = summary.data?.kinds ?? [];
-  const count = kinds.find((one) => one.kind === kind)?.count;
   return (
-    <Panel className={`${pageFill.fill} ${css.panel}`}>
-      <PanelHeader
-        title={kindWords[kind]}
-        sub={count === undefined ? undefined : `${formatNumber(count)} in this snapshot`}
-        actions={
-          <Button
-            size="xs"
-            variant="ghost"
-            leftSection={<IconArrowLeft size={14} aria-hidden />}
-            onClick={() => url.showTable(null)}
-          >
-            Contents
-          </Button>
-        }
-      />
-      <div className={css.body}>
-        <nav className={css.kinds} aria-label="Record types">
-          {tableKinds
-            .filter((one) => one === kind || kinds.some((known) => known.kind === one))
-            .map((one) => (
-              <button
-                key={one}
-                type="button"
-                aria-current={one === kind ? "page" : undefined}
-                onClick={() => url.showTable(one)}
-              >
-                <span className="trunc">{kindWords[one]}</span>
-                <span className="tn">{formatNumber(kinds.find((known) => known.kind === one)?.count)}</span>
-              </button>
-            ))}
-        </nav>
-        <Records key={kind} id={id} kind={kind} url={url} />
-      </div>
-    </Panel>
+    <div className={css.body}>
+      <nav className={css.kinds} aria-label="Record types">
+        {tableKinds
+          .filter((one) => one === kind || kinds.some((known) => known.kind === one))
+          .map((one) => (
+            <button
+              key={one}
+              type="button"
+              aria-current={one === kind ? "page" : undefined}
+              onClick={() => url.showTable(one)}
+            >
+              <span className="trunc">{kindWords[one]}</span>
+              <span className="tn">{formatNumber(kinds.find((known) => known.kind === one)?.count)}</span>
+            </button>
+          ))}
+      </nav>
+      <Records key={kind} id={id} kind={kind} url={url} />
+    </div>
   );
 }
 

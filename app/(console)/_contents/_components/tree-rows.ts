@@ -70,9 +70,10 @@ function addFolder(rows: TreeRow[], pages: Pages, open: ReadonlySet<string>, fol
 
 /** A folder and a key with the same name share their path. */
 function childId(child: KeyChild): string {
-  return `${child.isFolder ? "f" : "k"}:${child.path.keyId}`;
+  return (child.isFolder ? folderRowId : keyRowId)(child.path.keyId);
 }
 
+export const folderRowId = (keyId: string) => `f:${keyId}`;
 export const keyRowId = (keyId: string) => `k:${keyId}`;
 
 /** Search results as rows of the same type: one level with whole keys. */

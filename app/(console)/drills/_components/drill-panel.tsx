@@ -12,7 +12,6 @@ import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import { runDrillHash } from "#app/_ui/restores/run-drill-hash.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
@@ -34,20 +33,32 @@ const untested = ({ restored }: SnapshotDetail) => (
   </p>
 );
 
+type Props = {
+  row: SnapshotDetail;
+  /** The user has selected "Run drill…" outside this panel, which opens its dialog. */
+  isAsked: boolean;
+  onAnswered: () => void;
+};
+
 /** The latest proof that this archive can be restored, the drill in progress, and the button to start one. */
-export function DrillPanel({ row }: { row: SnapshotDetail }) {
+export function DrillPanel({ row, isAsked, onAnswered }: Props) {
   const query = useQuery(drillListQuery(drillsOf(row.id)));
   const dialog = useDialog<string>();
   const latest = query.data?.rows[0];
   const running = latest?.state === "running" ? latest : undefined;
   const reason = running ? "A drill is running" : whyNotRestorable(row);
-  const panel = useOpenedByAddress(useCan("drill.run", row).allowed && reason === null, () =>
-    dialog.open(row.id),
-  );
+  const canRun = useCan("drill.run", row).allowed && reason === null;
+  const answer = useEffectEvent(() => {
+    onAnswered();
+    if (canRun) dialog.open(row.id);
+  });
+  useEffect(() => {
+    if (isAsked) answer();
+  }, [isAsked]);
   const isTried = row.drill !== null || latest !== undefined;
   useSnapshotAfter(running?.id);
   return (
-    <Panel ref={panel} aria-label="Restore drill" aria-busy={query.isPending}>
+    <Panel aria-label="Restore drill" aria-busy={query.isPending}>
       <PanelHeader
         title="Restore drill"
         actions={
@@ -94,20 +105,6 @@ export function DrillPanel({ row }: { row: SnapshotDetail }) {
       <DialogSlot dialog={dialog}>{(common) => <DrillDialog row={row} {...common} />}</DialogSlot>
     </Panel>
   );
-}
-
-/** "Run drill…" on other pages links to this panel and opens its dialog. @returns the ref for the panel. */
-function useOpenedByAddress(canOpen: boolean, open: () => void) {
-  const panel = useRef<HTMLElement>(null);
-  const follow = useEffectEvent(() => {
-    if (window.location.hash !== runDrillHash) return;
-    // A reload must not open the dialog again.
-    window.history.replaceState(window.history.state, "", "#drill");
-    panel.current?.scrollIntoView();
-    if (canOpen) open();
-  });
-  useEffect(() => follow(), []);
-  return panel;
 }
 
 /** The snapshot includes its proof, so its page is loaded again after a drill. */

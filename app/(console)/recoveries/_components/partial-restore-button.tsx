@@ -12,10 +12,12 @@ type Props = {
   choice: Choice;
   /** The selected item, for screen readers. */
   label: string;
+  /** Whether it is the main button of its page. */
+  isMain?: boolean;
 };
 
 /** Adds an item to the selection for a partial restore. */
-export function PartialRestoreButton({ id, choice, label }: Props) {
+export function PartialRestoreButton({ id, choice, label, isMain = false }: Props) {
   const chosen = "chosen" in choice ? choice.chosen : null;
   const reason = "reason" in choice ? choice.reason : null;
   const selection = useChosen(id);
@@ -27,7 +29,8 @@ export function PartialRestoreButton({ id, choice, label }: Props) {
       permission="restore.run"
       {...(scope === undefined ? {} : { scopes: [scope] })}
       reason={isOn ? "Already selected" : (reason ?? isFull)}
-      size="xs"
+      size={isMain ? "sm" : "xs"}
+      variant={isMain ? "primary" : "default"}
       leftSection={<IconArrowBackUp size={14} aria-hidden />}
       aria-label={`Restore ${label}…`}
       onClick={() => chosen !== null && choose(id, chosen)}

@@ -16,7 +16,7 @@ export function keyChoice({ keyId, text }: Pick<KeyEntry, "keyId" | "text">): Ch
 }
 
 /** A folder is selected by its text, so its name has to be valid UTF-8. */
-export function folderChoice({ path }: Pick<KeyChild, "path">): Choice {
+export function folderChoice({ path }: { path: Omit<KeyChild["path"], "keyId"> }): Choice {
   if (!path.isUtf8) return { reason: "The name isn't valid UTF-8. Select its keys individually" };
   return prefixChoice(path.text);
 }

@@ -75,8 +75,8 @@ function Page({ lists, cursor, onCursor }: PageProps) {
         look={({ state }) => ({ tone: state === "waiting" ? "waiting" : undefined })}
         empty={
           <NothingYet title="No restores yet">
-            To restore a datacenter or single keys, open a snapshot and choose Restore. To test a snapshot
-            without touching a cluster, run a drill.
+            To restore a datacenter or single keys, open a snapshot. To test a snapshot without touching a
+            cluster, run a drill.
           </NothingYet>
         }
       />

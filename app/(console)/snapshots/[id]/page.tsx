@@ -5,7 +5,7 @@ import { readUrl, type Search } from "#app/_server/read-url.ts";
 import { contentsParams, contentsQueries } from "#app/(console)/_contents/index.ts";
 import { drillListQuery, drillsOf } from "#app/(console)/drills/index.ts";
 import { Detail } from "../_components/detail/detail.tsx";
-import { activityQuery, whyKeptQuery } from "../queries.ts";
+import { activityQuery, snapshotCopiesQuery, whyKeptQuery } from "../queries.ts";
 
 type Props = { params: Promise<{ id: string }> };
 
@@ -19,6 +19,7 @@ export default async function SnapshotPage({ params, ...props }: Props & Search)
     snapshotDetailQuery(id),
     snapshotChangeQuery(id),
     whyKeptQuery(id),
+    snapshotCopiesQuery(id),
     ...contentsQueries(id, await readUrl(contentsParams, props)),
     activityQuery(id),
     drillListQuery(drillsOf(id)),

@@ -1,11 +1,9 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
-import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { differencesHref } from "#app/_client/restore-url.ts";
 import { whyNotRestorable } from "#app/_client/snapshot-facts.ts";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
-import { useCanIn } from "#app/_client/viewer.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
@@ -16,9 +14,9 @@ import { Way, Ways } from "#app/_ui/restores/ways.tsx";
 import { LoadError } from "#app/_ui/status/load-error.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { keyOf } from "#core/kernel/scope.ts";
 import { newCopyHref, newRestoreHref } from "#core/restore/full/names.ts";
 import { titleOf } from "../_lib/title-of.ts";
+import { useWhyNoCopy } from "../_lib/use-why-no-copy.ts";
 
 /** The ways to restore from a snapshot, the smallest first. */
 export function RestoreWays({ id }: { id: string }) {
@@ -42,10 +40,7 @@ function Choices({ row }: { row: SnapshotDetail }) {
   const title = titleOf(row, useTimes());
   const href = `/snapshots/${row.id}`;
   const button = { permission: "restore.run", scopes: [row], reason: whyNotRestorable(row), w: 176 } as const;
-  const canRestoreIn = useCanIn("restore.run");
-  const datacenters = useQuery(datacentersQuery).data?.datacenters;
-  const hasTarget = datacenters?.some((dc) => keyOf(dc) !== keyOf(row) && canRestoreIn(dc)) ?? true;
-  const whyNoCopy = hasTarget ? null : "Snapkeep has no other datacenter that you can restore";
+  const whyNoCopy = useWhyNoCopy(row);
   return (
     <>
       <Crumbs
@@ -87,7 +82,7 @@ function Choices({ row }: { row: SnapshotDetail }) {
               title="Everything, into another cluster"
               text="Replaces all data in the datacenter that you choose, such as staging. It also gets the secrets."
             >
-              <GuardedButton {...button} reason={button.reason ?? whyNoCopy} href={newCopyHref(row.id)}>
+              <GuardedButton {...button} reason={whyNoCopy} href={newCopyHref(row.id)}>
                 Copy into…
               </GuardedButton>
             </Way>

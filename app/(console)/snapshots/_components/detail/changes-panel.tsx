@@ -4,7 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { snapshotChangeQuery } from "#app/_client/snapshot-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
@@ -22,7 +22,7 @@ export function ChangesPanel({ id }: { id: string }) {
   const change = query.data?.change;
   const before = change?.before ?? null;
   return (
-    <Panel aria-label="What changed" aria-busy={query.isPending}>
+    <section aria-label="What changed" aria-busy={query.isPending}>
       <PanelHeader
         title="What changed"
         {...(before === null
@@ -52,7 +52,7 @@ export function ChangesPanel({ id }: { id: string }) {
         <p className={classes.message}>It hasn't been compared with the previous snapshot.</p>
       )}
       {change && <Changes change={change} />}
-    </Panel>
+    </section>
   );
 }
 

@@ -1,6 +1,5 @@
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import classes from "./detail.module.css";
 
 /** Placeholders of the final size. */
 export function DetailWaiting() {
@@ -13,14 +12,9 @@ export function DetailWaiting() {
       <Panel aria-busy="true">
         <SkeletonList rows={1} height={72} />
       </Panel>
-      <div className={classes.grid} aria-hidden>
-        <Panel>
-          <SkeletonList rows={10} height={28} />
-        </Panel>
-        <Panel>
-          <SkeletonList rows={6} height={28} />
-        </Panel>
-      </div>
+      <Panel aria-hidden>
+        <SkeletonList rows={14} height={28} />
+      </Panel>
     </>
   );
 }

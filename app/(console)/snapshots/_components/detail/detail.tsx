@@ -6,32 +6,27 @@ import { useRouter } from "next/navigation";
 import { lazy, useState } from "react";
 import { isGone } from "#app/_client/api.ts";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { isInProgress, isKept, isRestorable } from "#app/_client/snapshot-facts.ts";
+import { isContactLoud, isInProgress, isKept } from "#app/_client/snapshot-facts.ts";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
-import { Fold } from "#app/_ui/layout/fold.tsx";
 import { LazyContent, LazyControl } from "#app/_ui/layout/lazy.tsx";
-import { LoadWhenVisible } from "#app/_ui/layout/load-when-visible.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
-import { Inside, OpenTable, useContentsUrl } from "#app/(console)/_contents/index.ts";
-import { DrillPanel } from "#app/(console)/drills/index.ts";
+import { useContentsUrl } from "#app/(console)/_contents/index.ts";
 import { Tray } from "#app/(console)/recoveries/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isNearLimit, isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { TakeHost } from "../take/take-host.tsx";
-import { Activity } from "./activity.tsx";
-import { ChangesPanel } from "./changes-panel.tsx";
-import classes from "./detail.module.css";
 import { DetailHead } from "./detail-head.tsx";
 import { DetailWaiting } from "./detail-waiting.tsx";
 import { FactsStrip } from "./facts-strip.tsx";
-import { StalenessPanel } from "./headers-panel.tsx";
+import { SnapshotTabs } from "./snapshot-tabs.tsx";
+import { stalenessWords } from "./staleness-words.ts";
+import { useDrillRequest } from "./use-drill-request.ts";
 
 const ProgressPanel = lazy(() =>
   import("./progress-panel.tsx").then((module) => ({ default: module.ProgressPanel })),
@@ -40,9 +35,6 @@ const FailurePanel = lazy(() =>
   import("./failure-panel.tsx").then((module) => ({ default: module.FailurePanel })),
 );
 const RareNotes = lazy(() => import("./rare-notes.tsx").then((module) => ({ default: module.RareNotes })));
-const TechnicalDetails = lazy(() =>
-  import("./technical-details.tsx").then((module) => ({ default: module.TechnicalDetails })),
-);
 const Deleted = lazy(() => import("./deleted.tsx").then((module) => ({ default: module.Deleted })));
 const DeleteDialog = lazy(() =>
   import("../delete-dialog.tsx").then((module) => ({ default: module.DeleteDialog })),
@@ -113,9 +105,8 @@ function useHasNotes(row: SnapshotDetail | undefined): boolean {
 function Body({ row }: { row: SnapshotDetail }) {
   const running = isInProgress(row);
   const url = useContentsUrl();
-  if (url.kind !== null && isKept(row)) {
-    return <OpenTable id={row.id} kind={url.kind} url={url} />;
-  }
+  const times = useTimes();
+  const drill = useDrillRequest(() => url.showTab("details", "replace"));
   return (
     <>
       {running && (
@@ -133,33 +124,11 @@ function Body({ row }: { row: SnapshotDetail }) {
           {row.loadProblem.detail} {row.loadProblem.todo}
         </Note>
       )}
-      <FactsStrip row={row} />
-      <div className={classes.grid}>
-        <div className={classes.column}>
-          <Inside row={row} url={url} />
-          <Activity id={row.id} />
-        </div>
-        <div className={classes.column}>
-          {isRestorable(row) && row.clusterId !== null && row.datacenter !== null && (
-            <ChangesPanel id={row.id} />
-          )}
-          <StalenessPanel row={row} />
-          {isKept(row) && (
-            <div id="drill">
-              <DrillPanel row={row} />
-            </div>
-          )}
-          <Fold
-            title="Technical details"
-            sub="checksums and raft metadata"
-            mustOpen={!isKept(row) || row.state === "corrupt"}
-          >
-            <LoadWhenVisible waiting={<SkeletonList rows={3} height={32} />}>
-              <TechnicalDetails row={row} />
-            </LoadWhenVisible>
-          </Fold>
-        </div>
-      </div>
+      <FactsStrip row={row} onDrill={drill.ask} />
+      {isKept(row) && row.mode === "stale" && (row.state === "stale" || isContactLoud(row)) && (
+        <Note tone="warn">{stalenessWords(row, times)}</Note>
+      )}
+      <SnapshotTabs row={row} url={url} drill={drill} />
     </>
   );
 }

@@ -1,44 +1,62 @@
 "use client";
 
+import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { isInProgress, isKept } from "#app/_client/snapshot-facts.ts";
+import { isContactLoud, isInProgress, isKept, isRestorable } from "#app/_client/snapshot-facts.ts";
+import { useCan } from "#app/_client/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
+import { runDrillHash } from "#app/_ui/restores/run-drill-hash.ts";
+import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { Age } from "#app/_ui/text/age.tsx";
 import { formatBytes, formatDuration, formatNumber, unknownText } from "#app/_ui/text/format.ts";
 import { sourceOf } from "#app/_ui/text/snapshot-name.ts";
 import { Ago, Time } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { isTakenForLoss } from "#core/backup/snapshots/names.ts";
+import { countOf } from "#core/kernel/words.ts";
+import { contactWords } from "../../_lib/contact-words.ts";
 import { drillMarks } from "../../_lib/drill-marks.ts";
 import { originalFileName } from "../../_lib/original-file-name.ts";
+import { snapshotCopiesQuery } from "../../queries.ts";
 import classes from "./detail.module.css";
 
-/** The seven most important facts. */
-export function FactsStrip({ row }: { row: SnapshotDetail }) {
+type Props = { row: SnapshotDetail; onDrill: () => void };
+
+/** The most important facts. Those that Consul reported have its header below them. */
+export function FactsStrip({ row, onDrill }: Props) {
+  const isAutomatic = row.source === "schedule" || isTakenForLoss(row);
   return (
-    <Panel aria-label="Details">
+    <Panel aria-label="Summary">
       <dl className={classes.strip}>
         <Fact label="Taken" value={<Age at={row.takenAt} suffix=" ago" />}>
-          <Time at={row.takenAt} />
+          {row.mode === "file" && `${sourceOf(row)} `}by{" "}
+          {isAutomatic ? sourceOf(row).toLowerCase() : row.byName}
+        </Fact>
+        <Fact label="Staleness" value={<Staleness row={row} />}>
+          {row.mode === "file" ? originalFileName(row) : <Header row={row} name="x-consul-lastcontact" />}
+        </Fact>
+        <Fact
+          label="Leader"
+          value={
+            row.knownLeader === false ? (
+              <StateBadge state="stale" word="No leader" />
+            ) : (
+              row.leaderName || row.leader || unknownText
+            )
+          }
+        >
+          <Header row={row} name="x-consul-knownleader" />
         </Fact>
         <Fact label="Raft index" value={formatNumber(row.raftIndex ?? row.meta?.index)}>
-          {row.meta === null ? "" : `term ${formatNumber(row.meta.term)}`}
+          <Header row={row} name="x-consul-index" />
         </Fact>
         <Fact label="Archive" value={formatBytes(row.archiveBytes)}>
-          {row.stateBytes === null
-            ? ""
-            : `${formatBytes(row.stateBytes, { digits: row.stateBytes < 1e8 ? 1 : 0 })} uncompressed`}
+          {isKept(row) && <OffHostCopies id={row.id} />}
         </Fact>
-        <Fact label="Mode" value={modeTitle(row)}>
-          {answeredWords(row)}
-        </Fact>
-        <Fact label="By" value={row.source === "schedule" ? sourceOf(row) : row.byName}>
-          {row.source !== "schedule" && sourceOf(row)}
-        </Fact>
-        <Fact label="Consul" value={row.consulVersion ?? unknownText} />
         {isKept(row) ? (
-          <Proof row={row} />
+          <Proof row={row} onDrill={onDrill} />
         ) : (
           <Fact label={isInProgress(row) ? "Running for" : "Duration"} value={tookWords(row)}>
             {row.firstByteMs === null ? "" : `first byte after ${formatDuration(row.firstByteMs)}`}
@@ -60,7 +78,9 @@ function Fact({ label, value, children }: { label: string; value: ReactNode; chi
 }
 
 /** Shows the latest proof: a drill or a successful restore. */
-function Proof({ row: { drill, restored } }: { row: SnapshotDetail }) {
+function Proof({ row, onDrill }: Props) {
+  const { drill, restored } = row;
+  const canDrill = useCan("drill.run", row).allowed && isRestorable(row);
   const label = "Restore proven";
   if (restored !== null && restored.at > (drill?.at ?? ""))
     return (
@@ -73,7 +93,20 @@ function Proof({ row: { drill, restored } }: { row: SnapshotDetail }) {
   if (drill === null)
     return (
       <Fact label={label} value="Not yet">
-        no drill or restore
+        {canDrill ? (
+          <a
+            className="link"
+            href={runDrillHash}
+            onClick={(event) => {
+              event.preventDefault();
+              onDrill();
+            }}
+          >
+            Run drill…
+          </a>
+        ) : (
+          "no drill or restore"
+        )}
       </Fact>
     );
   return (
@@ -83,24 +116,30 @@ function Proof({ row: { drill, restored } }: { row: SnapshotDetail }) {
   );
 }
 
-function modeTitle(row: SnapshotDetail): string {
-  switch (row.mode) {
-    case "consistent":
-      return "Consistent";
-    case "stale":
-      return "Stale";
-    case "file":
-      return row.isFoundCopy ? "Unknown" : "From file";
-    default:
-      return row.mode satisfies never;
-  }
+function Staleness({ row }: { row: SnapshotDetail }) {
+  const isLoud = row.state === "stale" || isContactLoud(row);
+  const origin = row.isFoundCopy ? "mode unknown" : "from a file";
+  return (
+    <>
+      {isLoud ? <StateBadge state="stale" word={contactWords(row)} /> : formatDuration(row.lastContactMs)}{" "}
+      <span className={classes.mode}>· {row.mode === "file" ? origin : `${row.mode} mode`}</span>
+    </>
+  );
 }
 
-function answeredWords(row: SnapshotDetail): string {
-  if (row.mode === "file") return originalFileName(row) ?? "";
-  if (row.responseStatus === null) return "no response";
-  if (row.responseStatus !== 200) return `responded with ${row.responseStatus}`;
-  return row.mode === "consistent" ? "from the leader" : `from ${row.answeredBy ?? "a server"}`;
+/** @param name in lower case. The header is shown as Consul sent it. */
+function Header({ row, name }: { row: SnapshotDetail; name: string }) {
+  const header = row.responseHeaders.find(([sent]) => sent.toLowerCase() === name);
+  return header && <span className="mono">{header.join(": ")}</span>;
+}
+
+/** Only a verified copy counts. */
+function OffHostCopies({ id }: { id: string }) {
+  const copies = useQuery(snapshotCopiesQuery(id)).data?.rows.filter(({ isElsewhere }) => isElsewhere);
+  if (copies === undefined) return null;
+  const verified = copies.filter(({ state }) => state === "good").length;
+  if (verified > 0) return countOf(verified, "off-host copy", "off-host copies");
+  return copies.length === 0 ? "no off-host copy" : "no verified off-host copy";
 }
 
 function tookWords(row: SnapshotDetail): ReactNode {

@@ -1,0 +1,146 @@
+"use client";
+import { lazy, type ReactNode, useEffect, useRef, useState } from "react";
+import { PatternField } from "#app/_ui/controls/pattern-field.tsx";
+import { LazyContent, LazyControl } from "#app/_ui/layout/lazy.tsx";
+import panes from "#app/_ui/layout/two-panes.module.css";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
+import { formatBytes } from "#app/_ui/text/format.ts";
+import { prefixOfPattern } from "#app/(console)/recoveries/index.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import type { KeyEntry } from "#core/inspect/contents/contract.ts";
+import { countOf } from "#core/kernel/words.ts";
+import { IndexingNote } from "./indexing-note.tsx";
+import { ancestorsOf, opensOf } from "./key-path.ts";
+import { KeyTree } from "./key-tree.tsx";
+import css from "./keys.module.css";
+import { folderRowId, keyRowId } from "./tree-rows.ts";
+import type { ContentsUrl } from "./use-contents-url.ts";
+import { useTree } from "./use-tree.ts";
+
+// Loaded on demand.
+const KeySearch = lazy(() => import("./key-search.tsx").then((module) => ({ default: module.KeySearch })));
+const KeyPane = lazy(() => import("./key-pane.tsx").then((module) => ({ default: module.KeyPane })));
+const FolderPane = lazy(() => import("./folder-pane.tsx").then((module) => ({ default: module.FolderPane })));
+
+/** The keys of a snapshot as the folders that their slashes make, and beside them the selected key or folder. */
+export function KeyBrowser({ row, url }: { row: SnapshotDetail; url: ContentsUrl }) {
+  const { id } = row;
+  const [atFirst] = useState(() => [
+    ...opensOf(url.prefix ?? ""),
+    ...(url.keyId === null ? [] : ancestorsOf(url.keyId)),
+  ]);
+  const tree = useTree(id, atFirst);
+  const { keyId } = url;
+  // Also opens the target of the Back button and of links within the page.
+  const seen = useRef(keyId);
+  useEffect(() => {
+    if (keyId === null || seen.current === keyId) return;
+    seen.current = keyId;
+    tree.openAll(ancestorsOf(keyId));
+  });
+  const [searched, setSearched] = useState<KeyEntry | null>(null);
+  const selectedId = keyId !== null ? keyRowId(keyId) : url.prefix && folderRowId(url.prefix);
+  const selected = tree.rows.find((one) => one.id === selectedId);
+  const child = selected?.type === "child" ? selected.child : null;
+  const prefix = url.pattern === "" ? null : prefixOfPattern(url.pattern);
+
+  function selection(): ReactNode {
+    if (keyId !== null) {
+      const entry = child?.entry ?? (searched?.keyId === keyId ? searched : null);
+      return <KeyPane key={keyId} row={row} keyId={keyId} entry={entry} url={url} />;
+    }
+    if (prefix !== null)
+      return <FolderPane row={row} path={{ text: prefix, isUtf8: true }} size="All keys with this prefix" />;
+    if (child !== null && url.pattern === "")
+      return <FolderPane row={row} path={child.path} size={sizeWords(child)} />;
+    return (
+      <div className={panes.hint}>
+        <p>Select a key or folder.</p>
+        {tree.totals !== undefined && <p className="fs12">{sizeWords(tree.totals)}</p>}
+      </div>
+    );
+  }
+
+  return (
+    <div className={panes.panes} data-open={keyId !== null || undefined}>
+      <section className={panes.list} aria-label="Keys">
+        <header className={panes.head}>
+          <PatternField
+            label="Find a key or folder"
+            placeholder="Find a key or folder, e.g. checkout/*"
+            value={url.pattern}
+            onChange={url.search}
+          />
+        </header>
+        {url.pattern !== "" ? (
+          <LazyContent fallback={<SkeletonList rows={11} height={28} />}>
+            <KeySearch
+              key={url.pattern}
+              id={id}
+              pattern={url.pattern}
+              keys={tree.totals?.keys ?? null}
+              selected={selectedId}
+              onSelect={(found) => {
+                setSearched(found);
+                url.showKey(found.keyId);
+              }}
+            />
+          </LazyContent>
+        ) : (
+          <TreeArea tree={tree}>
+            <KeyTree
+              label="Keys"
+              rows={tree.rows}
+              selected={selectedId}
+              onSelect={({ child }) => url.showKey(child.path.keyId)}
+              onOpen={({ child }, open) => {
+                tree.setOpen(child.path.keyId, open);
+                url.showFolder(child.path.keyId);
+              }}
+              onMore={({ prefix, cursor }) => tree.loadMore(prefix, cursor)}
+            />
+          </TreeArea>
+        )}
+      </section>
+      <section className={panes.detail} aria-label="Value">
+        <LazyControl>{selection()}</LazyControl>
+      </section>
+    </div>
+  );
+}
+
+const sizeWords = ({ keys, valueBytes }: { keys: number; valueBytes: number }): string =>
+  `${countOf(keys, "key")}, ${formatBytes(valueBytes)} of values`;
+
+type AreaProps = { tree: ReturnType<typeof useTree>; children: ReactNode };
+
+function TreeArea({ tree, children }: AreaProps) {
+  if (tree.totals === undefined && tree.error !== null) {
+    return (
+      <div className={css.message}>
+        <ErrorNote title="Could not load keys." error={tree.error}>
+          <button type="button" className="link" onClick={tree.retry}>
+            Try again
+          </button>
+        </ErrorNote>
+      </div>
+    );
+  }
+  if (tree.totals === undefined) {
+    return (
+      <div className={css.message} aria-busy="true">
+        <IndexingNote />
+        <SkeletonList rows={11} height={28} />
+      </div>
+    );
+  }
+  if (tree.totals.keys === 0) {
+    return (
+      <div className={css.message}>
+        <p className="t3">This snapshot has no keys.</p>
+      </div>
+    );
+  }
+  return children;
+}

@@ -1,0 +1,57 @@
+"use client";
+import { IconHistory } from "@tabler/icons-react";
+import type { ReactNode } from "react";
+import { timelineHref } from "#app/_client/datacenter-url.ts";
+import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { LazyControl } from "#app/_ui/layout/lazy.tsx";
+import panes from "#app/_ui/layout/two-panes.module.css";
+import { KeyName, keyWords } from "#app/_ui/values/key-name.tsx";
+import { type Choice, PartialRestoreButton } from "#app/(console)/recoveries/index.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { folderCharsMax } from "#core/inspect/contents/names.ts";
+import css from "./keys.module.css";
+
+type Props = {
+  row: SnapshotDetail;
+  name: { text: string; isUtf8: boolean };
+  choice: Choice;
+  /** More buttons. */
+  children?: ReactNode;
+};
+
+/** The name of the selected key or folder, with its buttons. */
+export function SelectionHead({
+  row: { id, clusterId, datacenter },
+  name: { text, isUtf8 },
+  choice,
+  children,
+}: Props) {
+  const lastAt = text.slice(0, -1).lastIndexOf("/") + 1;
+  const tooLong = text.length > folderCharsMax ? "The name is too long" : null;
+  return (
+    <>
+      <div className={`row ${panes.title}`}>
+        <h2 className={css.title}>
+          <KeyName text={text.slice(0, lastAt)} className="t3" />
+          <KeyName text={text.slice(lastAt) || "*"} isUtf8={isUtf8} className="med" />
+        </h2>
+        <CopyButton text={text} label="Copy key" />
+      </div>
+      {clusterId !== null && datacenter !== null && (
+        <GuardedButton
+          permission="snapshot.read"
+          reason={isUtf8 ? tooLong : "The name isn't valid UTF-8"}
+          leftSection={<IconHistory aria-hidden />}
+          href={timelineHref({ clusterId, datacenter }, { key: text })}
+        >
+          History
+        </GuardedButton>
+      )}
+      {children}
+      <LazyControl>
+        <PartialRestoreButton id={id} choice={choice} label={keyWords(text, 80)} isMain />
+      </LazyControl>
+    </>
+  );
+}

@@ -1,0 +1,83 @@
+"use client";
+
+import { lazy, type ReactNode } from "react";
+import { isRestorable, whyNoArchive } from "#app/_client/snapshot-facts.ts";
+import { withQuery } from "#app/_client/with-query.ts";
+import { LinkTabs } from "#app/_ui/controls/link-tabs.tsx";
+import { LazyContent } from "#app/_ui/layout/lazy.tsx";
+import { pageFill } from "#app/_ui/layout/page-fill.ts";
+import { Panel } from "#app/_ui/layout/panel.tsx";
+import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
+import { formatNumber } from "#app/_ui/text/format.ts";
+import {
+  type ContentsUrl,
+  KeyBrowser,
+  RecordTables,
+  type SnapshotTab,
+  tabParams,
+} from "#app/(console)/_contents/index.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import classes from "./detail.module.css";
+import type { DrillRequest } from "./use-drill-request.ts";
+
+const ChangesPanel = lazy(() =>
+  import("./changes-panel.tsx").then((module) => ({ default: module.ChangesPanel })),
+);
+const DetailsTab = lazy(() => import("./details-tab.tsx").then((module) => ({ default: module.DetailsTab })));
+
+type Props = { row: SnapshotDetail; url: ContentsUrl; drill: DrillRequest };
+
+/** The contents of a snapshot. Keys and records fill the window, and scroll inside the panel. */
+export function SnapshotTabs({ row, url, drill }: Props) {
+  const tabs = tabsOf(row);
+  const tab = tabs.find(({ name }) => name === url.tab)?.name ?? (isRestorable(row) ? "keys" : "details");
+  return (
+    <Panel className={tab === "keys" || tab === "records" ? pageFill : undefined}>
+      <LinkTabs
+        label="Parts of the snapshot"
+        className={classes.tabs ?? ""}
+        tabs={tabs}
+        current={tab}
+        onSelect={url.showTab}
+      />
+      {tab === "keys" ? (
+        <KeyBrowser row={row} url={url} />
+      ) : (
+        <LazyContent key={tab} fallback={<SkeletonList rows={8} />}>
+          {tab === "records" && url.kind !== null && <RecordTables id={row.id} kind={url.kind} url={url} />}
+          {tab === "changes" && <ChangesPanel id={row.id} />}
+          {tab === "details" && <DetailsTab row={row} url={url} drill={drill} />}
+        </LazyContent>
+      )}
+    </Panel>
+  );
+}
+
+type Tab = { name: SnapshotTab; href: string; words: ReactNode };
+
+function tabsOf(row: SnapshotDetail): Tab[] {
+  const tab = (name: SnapshotTab, title: string, count: number | null): Tab => ({
+    name,
+    href: withQuery(`/snapshots/${row.id}`, tabParams(name)),
+    words: (
+      <span>
+        {title} {count !== null && <small>{formatNumber(count)}</small>}
+      </span>
+    ),
+  });
+  const details = tab("details", "Details", null);
+  if (whyNoArchive(row) !== null) return [details];
+  const { records, recordChanges: changes } = row;
+  const keys = records.find(({ name }) => name === "KVS")?.count ?? 0;
+  const total = records.reduce((sum, { count }) => sum + count, 0);
+  const isCompared = isRestorable(row) && row.clusterId !== null && row.datacenter !== null;
+  // Every archive has records, so none means that they weren't counted.
+  return [
+    tab("keys", "Keys", total === 0 ? null : keys),
+    tab("records", "Other records", total === 0 ? null : total - keys),
+    ...(isCompared
+      ? [tab("changes", "Changes", changes && changes.added + changes.changed + changes.removed)]
+      : []),
+    details,
+  ];
+}
