@@ -3,7 +3,7 @@ import type { Page } from "@playwright/test";
 import type { Comparison, DifferencesPage } from "#core/inspect/comparisons/contract.ts";
 import { type ConsulTarget, callConsul, writeKey } from "#testing/consul-http.ts";
 import { expectGoodLooks } from "./support/accessible.ts";
-import { ended, send, stored, take } from "./support/acts.ts";
+import { chooseAction, ended, moreAction, send, stored, take } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
 test.describe.configure({ mode: "serial" });
@@ -85,6 +85,8 @@ test("two snapshots are selected in the history and compared, and exactly the ch
   await expect(option(page, "changed: payment_key")).toContainText("redacted");
   await expect(option(page, "changed: logo")).toContainText("7 B to 8 B");
   await expect(option(page, "same")).toHaveCount(0);
+  await expect(page.getByRole("row", { name: /identical/ })).toHaveText([/^\d+ other types/]);
+  await expect(await moreAction(page, "Restore A…")).toHaveAttribute("href", `/restores/new?snapshot=${a}`);
 });
 
 test("a pattern and the filters limit the list, and are part of the link", async ({ page }) => {
@@ -107,8 +109,8 @@ test("a pattern and the filters limit the list, and are part of the link", async
 test("JSON is compared line by line with the words marked, together and side by side", async ({ page }) => {
   await openPair(page, `&pattern=${root}/config/limits`);
   const diff = reader(page).getByRole("region", { name: `Diff of ${root}/config/limits` });
-  // The first difference is selected. Its values are hidden, because reading them is recorded in the audit log.
-  await expect(reader(page).getByRole("button", { name: "Show values" })).toBeVisible();
+  // No key is selected at first, because reading its values is recorded in the audit log.
+  await expect(option(page, "changed: limits")).toHaveAttribute("aria-selected", "false");
   await expect(diff).toHaveCount(0);
   await option(page, "changed: limits").click();
   await expect(diff.locator("mark", { hasText: "1500" })).toBeVisible();
@@ -232,10 +234,7 @@ test("a snapshot and itself do not differ", async ({ page }) => {
 
 test("the other snapshot is chosen from a list, and B can be swapped with A", async ({ page }) => {
   await page.goto(`/snapshots/${b}`);
-  await page
-    .getByRole("link", { name: /^Compare/ })
-    .first()
-    .click();
+  await chooseAction(page, "Compare…");
   await page.getByRole("table", { name: "Snapshots to compare with" }).getByRole("button").first().click();
   await expect(page).toHaveURL(/\/comparisons\?a=s-.*&b=s-/);
   await openPair(page);

@@ -116,16 +116,19 @@ test("a folder deleted after the latest snapshot is in the headline, and one key
   await expect(parts.timeline).not.toContainText(/keys are missing/);
 });
 
-test("overwritten values are compared on request, and come back from the history of their key", async () => {
+test("overwritten values are compared on request, and come back from the history of their folder", async () => {
   // Snapkeep takes a snapshot some seconds after a restore, so the latest one may already have the new value.
   await page.goto(`/?snapshot=${beforeAccident}`);
   await parts.picked.getByRole("button", { name: "Compare with now" }).click();
   await expect(parts.picked.getByRole("button", { name: "Review 0 changes" })).toBeVisible();
-  await parts.picked.getByRole("link", { name: "Show the values" }).click();
-  await expect(page.getByRole("table", { name: "Record types" })).toBeVisible();
+  await parts.picked.getByRole("button", { name: "1 changed" }).click();
+  await parts.picked.getByRole("checkbox", { name: "shop/items/0" }).check();
+  await parts.picked.getByRole("button", { name: "Values of shop/items/0" }).click();
+  await expect(parts.picked).toContainText(/Removed: second.*Added: first/);
+  await expect(parts.picked.getByRole("button", { name: "Review 1 change" })).toBeVisible();
 
   await takeCompared(page, "overwritten");
-  await page.goto("/keys?name=shop/items/0");
+  await page.goto("/keys?name=shop/items/");
   await parts.timeline.getByRole("button", { name: /^Changed/ }).click();
   await expect(parts.picked).toContainText("record types of this change");
   await parts.picked.getByRole("button", { name: "Compare with now" }).click();

@@ -36,6 +36,7 @@ import { createRemovalOperations } from "./api/released/removals.ts";
 import { createSchedulesAnswerOperations } from "./api/released/schedules-answer.ts";
 import { createChartsOperations } from "./api/released/snapshot-charts.ts";
 import { createSummaryOperations } from "./api/released/snapshot-summary.ts";
+import { releasedValueLines } from "./api/released/value-lines.ts";
 import { named } from "./execution/named.ts";
 import type { Services } from "./services.ts";
 
@@ -63,6 +64,7 @@ export function createOperations(deps: OperationDeps) {
     ...releasedChanges(today, deps),
     ...releasedLosses(today, deps),
     ...releasedPick(today, deps),
+    ...releasedValueLines(today),
     ...releasedKeptSnapshots(today, deps),
     ...createRemovalOperations(deps),
     ...createChartsOperations(deps),

@@ -122,26 +122,10 @@ export const differencesPage = z.object({
 });
 export type DifferencesPage = z.infer<typeof differencesPage>;
 
-/** A line of a text difference: numbers are of A and of B, null where the line isn't there. */
-export const diffLine = z.object({
-  kind: z.enum(["same", "removed", "added"]),
-  beforeLine: z.number().nullable(),
-  afterLine: z.number().nullable(),
-  /** Parts of the line. Differing words are `marked`. */
-  parts: z.array(z.object({ text: z.string(), marked: z.boolean() })),
-});
-export type DiffLine = z.infer<typeof diffLine>;
-
 export const valueDifferenceInput = z.object({ ...idInput, keyId: z.string().max(200_000) });
 export const valueDifference = z.object({
   before: keyValue.nullable(),
   after: keyValue.nullable(),
-  /** null if a side is redacted or binary, or if there are too many lines to compare. */
-  text: z
-    .object({ form: z.enum(["json", "text"]), hunks: z.array(z.object({ lines: z.array(diffLine) })) })
-    .nullable(),
-  /** Why there is no text, as a sentence, or null. */
-  without: z.string().nullable(),
 });
 export type ValueDifference = z.infer<typeof valueDifference>;
 

@@ -1,9 +1,8 @@
-import type { TextDiff } from "#core/engine/archive/compare/index.ts";
 import { toShortName } from "#core/engine/archive/contents-index/index.ts";
 import { credentialRule } from "#core/engine/archive/redaction/index.ts";
 import type { DifferenceLine, LineSide } from "#core/engine/archive/thread/index.ts";
 import { isElsewhere, namespaceWords } from "#core/inspect/contents/contract.ts";
-import type { DifferenceRow, DiffLine } from "./contract.ts";
+import type { DifferenceRow } from "./contract.ts";
 
 export function toDifferenceRow(line: DifferenceLine): DifferenceRow {
   const [partition, namespace] = line.ns.split("/");
@@ -44,30 +43,4 @@ export function toKeyRow(
 
 function toSide(side: LineSide | null) {
   return side === null ? null : { bytes: side.valueBytes ?? side.bytes, modifyIndex: side.modifyIndex };
-}
-
-/** The hunks for the page, or a sentence that explains why there are none. */
-export function toTextHunks(diff: TextDiff): { hunks: { lines: DiffLine[] }[] } | { without: string } {
-  switch (diff.kind) {
-    case "too-large":
-      return { without: "The values are too large for a line-by-line diff." };
-    case "too-different":
-      return { without: "The values are too different for a line-by-line diff." };
-    case "lines":
-      if (diff.hunks.length === 0) return { without: "Only the formatting or the order of fields differs." };
-      return { hunks: diff.hunks.map(({ lines }) => ({ lines: lines.map(toLine) })) };
-    default:
-      return diff satisfies never;
-  }
-}
-
-type EngineLine = Extract<TextDiff, { kind: "lines" }>["hunks"][number]["lines"][number];
-
-function toLine({ kind, before, after, parts }: EngineLine): DiffLine {
-  return {
-    kind,
-    beforeLine: before,
-    afterLine: after,
-    parts: parts.map((part) => ({ text: part.text, marked: part.changed })),
-  };
 }

@@ -23,8 +23,8 @@ const differenceGroup = z.object({
   removed: z.number(),
   changed: z.number(),
   added: z.number(),
-  /** The first keys or records. */
-  items: z.array(z.object({ id: z.number(), label: z.string() })),
+  /** The first keys or records. With its `keyId`, the comparison returns the values of a key. */
+  items: z.array(z.object({ id: z.number(), label: z.string(), keyId: z.string().optional() })),
   /** Only for keys with a `fate`: the first five, those with another value before the others. */
   firstKeys: z.array(z.string()).optional(),
 });

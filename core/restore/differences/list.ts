@@ -1,3 +1,4 @@
+import { toShortName } from "#core/engine/archive/contents-index/index.ts";
 import { kindWords } from "#core/engine/archive/names.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
@@ -105,7 +106,12 @@ export async function toDifferenceList(
     };
     groups[group.id] = group;
     group[line.change === "touched" ? "changed" : line.change] += 1;
-    if (group.items.length < itemsPerGroupMax) group.items.push({ id, label: labelOf(line) });
+    if (group.items.length < itemsPerGroupMax)
+      group.items.push({
+        id,
+        label: labelOf(line),
+        ...(line.kind === "kv" && { keyId: toShortName(line.id).keyId }),
+      });
     if (group.kind === "kv" && group.fate !== undefined) addFirstKey(group, line, labelOf);
   }
   const share = Math.ceil(itemsMax / groups.length);

@@ -4,8 +4,10 @@ import { IconDownload, IconRestore } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
 import { unwrapped } from "#app/_client/action-result.ts";
 import { startDownload } from "#app/_client/start-download.ts";
+import { useCanAll } from "#app/_client/use-can-all.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
+import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
 import { sayFailed } from "#app/_ui/status/say-failed.ts";
 import { newRestoreHref } from "#core/restore/full/names.ts";
 import { apartWords } from "../_lib/side-words.ts";
@@ -30,6 +32,11 @@ function Actions({ state }: { state: ComparisonState }) {
   const target = b.side?.snapshotId === null ? liveDc : null;
   const ready = comparison?.state === "ready";
   const restorable = a.side?.state === "verified" || a.side?.state === "stale";
+  const permission = useCanAll(
+    "restore.run",
+    [a.side, target].filter((scope) => scope !== null),
+  );
+  const whyNotRestorable = restorable ? null : "Snapshot A can't be restored";
   return (
     <>
       <GuardedButton
@@ -42,17 +49,21 @@ function Actions({ state }: { state: ComparisonState }) {
         Export diff
       </GuardedButton>
       {a.side !== null && a.side.snapshotId !== null && (
-        <GuardedButton
-          permission="restore.run"
-          scopes={target === null ? [a.side] : [a.side, target]}
-          reason={restorable ? null : "Snapshot A can't be restored"}
-          leftSection={<IconRestore aria-hidden />}
-          href={newRestoreHref(
-            target === null ? a.side.snapshotId : { ...target, snapshotId: a.side.snapshotId },
-          )}
-        >
-          Restore A…
-        </GuardedButton>
+        <ActionMenu
+          label="More actions"
+          size="sm"
+          variant="default"
+          actions={[
+            {
+              label: "Restore A…",
+              icon: IconRestore,
+              href: newRestoreHref(
+                target === null ? a.side.snapshotId : { ...target, snapshotId: a.side.snapshotId },
+              ),
+              disabledReason: permission.allowed ? whyNotRestorable : permission.reason,
+            },
+          ]}
+        />
       )}
     </>
   );

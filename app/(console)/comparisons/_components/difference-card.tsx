@@ -1,6 +1,5 @@
 "use client";
 
-import { Button } from "@mantine/core";
 import { useEffect, useState } from "react";
 import { useCanAll } from "#app/_client/use-can-all.ts";
 import { Panel } from "#app/_ui/layout/panel.tsx";
@@ -28,11 +27,8 @@ const settleMs = 120;
 export function DifferenceCard({ comparison, chosen, view, onView }: Props) {
   const values = useCanAll("snapshot.values", [comparison.a, comparison.b]);
   const settled = useSettled();
-  // Reading a value is logged, so values are only loaded on request.
-  const [isAsked, setAsked] = useState(false);
-  const isRead = chosen.isPicked || isAsked;
   const label = chosen.row?.label ?? (chosen.kind === "kv" ? null : chosen.id);
-  if (chosen.kind === "kv" && values.allowed && settled && isRead) {
+  if (chosen.kind === "kv" && values.allowed && settled) {
     return (
       <KeyDifference
         comparison={comparison}
@@ -55,13 +51,6 @@ export function DifferenceCard({ comparison, chosen, view, onView }: Props) {
         </div>
       )}
       {!settled && <SkeletonList rows={3} height={28} />}
-      {settled && chosen.kind === "kv" && values.allowed && (
-        <div style={{ padding: "12px 16px" }}>
-          <Button size="xs" onClick={() => setAsked(true)}>
-            Show values
-          </Button>
-        </div>
-      )}
       {settled && chosen.kind === "kv" && !values.allowed && (
         <div style={{ padding: "12px 16px" }}>
           <Note title="You can't view values.">{values.reason}.</Note>

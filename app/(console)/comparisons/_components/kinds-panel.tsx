@@ -19,7 +19,7 @@ type Props = {
   onChange: ChangeParams;
 };
 
-/** The number of differences per record type. Types without any are grey at the end. */
+/** The number of differences per record type. Types without any share the last line. */
 export function KindsPanel({ kinds, chosen, params, onChange }: Props) {
   const byConsul = byConsulWords(kinds);
   const choose = ({ kind }: KindDifference) =>
@@ -34,13 +34,8 @@ export function KindsPanel({ kinds, chosen, params, onChange }: Props) {
         className={classes.table}
         columns={columnsOf(kinds, chosen, choose)}
         rows={rowsOf(kinds)}
-        rowKey={(row) => (typeof row === "number" ? "others" : `${row.kind} ${row.typeName}`)}
-        look={(row) => {
-          if (typeof row === "number") return { className: "below-768" };
-          return isSame(row)
-            ? { className: "from-768" }
-            : { className: classes.kind, selected: row === chosen };
-        }}
+        rowKey={(row) => (Array.isArray(row) ? "others" : `${row.kind} ${row.typeName}`)}
+        look={(row) => (Array.isArray(row) ? {} : { className: classes.kind, selected: row === chosen })}
       />
       {byConsul !== "" && <p className={`t2 ${classes.byConsul}`}>{byConsul}</p>}
       <Churn kinds={kinds} params={params} onChange={onChange} />
@@ -48,14 +43,14 @@ export function KindsPanel({ kinds, chosen, params, onChange }: Props) {
   );
 }
 
-/** A record type, or the number of identical types, which replaces them on phones to avoid scrolling. */
-type Row = KindDifference | number;
+/** A record type, or all identical types. */
+type Row = KindDifference | KindDifference[];
 
 const isSame = (kind: KindDifference): boolean => differing(kind) + kind.churn === 0;
 
 function rowsOf(kinds: readonly KindDifference[]): Row[] {
   const same = kinds.filter(isSame);
-  return [...kinds.filter((kind) => !isSame(kind)), ...same, ...(same.length > 0 ? [same.length] : [])];
+  return [...kinds.filter((kind) => !isSame(kind)), ...(same.length > 0 ? [same] : [])];
 }
 
 function columnsOf(
@@ -65,11 +60,10 @@ function columnsOf(
 ): Column<Row>[] {
   const most = Math.max(1, ...kinds.map(differing));
   const name = (row: Row) => {
-    if (typeof row === "number") return <span className="t2">{countOf(row, "other type")}</span>;
-    if (isSame(row))
+    if (Array.isArray(row))
       return (
-        <span className="t2">
-          <Name kind={row} />
+        <span className="t2" title={row.map(kindTitle).join(", ")}>
+          {countOf(row.length, "other type")}
         </span>
       );
     return <Choice kind={row} most={most} selected={row === chosen} onChoose={() => onChoose(row)} />;
@@ -82,9 +76,9 @@ function columnsOf(
   ): Column<Row> => ({
     head,
     numeric: true,
-    span: (row) => (typeof row !== "number" && row.churn > 0 && differing(row) === 0 ? 2 : 1),
+    span: (row) => (!Array.isArray(row) && row.churn > 0 && differing(row) === 0 ? 2 : 1),
     cell: (row) => {
-      if (typeof row === "number" || isSame(row)) return <span className="t3">identical</span>;
+      if (Array.isArray(row)) return <span className="t3">identical</span>;
       if (differing(row) === 0) return <span className="t3">{formatNumber(row.churn)} churn</span>;
       return <Count sign={sign} tone={tone} value={row[of]} />;
     },
@@ -100,7 +94,7 @@ function columnsOf(
 
 /** A name takes the room of counts that the row doesn't have. */
 function nameSpan(row: Row): number {
-  if (typeof row === "number" || isSame(row)) return 3;
+  if (Array.isArray(row)) return 3;
   return differing(row) === 0 ? 2 : 1;
 }
 
@@ -117,15 +111,11 @@ function Choice({ kind, most, selected, onChoose }: ChoiceProps) {
         onKeyDown={onArrows}
         data-opens
       >
-        <Name kind={kind} />
+        <span title={kind.typeName}>{kindTitle(kind)}</span>
       </button>
       {differing(kind) > 0 && <Bar kind={kind} most={most} />}
     </>
   );
-}
-
-function Name({ kind }: { kind: KindDifference }) {
-  return <span title={kind.typeName}>{kindTitle(kind)}</span>;
 }
 
 /** The up and down keys select the next type, as in the list next to it. */

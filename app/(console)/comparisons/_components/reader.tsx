@@ -29,7 +29,7 @@ export function Reader({ comparison, chosen, waiting }: Props) {
         {waiting ? (
           <SkeletonList rows={6} height={30} />
         ) : (
-          <p className="t3">Select a change to see the details.</p>
+          <p className="t3">Select a change to see what differs.</p>
         )}
       </Panel>
     );

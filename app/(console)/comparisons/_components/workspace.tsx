@@ -98,18 +98,17 @@ function Columns({ comparison, params, kinds, kind, onChange }: ColumnsProps) {
   );
 }
 
-/** The selected difference. */
+/** The selected difference. No key is selected by default, because reading its values is audited. */
 function chosenOf(
   rows: readonly DifferenceRow[],
   kind: KindDifference,
   key: string | null,
   wide: boolean,
 ): Chosen[] {
-  if (key === null && !wide) return [];
+  if (key === null && (!wide || kind.kind === "kv")) return [];
   const row = key === null ? rows[0] : rows.find((one) => rowKey(one) === key);
-  const isPicked = key !== null;
-  if (row !== undefined) return [{ kind: row.kind, typeName: row.typeName, id: rowKey(row), row, isPicked }];
-  return key === null ? [] : [{ kind: kind.kind, typeName: kind.typeName, id: key, row: null, isPicked }];
+  if (row !== undefined) return [{ kind: row.kind, typeName: row.typeName, id: rowKey(row), row }];
+  return key === null ? [] : [{ kind: kind.kind, typeName: kind.typeName, id: key, row: null }];
 }
 
 function ReaderWaiting() {

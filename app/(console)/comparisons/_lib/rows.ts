@@ -8,8 +8,6 @@ export type Chosen = {
   typeName: string;
   id: string;
   row: DifferenceRow | null;
-  /** False: selected by default because it is the first. */
-  isPicked: boolean;
 };
 
 export type Change = DifferenceRow["change"];

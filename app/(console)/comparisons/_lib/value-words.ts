@@ -4,10 +4,8 @@ import type { ValueDifference } from "#core/inspect/comparisons/contract.ts";
 import type { KeyEntry } from "#core/inspect/contents/contract.ts";
 import type { Change } from "./rows.ts";
 
-type Values = Pick<ValueDifference, "before" | "after">;
-
 /** Computes the change of a key that is known only from a link. */
-export function changeOf({ before, after }: Values): Change {
+export function changeOf({ before, after }: ValueDifference): Change {
   if (before === null) return "added";
   if (after === null) return "removed";
   const isSameEntry =
@@ -18,7 +16,7 @@ export function changeOf({ before, after }: Values): Change {
 const formWords = { json: "JSON", text: "text", binary: "binary" } as const;
 
 /** JSON, text or binary; `text to JSON` where that changed. */
-export function formOf({ before, after }: Values): string {
+export function formOf({ before, after }: ValueDifference): string {
   const [from, to] = [before, after].map((side) =>
     side?.value.state === "open" ? formWords[side.value.form] : null,
   );

@@ -41,10 +41,15 @@ export function DifferencesFromNow({
     <>
       <p className={css.note}>
         Compared with {datacenterLabel(dc)} at <Time at={data.startedAt} />.{" "}
-        {rewrittenWords(data.summary?.kinds ?? [])}{" "}
-        <Link className={css.link} href={`/comparisons?a=${data.a.snapshotId}&b=live&id=${id}`}>
-          Show the values
+        {rewrittenWords(data.summary?.kinds ?? [])} Expand a folder to see its values, or{" "}
+        <Link
+          className={css.link}
+          target="_blank"
+          href={`/comparisons?a=${data.a.snapshotId}&b=live&id=${id}`}
+        >
+          open the comparison in a new tab
         </Link>
+        .
       </p>
       <RestoreList comparison={data} target={dc} focus={focus} />
     </>

@@ -5,6 +5,7 @@ import { Fragment, type ReactNode, useState } from "react";
 import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
+import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import type { DifferenceGroup } from "#core/restore/differences/contract.ts";
 import {
   countChosen,
@@ -14,12 +15,18 @@ import {
   toggleItem,
 } from "../../_lib/difference-choice.ts";
 import { changeWords } from "../../_lib/difference-words.ts";
+import { ItemValues } from "./item-values.tsx";
 import css from "./restore.module.css";
 
 type ChoiceProps = { choice: DifferenceChoice; onChange: (choice: DifferenceChoice) => void };
 type GroupsProps = ChoiceProps & { groups: readonly DifferenceGroup[] };
 
-export function GroupList({ title, groups, ...choosing }: GroupsProps & { title: string }) {
+export function GroupList({
+  title,
+  groups,
+  comparison,
+  ...choosing
+}: GroupsProps & { title: string; comparison: Comparison }) {
   if (groups.length === 0) return null;
   return (
     <div className={css.part}>
@@ -28,7 +35,7 @@ export function GroupList({ title, groups, ...choosing }: GroupsProps & { title:
       </GroupsCheckbox>
       <ul className={css.groups} aria-label={title}>
         {groups.map((group) => (
-          <Group key={group.id} group={group} {...choosing} />
+          <Group key={group.id} group={group} comparison={comparison} {...choosing} />
         ))}
       </ul>
     </div>
@@ -67,7 +74,12 @@ function FirstKeys({ group }: { group: DifferenceGroup }) {
   );
 }
 
-function Group({ group, choice, onChange }: ChoiceProps & { group: DifferenceGroup }) {
+function Group({
+  group,
+  comparison,
+  choice,
+  onChange,
+}: ChoiceProps & { group: DifferenceGroup; comparison: Comparison }) {
   const [isOpen, setOpen] = useState(false);
   const Chevron = isOpen ? IconChevronUp : IconChevronDown;
   const isChosen = choice.groups.has(group.id);
@@ -83,7 +95,7 @@ function Group({ group, choice, onChange }: ChoiceProps & { group: DifferenceGro
       {!isOpen && <FirstKeys group={group} />}
       {isOpen && (
         <ul className={css.items}>
-          {group.items.map(({ id, label }) => (
+          {group.items.map(({ id, label, keyId }) => (
             <li key={id}>
               <PlainCheckbox
                 checked={isChosen !== choice.exceptions.has(id)}
@@ -91,6 +103,7 @@ function Group({ group, choice, onChange }: ChoiceProps & { group: DifferenceGro
               >
                 <KeyName text={label} className="" />
               </PlainCheckbox>
+              {keyId !== undefined && <ItemValues comparison={comparison} keyId={keyId} label={label} />}
             </li>
           ))}
           {unlisted > 0 && (

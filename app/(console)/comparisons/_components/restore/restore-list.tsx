@@ -42,7 +42,8 @@ function reveal(footer: HTMLElement | null): void {
   footer?.scrollIntoView({ block: "nearest" });
 }
 
-function Choices({ comparison: { id, a, b }, target, focus, list }: Props & { list: DifferenceList }) {
+function Choices({ comparison, target, focus, list }: Props & { list: DifferenceList }) {
+  const { id, a, b } = comparison;
   const { groups } = list;
   const { sections, hint } = toSections(groups, focus);
   const [choice, setChoice] = useState(() => firstChoice(groups));
@@ -63,7 +64,13 @@ function Choices({ comparison: { id, a, b }, target, focus, list }: Props & { li
     <>
       {hint !== "" && <p className={css.part}>{hint}</p>}
       {sections.map((section) => (
-        <GroupList key={section.title} {...section} choice={choice} onChange={setChoice} />
+        <GroupList
+          key={section.title}
+          {...section}
+          comparison={comparison}
+          choice={choice}
+          onChange={setChoice}
+        />
       ))}
       <LeftOutWrites list={list} />
       <p className={css.note}>{leftOutWords(list)}</p>
