@@ -57,7 +57,7 @@ const pages: Record<string, Row> = {
   schedules: { address: "schedules", says: "Daily at 03:00" },
   "schedules/runs": { address: "schedules/runs", says: "Scheduled runs" },
   snapshots: { address: "snapshots", says: "read without scripts" },
-  "snapshots/[id]": { address: ({ snapshot }) => `snapshots/${snapshot}`, says: "Taken by" },
+  "snapshots/[id]": { address: ({ snapshot }) => `snapshots/${snapshot}`, says: "Select a key or folder" },
   "snapshots/[id]/restore": {
     address: ({ snapshot }) => `snapshots/${snapshot}/restore`,
     says: "Individual keys",
@@ -68,6 +68,11 @@ const pages: Record<string, Row> = {
 const parts: Record<string, Row> = {
   "second step of the setup": { address: "setup", says: "from CONSUL_HTTP_ADDR" },
   charts: { address: "snapshots", says: "Archive size" },
+  "snapshot details": { address: ({ snapshot }) => `snapshots/${snapshot}?tab=details`, says: "Taken by" },
+  "key history": {
+    address: "datacenters/c-environment/dc1?key=read/without/scripts",
+    says: "Select a version",
+  },
   "record table": { address: ({ snapshot }) => `snapshots/${snapshot}?records=node`, says: "ModifyIndex" },
   "key search": { address: ({ snapshot }) => `snapshots/${snapshot}?pattern=read/`, says: "scripts" },
 };

@@ -1,5 +1,6 @@
 import type { Page } from "@playwright/test";
-import { take } from "./support/acts.ts";
+import { writeKey } from "#testing/consul-http.ts";
+import { ended, send, take } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
 /** Size of the transferred JavaScript in bytes, compressed with gzip. */
@@ -11,6 +12,8 @@ const pages = [
   "/snapshots",
   "/snapshots/:id",
   "/datacenters/c-environment/dc1",
+  "/datacenters/c-environment/dc1?key=weight/a",
+  "/recoveries/:plan",
   "/restores",
   "/restores/new?snapshot=:id",
   "/drills",
@@ -41,9 +44,21 @@ test("no page brings more JavaScript than it may", async ({ page, browser, world
   await signedOut.goto("/sign-in");
   const weights = new Map([["/sign-in", await scriptBytes(signedOut)]]);
   await context.close();
+  // Two keys, because a plan of one opens its row, which loads the value view.
+  const write = (value: string) =>
+    Promise.all(["weight/a", "weight/b"].map((key) => writeKey(world.dc1, key, value)));
+  await write("before");
   const id = await take(page, { datacenter: "dc1" });
+  await write("after");
+  const plan = await send<{ id: string }>(page, "post", "/recoveries", {
+    snapshotId: id,
+    clusterId: "c-environment",
+    datacenter: "dc1",
+    selections: [{ prefix: "weight/" }],
+  });
+  expect(await ended(page, `/recoveries/${plan.id}`)).toMatchObject({ state: "planned" });
   for (const address of pages) {
-    await page.goto(address.replace(":id", id));
+    await page.goto(address.replace(":id", id).replace(":plan", plan.id));
     await expect(page.getByRole("heading", { level: 1 }).first()).toBeVisible();
     weights.set(address, await scriptBytes(page));
   }

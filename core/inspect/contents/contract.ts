@@ -129,6 +129,8 @@ export const keyHistory = z.object({
   isMissingWhole: z.boolean(),
   /** Only the latest 2,000 snapshots are searched. If there are more, the time of the newest one that wasn't. */
   unsearchedUntil: z.string().nullable(),
+  /** The time of the latest snapshot that was searched. */
+  searchedUntil: z.string().optional(),
   /** How many snapshots were searched, and how many more could not be read. */
   snapshots: z.number(),
   unread: z.number(),

@@ -67,6 +67,7 @@ export async function historyOf(name: string, kept: readonly Looked[]): Promise<
     missing,
     isMissingWhole: isMissingWhole && (isKey || all.length === kept.length),
     unsearchedUntil: kept.at(-historySnapshotsMax - 1)?.takenAt.toISOString() ?? null,
+    searchedUntil: all.at(-1)?.snapshot.takenAt,
     snapshots: all.length,
     unread: found.length - all.length,
     unchecked,
@@ -124,7 +125,10 @@ const measureKey = ({ keys }: Held): Measure => ({
   keys: keys.length,
   valueBytes: keys.reduce((sum, { valueBytes }) => sum + valueBytes, 0),
   modifyIndex: keys.length === 1 ? (keys[0]?.modifyIndex ?? null) : null,
-  isSame: keys.map(({ createIndex, modifyIndex }) => `${createIndex} ${modifyIndex}`).join(),
+  // A rebuilt datacenter can use the same indexes for another value.
+  isSame: keys
+    .map(({ createIndex, modifyIndex, valueBytes }) => `${createIndex} ${modifyIndex} ${valueBytes}`)
+    .join(),
 });
 const measureFolder = ({ below, sum }: Held): Measure => ({
   ...below,

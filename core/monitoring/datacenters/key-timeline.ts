@@ -6,10 +6,10 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { utcShort, utcTime } from "#core/kernel/time-words.ts";
 import { bytesText, countOf, formatCount } from "#core/kernel/words.ts";
 import { toWithin } from "#core/restore/differences/index.ts";
-import type { Phrase, Timeline, TimelineRow, timelineInput } from "./contract.ts";
+import type { KeyVersions, Phrase, Timeline, TimelineRow, timelineInput } from "./contract.ts";
 import { historyLimitsText, presenceLimitText, similarLimitsText } from "./key-limits.ts";
 import { existsNowOf, type Presence, presenceOf } from "./key-presence.ts";
-import { named, say, saySentences, textOf } from "./phrase.ts";
+import { named, say, saySentences, sentences, textOf } from "./phrase.ts";
 import { row } from "./timeline-rows.ts";
 
 type Deps = {
@@ -31,6 +31,8 @@ function spanWords(from: string, to: string, nowMs: number): string {
 
 const withinOf = ({ kind, keyId }: KeyHistory): string => toWithin([{ keyId, isFolder: kind === "folder" }]);
 
+const rowIdOf = ({ change, snapshotId }: HistoryStep): string => `${change}:${snapshotId}`;
+
 function stepRow(step: HistoryStep, history: KeyHistory, nowMs: number): TimelineRow {
   const { kind, keyId } = history;
   const { change, keys, valueBytes, modifyIndex, before, takenAt } = step;
@@ -44,7 +46,7 @@ function stepRow(step: HistoryStep, history: KeyHistory, nowMs: number): Timelin
     ...(modifyIndex === null ? [] : [`ModifyIndex ${modifyIndex}`]),
   ];
   return row({
-    id: `${change}:${step.snapshotId}`,
+    id: rowIdOf(step),
     kind: change === "first" ? "added" : change,
     at: takenAt,
     snapshotId: (before ?? step).snapshotId,
@@ -87,6 +89,25 @@ function heldText(
     : `It was last seen in the ${utcShort(last.takenAt, nowMs)} snapshot${keys}.`;
 }
 
+function versionsOf(history: KeyHistory, existsNow: boolean | null, nowMs: number): KeyVersions | undefined {
+  const { kind, keyId, steps, last, searchedUntil } = history;
+  if (kind !== "key" || steps.some(({ keys }) => keys > 1)) return undefined;
+  return {
+    keyId,
+    rows: steps.map((step, at) => {
+      const { snapshotId, takenAt, change, before, valueBytes } = step;
+      const isLatest = at === 0 && last?.isNewest === true;
+      return { id: rowIdOf(step), snapshotId, takenAt, change, before, valueBytes, isLatest };
+    }),
+    note: sentences(
+      `From snapshots up to ${utcShort(searchedUntil, nowMs)}. Later writes aren't listed.`,
+      existsNow === null ? "Snapkeep doesn't know whether the key exists now." : "",
+      existsNow && steps[0]?.change === "removed" ? "The key exists again now." : "",
+      historyLimitsText(history, nowMs),
+    ),
+  };
+}
+
 /** The timeline of one key or folder: when it was added, changed and removed. */
 export function createKeyTimeline({ contents, changes, losses, clock }: Deps) {
   return async function keyTimeline(
@@ -125,6 +146,7 @@ export function createKeyTimeline({ contents, changes, losses, clock }: Deps) {
         snapshotId,
         focus: { within: withinOf(history) },
         similar: similar?.rows.map(({ text }) => text) ?? [],
+        versions: versionsOf(history, existsNow, nowMs),
       },
     };
   };

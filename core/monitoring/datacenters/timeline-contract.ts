@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { snapshotRow } from "#core/backup/snapshots/contract.ts";
 import { changesInput } from "#core/inspect/changes/contract.ts";
+import { historyStep } from "#core/inspect/contents/contract.ts";
 import { datacenterRef } from "#core/platform/clusters/contract.ts";
 import { differenceFocus } from "#core/restore/differences/contract.ts";
 import { selection } from "#core/restore/partial/contract.ts";
@@ -74,6 +75,23 @@ export const timelineRow = z.object({
 });
 export type TimelineRow = z.infer<typeof timelineRow>;
 
+/** A value of a key, or its deletion. `snapshotId` is the first snapshot with it, and `id` is that of its row. */
+const keyVersion = historyStep.omit({ keys: true, modifyIndex: true }).extend({
+  id: z.string(),
+  /** Whether the latest good snapshot has this value. */
+  isLatest: z.boolean(),
+});
+export type KeyVersion = z.infer<typeof keyVersion>;
+
+const keyVersions = z.object({
+  keyId: z.string(),
+  /** Newest first. */
+  rows: z.array(keyVersion),
+  /** What the rows don't cover. */
+  note: z.string(),
+});
+export type KeyVersions = z.infer<typeof keyVersions>;
+
 export const timeline = z.object({
   /** Newest first. */
   rows: z.array(timelineRow),
@@ -96,6 +114,8 @@ export const timeline = z.object({
       /** Selects it in a list of differences. */
       focus: differenceFocus,
       similar: z.array(z.string()),
+      /** Missing for a folder, and for a name that several namespaces or partitions have. */
+      versions: keyVersions.optional(),
     })
     .nullable(),
 });

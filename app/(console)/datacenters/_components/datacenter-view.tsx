@@ -3,6 +3,8 @@
 import { useQuery } from "@tanstack/react-query";
 import { isGone } from "#app/_client/api.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { datacenterParams } from "#app/_client/datacenter-url.ts";
+import { useUrlState } from "#app/_client/use-url-state.ts";
 import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { WrittenAt } from "#app/_ui/text/local-times.tsx";
@@ -25,6 +27,7 @@ import { VerdictHead } from "./verdict-head.tsx";
 /** One verdict, five facts about protection, and a timeline that ends with the live state. */
 export function DatacenterView({ dc, demo }: { dc: Datacenter; demo: string | null }) {
   const { data: page, error, dataUpdatedAt, refetch } = useQuery(datacenterPageQuery(dc));
+  const [url] = useUrlState(datacenterParams);
   useChecks(dc, page !== undefined);
   if (page === undefined || isGone(error))
     return <NotLoaded title={dc.datacenter} error={error} onRetry={() => void refetch()} />;
@@ -44,7 +47,7 @@ export function DatacenterView({ dc, demo }: { dc: Datacenter; demo: string | nu
         <Approvals />
         <SilenceNotes scope={dc} />
         <ObjectiveNotes dc={dc} />
-        <FiveFacts row={page} isFolded={isIncident(page)} />
+        <FiveFacts row={page} isFolded={isIncident(page) || url.key !== ""} />
         <TimelineAndPick page={page} dc={dc} />
         <TakeHost />
       </LeftOutTokensProvider>

@@ -5,14 +5,16 @@ import { useState } from "react";
 import input from "#app/_ui/theme/input.module.css";
 import css from "./split.module.css";
 
+type Props = { name: string; size: "xs" | "sm"; takesFocus: boolean; onFind: (name: string) => void };
+
 /** Narrows the timeline to the history of a key. As a plain form, it works before the page's scripts have loaded. */
-export function FindKey({ name, onFind }: { name: string; onFind: (name: string) => void }) {
+export function FindKey({ name, size, takesFocus, onFind }: Props) {
   const [draft, setDraft] = useState({ of: name, text: name });
   const text = draft.of === name ? draft.text : name;
   return (
     <form
       className={`${input.wrapper} ${css.find}`}
-      data-size="xs"
+      data-size={size}
       data-with-left-section
       onSubmit={(event) => {
         event.preventDefault();
@@ -30,6 +32,8 @@ export function FindKey({ name, onFind }: { name: string; onFind: (name: string)
         autoComplete="off"
         autoCapitalize="none"
         spellCheck={false}
+        // biome-ignore lint/a11y/noAutofocus: it replaces the field in which the user was typing
+        autoFocus={takesFocus}
         data-filter-input
         value={text}
         onChange={({ currentTarget: { value } }) => {

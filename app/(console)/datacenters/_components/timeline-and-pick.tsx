@@ -1,10 +1,11 @@
 "use client";
 
 import { useInfiniteQuery } from "@tanstack/react-query";
-import { lazy, useRef } from "react";
+import { lazy, useRef, useState } from "react";
 import { datacenterParams, timelineHref } from "#app/_client/datacenter-url.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
+import { WrittenAt } from "#app/_ui/text/local-times.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
@@ -12,20 +13,54 @@ import { isIncident } from "../_lib/incident.ts";
 import { focusOf } from "../_lib/picked-focus.ts";
 import { pickedIdOf } from "../_lib/picked-id.ts";
 import { timelineQuery } from "../queries.ts";
+import { FindKey } from "./find-key.tsx";
 import { Picked } from "./picked.tsx";
 import css from "./split.module.css";
 import { Timeline } from "./timeline.tsx";
 
+const KeyVersions = lazy(() =>
+  import("./versions/key-versions.tsx").then((module) => ({ default: module.KeyVersions })),
+);
 const NextSteps = lazy(() => import("./next-steps.tsx").then((module) => ({ default: module.NextSteps })));
 const BothSnapshots = lazy(() =>
   import("#app/_ui/restores/both-snapshots.tsx").then((module) => ({ default: module.BothSnapshots })),
 );
 
-/** The timeline, and beside it the picked snapshot or the steps for a lost leader. The address has their state. */
+/**
+ * The timeline, and beside it the picked snapshot or the steps for a lost leader. The versions of a single key replace
+ * both. The address has their state.
+ */
 export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datacenter }) {
   const [url, setUrl] = useUrlState(datacenterParams);
   const list = useInfiniteQuery(timelineQuery(dc, url, useTimes().timeZone));
   const side = useRef<HTMLDivElement>(null);
+  const [hasSearched, setSearched] = useState(false);
+  const found = url.key === "" ? null : list.data?.pages[0]?.key;
+  const find = (key: string) => {
+    setSearched(true);
+    setUrl({ key, only: null, snapshot: null, row: null }, "push");
+  };
+  const search = (
+    <FindKey name={url.key} size={found?.versions ? "sm" : "xs"} takesFocus={hasSearched} onFind={find} />
+  );
+  if (found?.versions !== undefined) {
+    return (
+      <LazyContent>
+        <WrittenAt value={list.dataUpdatedAt}>
+          <KeyVersions
+            dc={dc}
+            versions={found.versions}
+            existsNow={found.existsNow}
+            isOutdated={list.isPlaceholderData}
+            search={search}
+            onClear={() => find("")}
+            selectedId={url.row}
+            onSelect={(row) => setUrl({ row, snapshot: null })}
+          />
+        </WrittenAt>
+      </LazyContent>
+    );
+  }
   const pages = list.isPlaceholderData ? [] : (list.data?.pages ?? []);
   const pickedId = pickedIdOf(url, page, pages[0]);
   const hasSteps = page.steps.length > 0;
@@ -42,6 +77,8 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
         page={page}
         list={list}
         view={{ dc, url, pickedId, offeredId: page.offer?.snapshotId, onPick: pick }}
+        search={search}
+        onFind={find}
         onUrl={setUrl}
       />
       <div className={css.side} data-first={(isIncident(page) && url.key === "") || undefined}>

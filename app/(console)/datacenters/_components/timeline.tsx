@@ -2,6 +2,7 @@
 
 import { Button } from "@mantine/core";
 import type { InfiniteData, UseInfiniteQueryResult } from "@tanstack/react-query";
+import type { ReactNode } from "react";
 import { type DatacenterUrl, periods, timelineHref } from "#app/_client/datacenter-url.ts";
 import { panelError } from "#app/_client/staleness.ts";
 import { withQuery } from "#app/_client/with-query.ts";
@@ -13,7 +14,6 @@ import { useTimes } from "#app/_ui/text/time.tsx";
 import { countOf } from "#core/kernel/words.ts";
 import type { DatacenterPage, Timeline as TimelinePage } from "#core/monitoring/datacenters/contract.ts";
 import { looks } from "./action-button.tsx";
-import { FindKey } from "./find-key.tsx";
 import { KeyNow, Now } from "./now.tsx";
 import split from "./split.module.css";
 import css from "./timeline.module.css";
@@ -24,7 +24,9 @@ type Props = {
   page: DatacenterPage;
   list: UseInfiniteQueryResult<InfiniteData<TimelinePage>>;
   view: TimelineView;
-  onUrl: (change: Partial<DatacenterUrl>, how?: "push") => void;
+  search: ReactNode;
+  onFind: (name: string) => void;
+  onUrl: (change: Partial<DatacenterUrl>) => void;
 };
 
 /** `24 h` */
@@ -37,20 +39,19 @@ function countWords({ key, rows, snapshots }: TimelinePage, { only, since }: Dat
 }
 
 /** What happened in a datacenter, or to one of its keys, newest first. */
-export function Timeline({ page, list, view, onUrl }: Props) {
+export function Timeline({ page, list, view, search, onFind, onUrl }: Props) {
   const times = useTimes();
   const { dc, url } = view;
   const since = url.since ?? periods[0];
   const pages = list.data?.pages ?? [];
   const [first] = pages;
-  const find = (key: string) => onUrl({ key, only: null, snapshot: null, row: null }, "push");
   return (
     <section className={split.line} aria-label="Timeline">
       <header className={split.tools}>
         <h2>
           Timeline <span className="t3 fs12">({times.city})</span>
         </h2>
-        <FindKey name={url.key} onFind={find} />
+        {search}
         {url.key === "" && (
           <fieldset className={split.periods} aria-label="Period">
             {periods.map((period) => (
@@ -75,7 +76,7 @@ export function Timeline({ page, list, view, onUrl }: Props) {
           />
         )}
         <WrittenAt value={list.dataUpdatedAt}>
-          {first?.key != null && <KeyNow found={first.key} onFind={find} />}
+          {first?.key != null && <KeyNow found={first.key} onFind={onFind} />}
           <TimelineRows rows={pages.flatMap(({ rows }) => rows)} view={view} />
         </WrittenAt>
       </ol>

@@ -1,0 +1,79 @@
+"use client";
+
+import { IconX } from "@tabler/icons-react";
+import { lazy, type ReactNode } from "react";
+import { LazyControl } from "#app/_ui/layout/lazy.tsx";
+import { pageFill } from "#app/_ui/layout/page-fill.ts";
+import { Panel } from "#app/_ui/layout/panel.tsx";
+import panes from "#app/_ui/layout/two-panes.module.css";
+import { LocalTimes } from "#app/_ui/text/local-times.tsx";
+import { markUtc } from "#app/_ui/text/server-times.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
+import type { KeyVersions as Versions } from "#core/monitoring/datacenters/contract.ts";
+import { VersionList } from "./version-list.tsx";
+import { toVersionRows } from "./version-rows.ts";
+import css from "./versions.module.css";
+
+const SelectedVersion = lazy(() =>
+  import("./selected-version.tsx").then((module) => ({ default: module.SelectedVersion })),
+);
+
+type Props = {
+  dc: Datacenter;
+  versions: Versions;
+  existsNow: boolean | null;
+  /** The versions are still those of the previous search. */
+  isOutdated: boolean;
+  search: ReactNode;
+  selectedId: string | null;
+  onSelect: (id: string | null) => void;
+  onClear: () => void;
+};
+
+/** The history of a key. No version is selected by default, because reading a value is audited. */
+export function KeyVersions({
+  dc,
+  versions,
+  existsNow,
+  isOutdated,
+  search,
+  selectedId,
+  onSelect,
+  onClear,
+}: Props) {
+  const rows = isOutdated ? [] : toVersionRows(versions.rows, existsNow);
+  const selected = rows.find(({ id }) => id === selectedId);
+  return (
+    <Panel className={`${pageFill} ${css.panel}`}>
+      <div className={panes.panes} data-open={selected && true}>
+        <section className={panes.list} aria-label="Versions" aria-busy={isOutdated}>
+          <header className={`${panes.head} ${css.search}`}>
+            {search}
+            <button type="button" aria-label="Clear the search" onClick={onClear}>
+              <IconX size={14} aria-hidden />
+            </button>
+          </header>
+          <VersionList rows={rows} selected={selected} onSelect={onSelect} />
+          <p className={css.foot} role="status">
+            {isOutdated ? "Searching…" : <LocalTimes text={markUtc(versions.note)} />}
+          </p>
+        </section>
+        <section className={panes.detail} aria-label="Selected version">
+          {selected === undefined ? (
+            <p className={panes.hint}>Select a version to see its value.</p>
+          ) : (
+            <LazyControl>
+              <SelectedVersion
+                key={`${versions.keyId} ${selected.id}`}
+                dc={dc}
+                keyId={versions.keyId}
+                row={selected}
+                onSelect={onSelect}
+              />
+            </LazyControl>
+          )}
+        </section>
+      </div>
+    </Panel>
+  );
+}
