@@ -1,5 +1,6 @@
 import type { Page } from "@playwright/test";
 import { writeKey } from "#testing/consul-http.ts";
+import { untilComplete } from "./support/accessible.ts";
 import { ended, send, take } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
@@ -60,6 +61,7 @@ test("no page brings more JavaScript than it may", async ({ page, browser, world
   for (const address of pages) {
     await page.goto(address.replace(":id", id).replace(":plan", plan.id));
     await expect(page.getByRole("heading", { level: 1 }).first()).toBeVisible();
+    await untilComplete(page);
     weights.set(address, await scriptBytes(page));
   }
   const tooHeavy = [...weights].filter(
