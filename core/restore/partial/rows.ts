@@ -112,6 +112,10 @@ export function toPartialRestore(
   const { state } = row;
   const isKept = valuesKeptUntilMs(row) > nowMs;
   const couldUndo = undoableStates.includes(state) && counts.applied + counts.unknown > 0;
+  const neededSteps = {
+    ...Object.fromEntries(steps.map((name) => [name, true])),
+    vaultMounts: couldUndo && warnings.some(({ name }) => name === "vault"),
+  };
   return toJson(partialRestore, {
     ...row,
     state,
@@ -123,8 +127,7 @@ export function toPartialRestore(
     counts,
     notes,
     missing,
-    nextSteps:
-      row.undoneAt === null ? toNextSteps(Object.fromEntries(steps.map((name) => [name, true]))) : [],
+    nextSteps: row.undoneAt === null ? toNextSteps(neededSteps) : [],
     origin: originWithin(origin, reach),
     warnings: warningsWithin(warnings, origin, reach),
     canApply: state === "planned" && isKept,

@@ -59,6 +59,12 @@ const steps = {
     command: null,
     manual: "/manual/restores#next-steps",
   },
+  vaultMounts: {
+    title: "If Vault doesn't find the restored secrets, check its list of engines",
+    text: "Start and unseal Vault, and read a secret. An engine that was removed or replaced also needs the old core/mounts. Restoring that key hides newer engines, so follow the steps in the docs.",
+    command: null,
+    manual: "/manual/partial-restores#secrets-engines",
+  },
   watchers: {
     title: "If an application still has a value from before the restore, restart it",
     text: "After a restore, indexes go backwards, so blocking queries can miss the change until they time out, usually after five minutes. Restart consul watch and similar programs. For the watches in an agent's configuration, reload that agent.",

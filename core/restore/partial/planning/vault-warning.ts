@@ -37,11 +37,20 @@ const writesInto = (folder: string, { written }: PlannedKeys): boolean =>
   written.some((key) => key.startsWith(folder));
 
 function describeTables(path: string, keys: PlannedKeys): string[] {
-  return mountTables.flatMap(({ folder, table, mounts }) => {
+  const texts: string[] = [];
+  const leftOut: string[] = [];
+  for (const { folder, table, mounts } of mountTables) {
     const key = `${path}${table}`;
     if (keys.written.includes(key))
-      return `This plan writes ${key}, so Vault loses the ${mounts} that were enabled since the snapshot.`;
-    if (keys.unchanged.includes(key) || !writesInto(`${path}${folder}`, keys)) return [];
-    return `This plan leaves out ${key}, Vault's list of ${mounts}. If one was removed or replaced, Vault won't find its restored data until you follow the steps in the docs.`;
-  });
+      texts.push(
+        `This plan writes ${key}, so Vault loses the ${mounts} that were enabled since the snapshot.`,
+      );
+    else if (!keys.unchanged.includes(key) && writesInto(`${path}${folder}`, keys))
+      leftOut.push(`${key} (the list of ${mounts})`);
+  }
+  if (leftOut.length > 0)
+    texts.push(
+      `This plan leaves out ${leftOut.join(" and ")}. If a mount was removed or replaced, Vault won't find its restored data until you follow the steps in the docs.`,
+    );
+  return texts;
 }

@@ -155,7 +155,7 @@ describe("Vault's storage", () => {
       "all missing keys",
       "new",
       { prefix: "safe/", onlyMissing: true },
-      /leaves out safe\/core\/mounts.*leaves out safe\/core\/auth/,
+      /leaves out safe\/core\/mounts.* and safe\/core\/auth/,
       "new",
     ],
     ["the table", "new", named("safe/core/mounts"), /writes safe\/core\/mounts, so Vault loses/, "old"],
@@ -167,7 +167,8 @@ describe("Vault's storage", () => {
       await writeKey(fixture.target, "safe/core/mounts", table);
       const { id, warnings } = await fixture.plan([selection]);
       expect(warnings).toMatchObject([{ name: "vault", detail: expect.stringMatching(words) }]);
-      await fixture.apply(id);
+      const { nextSteps } = await fixture.apply(id);
+      expect(nextSteps).toMatchObject([{ manual: "/manual/partial-restores#secrets-engines" }]);
       expect(await readKey(fixture.target, "safe/core/mounts")).toBe(after);
     },
   );
