@@ -120,7 +120,7 @@ export class Stage {
     await (await this.#get(address)).body?.pipeTo(new WritableStream());
   }
 
-  /** Asks the API what the page of a key's history asks: the history, and then its values in these snapshots. */
+  /** Asks the API for a key's history, and then for its values in these snapshots. */
   async readVersions(key, snapshotIds) {
     const startedAt = performance.now();
     await this.load(`/api/v1/clusters/${this.#clusterId}/datacenters/dc1/keys/history?name=${key}`);

@@ -1,4 +1,5 @@
 import { createInflateRaw } from "node:zlib";
+import { freeBuffer } from "#core/kernel/free-buffer.ts";
 
 /** Each run of zlib fills at most one buffer of this size. This also limits each piece of work on the main thread. */
 const outputChunkBytes = 1024 * 1024;
@@ -56,4 +57,10 @@ export function createInflater(events: InflaterEvents): Inflater {
       stream.destroy();
     },
   };
+}
+
+/** Frees the buffer of an output that was used. A buffer with free space stays, because it is still being filled. */
+export function freeOutput(output: Buffer): void {
+  const isFull = output.byteOffset + output.length === output.buffer.byteLength;
+  if (isFull) freeBuffer(new Uint8Array(output.buffer));
 }

@@ -6,7 +6,8 @@ import type { KvRecord } from "../records/visitor.ts";
 import { verifyArchive } from "../verify/verify-archive.ts";
 import { readStateRange } from "./state-range.ts";
 
-const values = ["first", "", "x".repeat(300_000), "last"];
+// The third value spans three of the buffers that are freed on the way.
+const values = ["first", "", "x".repeat(2_300_000), "last"];
 const archive = writeArchive({
   records: values.map((value, at) => ({ type: 2, value: kvsEntry(`key/${at}`, Buffer.from(value), at + 1) })),
 });
@@ -54,6 +55,6 @@ describe("bytes of state.bin, read out of an archive", () => {
       code: "RECORD_TRUNCATED",
     });
     const cut = archive.subarray(0, archive.length / 2);
-    await expect(readStateRange(pieces(1_000, cut), { offset: 300_500, bytes: 100 })).rejects.toThrow();
+    await expect(readStateRange(pieces(1_000, cut), { offset: 2_300_500, bytes: 100 })).rejects.toThrow();
   });
 });

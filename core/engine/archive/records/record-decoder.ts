@@ -14,6 +14,12 @@ export type RecordDecoderOptions = {
   readonly values?: boolean | undefined;
 };
 
+/**
+ * Shared, because V8 drops the optimized code of a class together with its last object. Its fields are always copied
+ * before any other code runs.
+ */
+const reader = new KvReader();
+
 const kvReason = "a field has no value of its kind.";
 
 /**
@@ -25,7 +31,6 @@ export function createRecordDecoder(
   counter: RecordCounter,
   { visitor, values = false }: RecordDecoderOptions,
 ): RecordSink {
-  const reader = new KvReader();
   const showKv = visitor?.kv;
   const showOther = visitor?.other;
   const recognizes = visitor?.recognizes;
@@ -127,7 +132,6 @@ export function decodeRecord(bytes: Uint8Array, offset = 0): KvRecord | OtherRec
     const whole = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
     return decode(whole, range, defaultArchiveLimits.recordValuesMax);
   }
-  const reader = new KvReader();
   if (reader.read(bytes, 1, bytes.length, -1) !== bytes.length) {
     throw undecodableRecord(type, offset, new Undecodable(kvReason));
   }

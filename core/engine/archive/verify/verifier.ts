@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
-import { freeBuffer } from "#core/kernel/free-buffer.ts";
 import { createGzipReader, type GzipReader } from "../container/gzip-reader.ts";
 import { findAppendedText } from "../container/gzip-tail.ts";
+import { freeOutput } from "../container/inflater.ts";
 import {
   type ArchiveFindingCode,
   type ArchiveLimits,
@@ -138,9 +138,7 @@ class PushVerifier implements ArchiveVerifier {
     } catch (error) {
       this.#break(unwrapVisitorError(error));
     }
-    // A buffer with free space is still being filled.
-    const isFull = output.byteOffset + output.length === output.buffer.byteLength;
-    if (this.#freesOutput && isFull) freeBuffer(new Uint8Array(output.buffer));
+    if (this.#freesOutput) freeOutput(output);
   }
 
   #addGzipFault(fault: ArchiveFormatError): void {

@@ -162,6 +162,7 @@ async function visitArchive(
   const verifier = createArchiveVerifier({
     visitor: { ...visitor, recognizes },
     values: visitor.kv !== undefined,
+    freesOutput: true,
   });
   try {
     for await (const chunk of await archive.store.open(archive.id)) {

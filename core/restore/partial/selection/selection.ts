@@ -6,7 +6,8 @@ import { isAclKind, type PlannedSelection, type Selection } from "../contract.ts
 import { allRecords, type Entry, type LossRecords } from "./loss-records.ts";
 
 /** Keys as text with one character per byte, so that maps can hold them and sort them by bytes. */
-export const nameOfKey = (key: Uint8Array): string => Buffer.from(key).toString("latin1");
+export const nameOfKey = (key: Uint8Array): string =>
+  (Buffer.isBuffer(key) ? key : Buffer.from(key)).toString("latin1");
 export const keyOfName = (name: string): Buffer => Buffer.from(name, "latin1");
 export const labelOfName = (name: string): string => toKeyName(shortKey(keyOfName(name))).text;
 /** Lists shorten a long name, so a selection from a list has only that. */
