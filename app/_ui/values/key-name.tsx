@@ -17,16 +17,28 @@ function shortened(text: string, charsMax: number): string {
   return `${letters.slice(0, charsMax - 1 - end).join("")}…${letters.slice(-end).join("")}`;
 }
 
-type Props = { text: string; isUtf8?: boolean; charsMax?: number; className?: string };
+type Props = { text: string; isUtf8?: boolean; charsMax?: number; className?: string; dimsFolder?: boolean };
 
 /** The name of a key, or any other text from outside. It is safe for any content. */
-export function KeyName({ text, isUtf8 = true, charsMax = 160, className = "trunc" }: Props) {
+export function KeyName({
+  text,
+  isUtf8 = true,
+  charsMax = 160,
+  className = "trunc",
+  dimsFolder = false,
+}: Props) {
   const words = keyWords(text, charsMax);
   const whole = keyWords(text, titleCharsMax);
+  const nameAt = dimsFolder ? words.lastIndexOf("/", words.length - 2) + 1 : 0;
   return (
     <>
       <bdi className={`mono ${className}`} title={whole}>
-        <VisibleText text={words} />
+        {nameAt > 0 && (
+          <span className="t3">
+            <VisibleText text={words.slice(0, nameAt)} />
+          </span>
+        )}
+        <VisibleText text={words.slice(nameAt)} />
       </bdi>
       {!isUtf8 && <Tag>not valid UTF-8</Tag>}
     </>

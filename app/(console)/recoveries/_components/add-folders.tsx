@@ -26,7 +26,9 @@ export function AddFolders({ row }: { row: PartialRestore }) {
       >
         Plan with the missing keys
       </GuardedButton>
-      <OwnToken value={token} onChange={setToken} purpose="the new plan" />
+      <div>
+        <OwnToken value={token} onChange={setToken} purpose="the new plan" />
+      </div>
       {plan.isError && <ErrorNote title="Could not create the plan." error={plan.error} />}
     </div>
   );

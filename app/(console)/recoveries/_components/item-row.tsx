@@ -65,6 +65,7 @@ function Summary({ item, opens }: { item: PartialRestoreItem; opens: boolean }) 
           text={item.name?.text ?? item.label}
           isUtf8={item.name?.isUtf8 ?? true}
           className={classes.label}
+          dimsFolder={item.kind === "kv"}
         />
         {item.closed !== null && (
           <Tag>

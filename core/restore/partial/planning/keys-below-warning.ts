@@ -36,7 +36,7 @@ export async function keysBelowWarning(reading: Reading, below: KeysBelow): Prom
         : `${countOf(missing.size, "key is", "keys are")} missing ${where}`,
     detail: sentences.filter(Boolean).join(" "),
     todo: "Restore them, too, unless they were deleted on purpose.",
-    accept: "The keys below aren't needed",
+    accept: "The missing keys aren't needed",
     folders: [...new Set(parents.map(folderOf))]
       .map(keyOfName)
       .filter((folder) => isUtf8(folder) && folder.length <= prefixCharsMax)
