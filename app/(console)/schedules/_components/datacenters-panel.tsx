@@ -71,7 +71,7 @@ const columns: readonly Column<Row>[] = [
     sortFirst: "descending",
   },
   { head: "Next run", cell: ofDatacenter(Next), sortBy: ({ dc }) => dc?.nextAt ?? null },
-  { head: "Retention", className: css.rules, cell: ofDatacenter(Kept) },
+  { head: "Retention", cell: ofDatacenter(Kept) },
   { head: "Restore drills", cell: ({ dc }) => dc && <DrillScheduleCell dc={dc} /> },
 ];
 
@@ -227,5 +227,7 @@ function Kept({ dc, stored, retentions }: RowProps) {
 
 function ruleText(rules: Retention): string {
   const byAge = rules.leastDays > 0 ? [`all for ${countOf(rules.leastDays, "day")}`] : [];
-  return `Keeps ${[...byAge, ...keptWords(rules)].join(", ")}`;
+  // A line must not break between a number and its period.
+  const parts = [...byAge, ...keptWords(rules)].map((part) => part.replaceAll(" ", "\u00a0"));
+  return `Keeps ${parts.join(", ")}`;
 }
