@@ -69,7 +69,6 @@ test("the delete dialog says that a loss needs a snapshot, and then the earlier 
   page,
   world,
 }) => {
-  await writeKey(world.dc1, "teams/blue/owner", "ada");
   await take(page, { datacenter: "dc1", note: "earlier with the team" });
   await take(page, { datacenter: "dc1", note: "last with the team" });
   await callConsul(world.dc1, "DELETE", "/v1/kv/teams/?recurse");
@@ -83,7 +82,7 @@ test("the delete dialog says that a loss needs a snapshot, and then the earlier 
       .getByRole("main")
       .getByRole("button", { name: /^Delete/ })
       .click();
-    await expect(dialog).toContainText(/1 snapshot that is still needed.*1 key \(teams\//, {
+    await expect(dialog).toContainText(/1 snapshot that is still needed.*120 keys \(teams\//, {
       timeout: 30_000,
     });
   }

@@ -10,6 +10,7 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 import { ownerOf } from "#core/engine/archive/index.ts";
 import type { ComingBack, Loss, MissingPart } from "../contract.ts";
 import { lossKinds } from "../names.ts";
+import { countOfParts } from "./lost-counts.ts";
 import {
   byKindAndSize,
   joinPaths,
@@ -26,6 +27,10 @@ type MissingName = { identity: string; name: string };
 
 /** Half of the selections that a plan takes. */
 const tokensMax = 100;
+
+const hasAllOf = (snapshotId: string, { snapshot, earlierSnapshot, count }: Loss): boolean =>
+  snapshot.snapshotId === snapshotId ||
+  (earlierSnapshot?.snapshotId === snapshotId && countOfParts(earlierSnapshot.parts) === count);
 
 /**
  * The records of a snapshot that the datacenter lacks, routine or not. Those of losses are counted first.
@@ -48,7 +53,7 @@ export async function findComingBack(
     parts.map((part) => ({ ...part, lossId })).sort(byKindAndSize);
   const pathsOf = (lost: readonly MissingPart[]) => lost.flatMap(({ place: keyPath }) => keyPath ?? []);
   // The snapshot's own losses have the counts that all screens show, also while there are no live names.
-  const own = losses.filter(({ snapshot }) => snapshot.snapshotId === snapshotId);
+  const own = losses.filter((loss) => hasAllOf(snapshotId, loss));
   const parts: ComingBack["parts"] = own.flatMap(({ id, parts: lost }) =>
     lost.map((part) => ({ ...part, lossId: id })),
   );

@@ -68,7 +68,7 @@ it("offers the latest earlier snapshot with some of the records, and keeps it fo
   expect(await keptAfter(2)).not.toContain(earlier);
 });
 
-it("looks past a snapshot that lacks the records", async () => {
+it("looks past a snapshot that lacks the records, and preselects them in one that has all", async () => {
   await remove("payments/limits/");
   await take();
   await fill("payments/limits/", 20);
@@ -77,6 +77,14 @@ it("looks past a snapshot that lacks the records", async () => {
   await take();
   await snapkeep.execute("snapshots.delete", { id: last });
   await expect.poll(earlierId).toBe(first);
+  const rowId = (await stored()).losses[0]?.id;
+  const picked = await snapkeep.execute("datacenters.pick", {
+    clusterId,
+    datacenter: "dc1",
+    snapshotId: first,
+    rowId,
+  });
+  expect(picked.comesBack).toMatchObject([{ isPreselected: true, selections: [{ lossId: rowId }] }]);
   await snapkeep.execute("snapshots.delete", { id: first });
   expect(await earlierId()).toBeUndefined();
 });
