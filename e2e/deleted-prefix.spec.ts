@@ -87,8 +87,8 @@ test("the delete dialog says that a loss needs a snapshot, and then the earlier 
     });
   }
   await askToDelete("last with the team", "after it");
-  await expectGoodLooks(page, "the delete dialog with a needed snapshot");
   await dialog.getByRole("button", { name: "Delete 2 snapshots" }).click();
   await expect(dialog).toBeHidden();
   await askToDelete("earlier with the team");
+  await expectGoodLooks(page, "the delete dialog with a needed snapshot");
 });
