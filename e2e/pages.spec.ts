@@ -57,7 +57,7 @@ const pages: Record<string, Row> = {
   schedules: { address: "schedules", says: "Daily at 03:00" },
   "schedules/runs": { address: "schedules/runs", says: "Scheduled runs" },
   snapshots: { address: "snapshots", says: "read without scripts" },
-  "snapshots/[id]": { address: ({ snapshot }) => `snapshots/${snapshot}`, says: "Select a key or folder" },
+  "snapshots/[id]": { address: ({ snapshot }) => `snapshots/${snapshot}`, says: "read/" },
   "snapshots/[id]/restore": {
     address: ({ snapshot }) => `snapshots/${snapshot}/restore`,
     says: "Individual keys",
