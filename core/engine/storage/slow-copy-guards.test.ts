@@ -15,8 +15,9 @@ const after = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve,
 beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] }));
 afterEach(async () => {
   await vi.runAllTimersAsync();
-  vi.useRealTimers();
+  // In this order, because the spy on setTimeout puts the fake one back.
   vi.restoreAllMocks();
+  vi.useRealTimers();
 });
 
 /** Starts a copy on a mount that flushes slowly, and a probe that only returns a second after that flush. */
