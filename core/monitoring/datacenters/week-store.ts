@@ -70,7 +70,7 @@ export function createWeekStore({ prisma, dialect }: Database) {
       queryList<Trouble>(
         [
           dialect.jsonTime('"at"'),
-          `CASE "state" WHEN 'corrupt' THEN 'damaged' WHEN 'skipped' THEN 'missed' ELSE "state" END`,
+          `CASE WHEN ("state" = 'corrupt') THEN 'damaged' WHEN ("state" = 'skipped') THEN 'missed' ELSE "state" END`,
           '"times"',
         ],
         `(SELECT "takenAt" AS "at", "state", 1 AS "times" FROM "Snapshot"
