@@ -223,6 +223,22 @@ test("a key whose chunks are missing opens with its value, and leads to a plan w
   await expect(page.getByRole("heading", { name: "2 keys to create" })).toBeVisible();
 });
 
+test("on a phone, a row far down a long plan stays in view when it opens", async ({ page, world }) => {
+  for (let at = 10; at < 60; at += 1) await writeKey(world.dc1, `rows/${at}`, "earlier");
+  const snapshotId = await take(page, { datacenter: "dc1" });
+  for (let at = 10; at < 60; at += 1) await writeKey(world.dc1, `rows/${at}`, "later");
+  const input = {
+    snapshotId,
+    clusterId: "c-environment",
+    datacenter: "dc1",
+    selections: [{ prefix: "rows/" }],
+  };
+  await page.setViewportSize(phone);
+  await page.goto(`/recoveries/${(await send<{ id: string }>(page, "post", "/recoveries", input)).id}`);
+  const row = await openRow(page, "rows/45");
+  await expect(row.getByText("earlier")).toBeInViewport();
+});
+
 test("recoveries are accessible and fit", async ({ page }) => {
   await planFolder(page, id, "shop/");
   await expect(page.getByRole("list", { name: "Planned changes" })).toBeVisible();
