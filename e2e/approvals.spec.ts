@@ -105,9 +105,12 @@ test("a partial restore of an ACL policy waits for an approval, and is applied w
 
   await page.goto(`/recoveries/${id}`);
   await expect(page.getByText("This plan can change ACL records", { exact: false })).toBeVisible();
-  await page.getByLabel("Reason").fill("CHG-4822");
-  await page.getByRole("checkbox", { name: /^I want to copy data from \S+\/dc1/ }).click();
-  await page.getByRole("button", { name: "Request approval" }).click();
+  async function requestApproval(): Promise<void> {
+    await page.getByLabel("Reason").fill("CHG-4822");
+    await page.getByRole("checkbox", { name: /^I want to copy data from \S+\/dc1/ }).click();
+    await page.getByRole("button", { name: "Request approval" }).click();
+  }
+  await requestApproval();
   const note =
     /ops-primary wants to restore 1 key or record from the snapshot of [\d :-]+ UTC, including ACL records, despite/;
   await expect(page.getByText(note)).toBeVisible();
@@ -120,6 +123,13 @@ test("a partial restore of an ACL policy waits for an approval, and is applied w
   await second.getByRole("link", { name: "Review the plan" }).click();
   await second.getByRole("button", { name: /^ACL policy for-two/ }).click();
   await expect(second.getByRole("region", { name: "Plan" })).toContainText('key_prefix "two/"');
+  const other = await post("/recoveries", { snapshotId, clusterId, datacenter: "dc1", selections });
+  await page.goto(`/recoveries/${other.id}`);
+  await requestApproval();
+  await expect(page.getByRole("link", { name: "Review the plan" })).toHaveCount(0);
+  await page.getByRole("button", { name: "Withdraw" }).click();
+  await expect(page.getByRole("button", { name: "Approve" })).toHaveCount(0);
+  await page.goto(`/recoveries/${id}`);
   await second.getByRole("button", { name: "Approve" }).click();
   for (const one of [second, page])
     await expect(one.getByRole("heading", { name: /restored in/ })).toBeVisible();

@@ -88,7 +88,7 @@ function Plan({ row }: { row: Row }) {
     <>
       <div className={layout.grid}>
         <div className={layout.column}>
-          {row.approvalText !== null && <PendingApprovals />}
+          {row.approvalText !== null && <PendingApprovals planId={row.id} />}
           <PartialRestoreVerdict row={row} list={<ItemList row={row} />} />
         </div>
         <PartialRestoreRail row={row} />

@@ -14,10 +14,12 @@ import { approvalsQuery } from "../queries.ts";
 
 type Waiting = ApprovalList["waiting"][number];
 
-/** Changes that wait for an approval. */
-export function PendingApprovals() {
+/** Changes that wait for an approval. A plan only shows its own request, so that users approve what they see. */
+export function PendingApprovals({ planId }: { planId?: string }) {
   const { data } = useQuery(approvalsQuery);
-  return data?.waiting.map((one) => <PendingApproval key={one.id} one={one} />);
+  return data?.waiting
+    .filter(({ recoveryId }) => planId === undefined || recoveryId === planId)
+    .map((one) => <PendingApproval key={one.id} one={one} />);
 }
 
 /** The changes that this user can approve. */
