@@ -174,6 +174,12 @@ test("a value has no diff if the archive before is damaged, or would have to be 
   await expect(selected()).toContainText("the version before could not be read");
   await expect(selected().getByRole("tabpanel")).toHaveText("same");
 
+  // A file of the wrong size is marked as damaged when it is read, and its version leaves the list.
+  writeFileSync(archive, "cut");
+  await page.reload();
+  await expect(versions()).toHaveText([/Latest/, /Oldest/]);
+  await expect(selected().getByRole("tabpanel")).toHaveText("same");
+
   // An archive only leaves the disk after days.
   const database = new Database(path.join(snapkeep.dataFolder, "snapkeep.db"));
   database.prepare('UPDATE "Snapshot" SET "awayAt" = "takenAt" WHERE "id" = ?').run(snapshotIds[1]);

@@ -42,7 +42,8 @@ export function KeyVersions({
   onClear,
 }: Props) {
   const rows = isOutdated ? [] : toVersionRows(versions.rows, existsNow);
-  const selected = rows.find(({ id }) => id === selectedId);
+  // An ID is `change:snapshot`, and the change can become another one if the snapshot before is damaged or deleted.
+  const selected = rows.find(({ id }) => id.split(":").at(-1) === selectedId?.split(":").at(-1));
   return (
     <Panel className={`${pageFill} ${css.panel}`}>
       <div className={panes.panes} data-open={selected && true}>
