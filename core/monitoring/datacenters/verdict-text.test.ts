@@ -51,6 +51,8 @@ const depleted = {
 const newerStale = { id: "s-stale", takenAt: at("03:00"), isComplete: false };
 const problem =
   "The ACL token isn't allowed to read all keys, so a deletion only shows in the next snapshot. Give the token the policy from the docs. Or turn the check off.";
+const outageAfter = (change: Partial<Loss>, state: "unreachable" | "no_leader" = "unreachable"): Situation =>
+  live({ losses: [{ ...loss, ...change }] }, withHealth({ state }));
 
 // biome-ignore format: a table
 const statuses: [string, Situation, mustSay: string][] = [
@@ -76,6 +78,12 @@ const statuses: [string, Situation, mustSay: string][] = [
   ["a moved address", withHealth({ movedAddress: "https://consul.example.com" }), "now use these servers"],
   ["no leader", { ...withHealth({ state: "no_leader" }), laterCopy: newerStale }, "whether it is consistent"],
   ["unreachable", withHealth({ state: "unreachable", problem: error }), error],
+  ["unreachable after a loss", outageAfter({ missingIn: snapshot }), "02:32 UTC, but it lacks data"],
+  ["no leader after a loss", outageAfter({ missingIn: snapshot }, "no_leader"), "02:32 UTC, but it lacks data"],
+  ["an outage after a wipe", { ...outageAfter({}), toRestore: depleted }, "lacks data that the 01:00 UTC snapshot has"],
+  ["an outage after a notice", outageAfter({ missingIn: snapshot, severity: "notice" }), "from 02:32 UTC."],
+  ["an outage with a loss that no snapshot shows", outageAfter({}), "from 02:32 UTC."],
+  ["an outage with a loss that only a deleted snapshot showed", outageAfter({ missingIn: later({}).snapshot }), "from 02:32 UTC."],
 ];
 const proven = wentBack(90, 1).offer;
 const offers = [undefined, proven, ...offerKinds.map((kind) => ({ kind, ...snapshot }))];

@@ -29,7 +29,18 @@ function unsavedText(all: Situation): string {
   if (all.laterCopy !== undefined)
     return `The latest snapshot is a copy from ${time(all.laterCopy.takenAt, all)}, and Snapkeep doesn't know whether it is consistent.`;
   if (all.lastGood === null) return "Snapkeep hasn't taken a good snapshot of it.";
-  return `The latest good snapshot is from ${time(all.lastGood.takenAt, all)}.`;
+  return `The latest good snapshot is from ${time(all.lastGood.takenAt, all)}${lackWords(all.lastGood.takenAt, all)}.`;
+}
+
+/** "Good" only means verified, but in an outage it reads as "has everything". */
+function lackWords(takenAt: string, all: Situation): string {
+  const { toRestore, live } = all;
+  if (toRestore?.complete)
+    return `, but it lacks data that the ${time(toRestore.complete.takenAt, all)} snapshot has`;
+  const isAfterLoss = live.losses.some(
+    ({ severity, missingIn }) => severity !== "notice" && missingIn !== null && missingIn.takenAt <= takenAt,
+  );
+  return isAfterLoss ? ", but it lacks data that was lost before then" : "";
 }
 
 function ageText(all: Situation): string {
