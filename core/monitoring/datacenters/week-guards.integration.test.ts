@@ -42,7 +42,8 @@ const failures = (change: object): Rows => ({
 it.each<[string, Rows, Partial<WeekBlock>]>([
   ["a good snapshot", { snapshot: {}, summary: {}, run: {} }, { good: "stored" }],
   ["the summary of a deleted snapshot", { summary: {} }, { good: "deleted" }],
-  ["the run of a deleted snapshot", { run: {} }, { good: "deleted" }],
+  ["the run of a deleted snapshot", { run: { finishedAt: takenAt } }, { good: "deleted" }],
+  ["a run that was made up after the block", { run: { finishedAt: new Date(until) } }, {}],
   ["an upload", { snapshot: { mode: "file" }, summary: { isTaken: false } }, {}],
   ["a failed upload", { snapshot: { mode: "file", ...failed } }, {}],
   ["a stale snapshot and its run", { snapshot: { state: "stale" }, run: { state: "stale" } }, { stale: 1 }],

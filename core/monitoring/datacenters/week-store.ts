@@ -20,9 +20,12 @@ export function createWeekStore({ prisma, dialect }: Database) {
     return parseTransientJson<Row[]>(answer?.json ?? "[]");
   }
 
+  const blockEnd = dialect.toTime('"block"."value" ->> 2');
+  // A run that was made up after a downtime took no snapshot when it was due.
+  const endedInBlock = `COALESCE("finishedAt", "dueAt") < ${blockEnd}`;
   const blockHas = (table: string, time: string, condition: string): string =>
     `EXISTS (SELECT 1 FROM "${table}" AS "row" WHERE ${inDatacenter} AND ${condition}
-      AND "${time}" >= ${dialect.toTime('"block"."value" ->> 1')} AND "${time}" < ${dialect.toTime('"block"."value" ->> 2')})`;
+      AND "${time}" >= ${dialect.toTime('"block"."value" ->> 1')} AND "${time}" < ${blockEnd})`;
 
   return {
     async latestTaken({ clusterId, datacenter }: Datacenter, now: Date): Promise<Week["latest"]> {
@@ -56,7 +59,7 @@ export function createWeekStore({ prisma, dialect }: Database) {
       const good = `CASE
         WHEN ${blockHas("Snapshot", "takenAt", `"state" = 'verified' AND "mode" <> 'file'`)} THEN 'stored'
         WHEN ${blockHas("SnapshotChange", "takenAt", '"isTaken"')} THEN 'deleted'
-        WHEN ${blockHas("ScheduleRun", "dueAt", `${dialect.unindexed('"state"')} = 'verified' AND ${lacksSnapshot}`)} THEN 'deleted'
+        WHEN ${blockHas("ScheduleRun", "dueAt", `${dialect.unindexed('"state"')} = 'verified' AND ${endedInBlock} AND ${lacksSnapshot}`)} THEN 'deleted'
         ELSE 'none' END`;
       const rows = await queryList<[from: string, good: WeekBlock["good"]]>(
         ['"block"."value" ->> 0', good],
