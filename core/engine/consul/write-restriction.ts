@@ -24,7 +24,7 @@ export async function findWriteRestriction(
       return {
         title: `${address} refuses writes from Snapkeep`,
         detail: 'Consul responded with "Access is restricted", so no restore can work through this address.',
-        todo: "Add the IP address of the Snapkeep host, or of a proxy in between, to http_config.allow_write_http_from on that agent, and restart the agent. Or use another agent.",
+        todo: "Add the IP address of the Snapkeep host, or of a proxy in between, to http_config.allow_write_http_from on that agent, and restart the agent. Or replace this address with that of another agent.",
       };
     } catch (error) {
       if (!isAppError(error)) throw error;

@@ -49,6 +49,7 @@ it("the deletion check names the setting", async () => {
 it("the preflight stops a restore, and names the address and the setting", async () => {
   const { id, lines } = await restores.preflight();
   expect(lines[0]).toMatchObject({ name: "writes", result: "block", todo: setting });
+  expect(lines[0]?.todo).toContain("replace this address");
   expect(await refusal(restores.restore({ preflightId: id }))).toContain(`${proxy.address} refuses writes`);
 });
 
