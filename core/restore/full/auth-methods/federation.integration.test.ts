@@ -51,11 +51,15 @@ it.runIf(isOld)("a plan leaves out what an old agent would write into dc1", asyn
   expect(fixture.putRequests()).toEqual([]);
 });
 
-it.runIf(isOld)("a plan warns about an unknown agent, and its write into dc1 is no success", async () => {
+it.runIf(isOld)("a plan warns about an unknown agent, and its write into dc1 stays unknown", async () => {
   await fixture.proxy.use(denied, { path: "/v1/agent/self" });
   const plan = await partial.plan(selections, undefined, "dc2");
   expect(plan).toMatchObject({ counts: { create: 2 }, warnings: [{ name: "unknown_agent" }] });
-  expect((await partial.apply(plan.id)).counts).toMatchObject({ applied: 0 });
+  const { state, counts, outcomeText } = await partial.apply(plan.id);
+  expect(await loginsOf(dc1())).not.toEqual(dc1Before);
+  expect({ state, counts }).toMatchObject({ state: "interrupted", counts: { applied: 0, refused: 0 } });
+  expect(outcomeText).toContain("the result is unknown");
+  expect(await partial.undo(plan.id)).toMatchObject({ state: "undone-partial", counts });
   expect((await partial.items(plan.id))[0]?.resultText).toContain("dc2 doesn't have it");
 });
 

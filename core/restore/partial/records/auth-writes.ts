@@ -44,7 +44,8 @@ export function withRouteChecks(endpoint: KindEndpoint): KindEndpoint {
     const isUnchanged = await endpoint
       .find(reading, body, before?.ref ?? "")
       .then((now) => hasVersion(now, before?.index ?? 0), nullIfExpected);
-    return isUnchanged ? { status: 409, text: notArrivedText(reading.datacenter) } : response;
+    // As with a lost response, the result is unknown. A refusal would say that nothing was written.
+    return isUnchanged ? { status: 0, text: notArrivedText(reading.datacenter) } : response;
   }
   return {
     ...endpoint,
