@@ -14,11 +14,14 @@ import { get, put, restoreWords } from "#testing/fixtures/killable-fixture.ts";
 import { quickRestores } from "#testing/fixtures/restore-fixture.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { removeTempFolder } from "#testing/leftovers.ts";
+import { runPeriodically } from "#testing/periodic-rounds.ts";
 import { clusterId, newDataFolder, startRuntime, testEnv } from "#testing/runtime.ts";
 import { type S3Server, startS3Server } from "#testing/s3-server.ts";
 import { askPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { becomeActive } from "./active-instance.ts";
+
+runPeriodically("schedules", "copies");
 
 const bucket = "copies";
 const dc = { clusterId, datacenter: "dc1" };
