@@ -33,7 +33,7 @@ export function createNeededSnapshots({ snapshots, losses, outages, whyLossNeeds
       return sentences(
         held.length === 0
           ? ""
-          : `${dc.datacenter} is missing ${someOf(held.map(heldWords))}, and this is the last snapshot with these records.`,
+          : `This is the last snapshot with ${someOf(held.map(heldWords))} that ${dc.datacenter} is missing.`,
         offeredIds.has(snapshotId) ? `It has writes that ${dc.datacenter} may have lost.` : "",
       );
     };

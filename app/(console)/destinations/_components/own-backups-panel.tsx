@@ -92,7 +92,7 @@ function CaFileNote({ destination: { name, kind, placeFields } }: { destination:
   if (!placeFields.caFile) return null;
   return (
     <p className="t2" style={{ overflowWrap: "anywhere" }}>
-      {name} has its own CA. Keep a copy of <code>{placeFields.caFile}</code> with this command, and set{" "}
+      {name} has its own CA. Keep a copy of <code>{placeFields.caFile}</code> with its command, and set{" "}
       <code>{kind === "s3" ? "AWS_CA_BUNDLE" : "NODE_EXTRA_CA_CERTS"}</code> to its path before you restore.
     </p>
   );

@@ -64,7 +64,7 @@ export const allRecords = matchAllOrNone(true);
 
 const endedNote = "This loss has ended, because its records are back or a user has marked it as intended.";
 const olderNote =
-  "This isn't the last snapshot before the loss, so its values may be older than the deleted ones.";
+  "The loss refers to another snapshot, so these values may be older than the deleted ones.";
 const inexactNote =
   "Snapkeep doesn't know the exact records of this loss, so the plan includes everything that is missing in the selection. Check that none of it was deleted on purpose.";
 
