@@ -30,15 +30,18 @@ export function readProcess(pid) {
 export function watchProcessTree(rootPid) {
   const running = new Map([[rootPid, 0]]);
   let seenMs = 0;
+  let previousPids = new Set();
   const timer = setInterval(() => {
     const pids = readdirSync("/proc").map(Number).filter(Number.isInteger);
     for (const pid of running.keys()) if (!pids.includes(pid)) running.delete(pid);
     for (const pid of pids) {
+      if (previousPids.has(pid) && !running.has(pid)) continue;
       const times = readProcess(pid);
       if (times === null || !(running.has(pid) || running.has(times.parentPid))) continue;
       seenMs += times.ownMs - (running.get(pid) ?? 0);
       running.set(pid, times.ownMs);
     }
+    previousPids = new Set(pids);
   }, 1_000).unref();
   return () => {
     clearInterval(timer);
