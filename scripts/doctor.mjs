@@ -32,7 +32,8 @@ function checkNodeVersion() {
   try {
     checkNode();
     const version = process.versions.node;
-    return Number.parseInt(version, 10) < 22
+    const major = Number.parseInt(version, 10);
+    return major < 22 || major === 23 || major === 25
       ? missing(`${version} no longer gets security fixes. Install Node 24.`)
       : ok(version);
   } catch (error) {

@@ -4,6 +4,8 @@ import { checkNode } from "./check-up.ts";
 it.each([
   ["20.20.2", "warning"],
   ["24.16.0", "pass"],
+  ["25.9.0", "warning"],
+  ["26.0.0", "pass"],
 ])("doctor on Node %s: %s", (version, result) => {
   expect(checkNode(version)).toMatchObject({ result, text: expect.stringContaining(version) });
 });

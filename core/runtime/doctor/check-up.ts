@@ -82,9 +82,10 @@ export async function* checkUp({
   yield* checkClusters(local);
 }
 
-/** Node 20 gets no fixes since April 2026, but Snapkeep still supports it. */
+/** Node 20 and 25 no longer get fixes, but Snapkeep still supports them. scripts/doctor.mjs has the same rule. */
 export function checkNode(version = process.versions.node): Finding {
-  const isOld = Number.parseInt(version, 10) < 22;
+  const major = Number.parseInt(version, 10);
+  const isOld = major < 22 || major === 23 || major === 25;
   return {
     name: "Node",
     result: isOld ? "warning" : "pass",
