@@ -9,7 +9,7 @@ import { isRateLimited, RateLimitError } from "./rate-limit.ts";
 import { closedAfterHandshake, tlsWords } from "./tls-faults.ts";
 
 export const tooLargeHelp =
-  "The request is too large for Consul or a gateway in front of it. Increase the limit (Consul Enterprise: limits.http_max_request_body_size, nginx: client_max_body_size).";
+  "The request is too large for Consul or a gateway in front of it. Increase the limit (Consul: limits.http_max_request_body_size, nginx: client_max_body_size).";
 
 /**
  * Turns a status other than 200 into an error: who responded, with which words, and how to fix it.

@@ -55,7 +55,7 @@ function gatewayName({ server, text }: Pick<ConsulAnswer, "server" | "text">): s
 function gatewayTextOf({ status, text }: ConsulAnswer): string | null {
   const foreign = foreignWords(text);
   if (foreign !== null) return foreign;
-  // Since 2.1, Consul Enterprise has a limit of its own, so plain text can come from either.
+  // Since 2.1, Consul can have a limit of its own, so plain text can come from either.
   if (status === 413) return null;
   const gatewayText = cleanText(text);
   const isPhrase = gatewayText.toLowerCase() === (STATUS_CODES[status] ?? "").toLowerCase();
