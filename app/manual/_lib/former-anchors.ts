@@ -63,6 +63,8 @@ export const formerAnchors: Readonly<Record<string, readonly string[]>> = {
     "approval",
     "drills",
     "partial-restore",
+    "restore-into-another-cluster",
+    "secondary-datacenters",
     "restore-a-loss",
     "restore-what-differs",
     "after-a-partial-restore",

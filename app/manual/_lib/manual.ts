@@ -24,6 +24,7 @@ const reference = {
     "alerts",
     "changes",
     "restores",
+    "another-cluster",
     "partial-restores",
     "drills",
   ],

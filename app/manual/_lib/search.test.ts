@@ -44,6 +44,10 @@ it.each([
   ["kubernetes", "install#helm"],
   ["ACL token permissions", "consul-token"],
   ["gossip key", "disaster-recovery#new-servers"],
+  ["high availability", "two-hosts"],
+  ["LDAP", "access#an-identity-provider-openid-connect"],
+  ["keyboard shortcuts", "datacenters#keyboard-shortcuts"],
+  ["x509", "troubleshooting#consul-doesnt-respond"],
   ["legal hold", "snapshots#pin-or-delete-a-snapshot"],
   ["SNAPKEEP_BASE_URL", "settings#server-and-storage install#behind-a-proxy"],
 ])("%s finds its answer", (typed, answers) => {

@@ -8,7 +8,7 @@ const alert: Record<AlertView["condition"], string> = {
   failing: "/manual/troubleshooting#snapshots-fail",
   "no-leader": "/manual/disaster-recovery#no-leader",
   unreachable: "/manual/troubleshooting#consul-doesnt-respond",
-  "went-back": "/manual/datacenters#lost-writes",
+  "went-back": "/manual/after-an-accident#restore-lost-writes",
   servers: "/manual/troubleshooting#unhealthy-servers",
   removal: "/manual/changes#losses",
   loss: "/manual/changes#losses",

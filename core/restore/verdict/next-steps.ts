@@ -21,7 +21,7 @@ const steps = {
     title: "Restart the leader",
     text: "ACLs and config entries belong to the primary datacenter. Consul replicates all of them again after the next leader change. Until then, deleted tokens and old versions of policies may still apply.",
     command: null,
-    manual: "/manual/restores#secondary-datacenters",
+    manual: "/manual/disaster-recovery#secondary-datacenters",
   },
   snapkeepToken: {
     title: "Update Snapkeep's ACL token",
@@ -33,7 +33,7 @@ const steps = {
     title: "Check Snapkeep's ACL token",
     text: "The current token isn't in the snapshot. A global token works again once Consul has replicated it from the primary datacenter. Replace a local one.",
     command: null,
-    manual: "/manual/restores#secondary-datacenters",
+    manual: "/manual/disaster-recovery#secondary-datacenters",
   },
   oldTokens: {
     title: "Use ACL tokens from the snapshot",

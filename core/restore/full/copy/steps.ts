@@ -3,7 +3,7 @@ import { storedLabelOf } from "#core/restore/origin/index.ts";
 import { sourceName } from "#core/restore/origin/names.ts";
 import type { ExplainedStep } from "#core/restore/verdict/contract.ts";
 
-const common = { command: null, manual: "/manual/restores#restore-into-another-cluster" };
+const common = { command: null, manual: "/manual/another-cluster" };
 
 export const copiedVaultText =
   "A Vault that is unsealed on the copied data acts as the source's Vault. It can revoke leases and rotate credentials that the source still uses.";
