@@ -1,0 +1,37 @@
+import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
+import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
+import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
+import { isMissing } from "#core/backup/snapshots/names.ts";
+
+type End = { tone: "good" | "warn" | "bad"; title: string; message: string };
+
+/** null while it is running, and if a user cancelled or deleted it. */
+export function endOf(row: SnapshotRow): End | null {
+  const what = row.datacenter === null ? "the uploaded archive" : datacenterOf(row);
+  const facts = `${formatBytes(row.archiveBytes)}, index ${formatNumber(row.raftIndex)}`;
+  switch (row.state) {
+    case "verified":
+      return { tone: "good", title: `Snapshot of ${what} verified and stored.`, message: facts };
+    case "stale":
+      return { tone: "warn", title: `Snapshot of ${what} stored and marked Stale.`, message: facts };
+    case "failed":
+      return {
+        tone: "bad",
+        title: `Snapshot of ${what} failed. Nothing was stored.`,
+        message: row.failureText ?? "",
+      };
+    case "corrupt":
+      return {
+        tone: "bad",
+        title: isMissing(row) ? `Archive of ${what} is missing.` : `Snapshot of ${what} is corrupt.`,
+        message: row.failureText ?? "",
+      };
+    case "taking":
+    case "uploading":
+    case "cancelled":
+    case "deleting":
+      return null;
+    default:
+      return row.state satisfies never;
+  }
+}
