@@ -76,6 +76,7 @@ describe("a datacenter that was rebuilt while Snapkeep was stopped", () => {
     await expect.poll(verdict).toMatchObject({ ...offer, label: "ACL token rejected" });
     await save(tokens.management);
     await snapkeep.take(dc);
+    await snapkeep.runtime.summarize();
     await expect
       .poll(verdict)
       .toMatchObject({ ...offer, headline: "dc1 has new servers that are missing 30 of 30 keys" });

@@ -162,7 +162,8 @@ it.each(["its servers", "a user"])(
         .filter(({ condition, endedAt }) => condition === "repairs" && endedAt === null)
         .map(({ severity }) => severity);
     };
-    await expect.poll(severities).toEqual(["notice"]);
+    await snapkeep.runtime.watch();
+    expect(await severities()).toEqual(["notice"]);
 
     if (ender === "a user") await snapkeep.execute("restores.dismissRepairs", { id });
     else leadTo(staging);
