@@ -42,7 +42,7 @@ export function releasedValueLines(today: ReturnType<typeof createComparisonOper
   };
 }
 
-const withLines = ({ before, after }: ValueDifference): WithLines => ({
+export const withLines = ({ before, after }: ValueDifference): WithLines => ({
   before,
   after,
   ...textOf(before, after),
