@@ -9,15 +9,19 @@ import { runNode } from "./run.mjs";
 /** Its first run fails, and spoils the process. */
 const racing = `import { existsSync, writeFileSync } from "node:fs";
   it("prepares", () => {});
-  it("races", () => {
+  it("races", async () => {
     const mark = new URL(import.meta.url + ".ran");
     globalThis.isSpoiled ||= !existsSync(mark);
     writeFileSync(mark, "");
     expect(globalThis.isSpoiled).toBe(false);
   });`;
+const dying = racing.replace(
+  "expect(",
+  'if (globalThis.isSpoiled) await new Promise(() => setTimeout(() => process.kill(process.pid, "SIGKILL"), 500)); expect(',
+);
 const leaking = `it("leaks", () => new Promise((resolve) => { Promise.reject(new Error("leaked")); setTimeout(resolve); }));`;
 
-it("a race passes in a new process and is named, but a fault, a race in quick and a leak stay failures", async () => {
+it("a race and a killed file pass in a new process and are named, but a fault, a race in quick and a leak stay failures", async () => {
   const projects = ["integration", "quick"];
   const config = {
     projects: projects.map((name) => ({ test: { name, globals: true, include: [`${name}/*.mjs`] } })),
@@ -25,6 +29,7 @@ it("a race passes in a new process and is named, but a fault, a race in quick an
   const root = folderWith({
     "vitest.config.mjs": `export default ${JSON.stringify({ test: config })};`,
     "integration/race.mjs": racing,
+    "integration/killed.mjs": dying,
     "integration/fault.mjs": `it("fails", () => expect.unreachable());`,
     "integration/leak.mjs": leaking,
     "quick/race.mjs": racing,
@@ -37,7 +42,10 @@ it("a race passes in a new process and is named, but a fault, a race in quick an
   }
 
   const result = await repeatFailedFiles(await run(projects), { name: "the step", root, projects, run });
-  expect(result).toMatchObject({ passed: 4, retried: [{ name: "integration/race.mjs › races" }] });
+  expect(result.passed).toBe(6);
+  expect(result.retried.map(({ name }) => name)).toEqual(
+    expect.arrayContaining(["integration/race.mjs › races", "integration/killed.mjs › races"]),
+  );
   expect(result.failures.map(({ name }) => name).sort()).toEqual([
     "integration/fault.mjs › fails",
     "quick/race.mjs › races",

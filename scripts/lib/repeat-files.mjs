@@ -10,7 +10,12 @@ const neverRepeated = ["unit", "quick"];
 function hasErrorOutside(files, output) {
   const count = Number(/Vitest caught (\d+) unhandled error/.exec(output)?.[1] ?? 0);
   const origins = [...output.matchAll(/This error originated in "(.+?)" test file/g)];
-  return origins.filter(([, origin]) => files.some(({ name }) => name.endsWith(origin))).length < count;
+  // A process that dies is such an error, too, and only its unfinished tests name the file.
+  const died = files.filter((file) => file.assertionResults.some(({ status }) => status === "pending"));
+  return (
+    died.length + origins.filter(([, origin]) => files.some(({ name }) => name.endsWith(origin))).length <
+    count
+  );
 }
 
 /**
@@ -25,7 +30,7 @@ export async function repeatFailedFiles(first, { name, root, projects, run }) {
   const read = (testResults) => readVitestReport({ testResults }, root);
   const files = first.report.testResults;
   const repeatable = projects.filter((project) => !neverRepeated.includes(project));
-  const failed = repeatable.length === 0 ? [] : files.filter(({ status }) => status === "failed");
+  const failed = repeatable.length === 0 ? [] : files.filter((file) => read([file]).failed > 0);
   if (failed.length === 0) return judgeRun(name, read(files), first);
 
   const results = [read(files.filter((file) => !failed.includes(file)))];

@@ -73,6 +73,7 @@ export function readVitestReport(report, root = "", platform = process.platform)
       const errors = (test.failureMessages ?? []).join("\n");
       if (test.status === "passed") addPass(result, name, "");
       else if (test.status === "failed") addFailure(result, name, errors);
+      else if (test.status === "pending") addFailure(result, name, "Its process ended before the test did.");
       else addSkip(result, name, platform !== "linux" && test.tags?.includes("linux") ? "needs Linux" : "");
     }
     if (file.status === "failed" && result.failed === failedBefore) {
