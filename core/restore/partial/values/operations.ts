@@ -7,7 +7,7 @@ const itemLabel = (item: string): string =>
   item.startsWith("kv:") ? `key ${keyLabel(item.slice("kv:".length))}` : item.replace(":", " ").slice(0, 200);
 
 export function createValueOperations(deps: TargetDeps) {
-  const { row, values } = deps.partialRestores;
+  const { partialRestores } = deps;
   const { valuesTarget } = createTargets(deps);
   const common = {
     uses: "contents" as const,
@@ -30,7 +30,7 @@ export function createValueOperations(deps: TargetDeps) {
       auditAction: "snapshot.values",
       judge: ({ before, after, fields }) =>
         fields === null ? judgeValues(before, after) : { outcome: "ok" },
-      run: async (_, { id, item }) => values.read(await row(id), item),
+      run: async (_, { id, item }) => partialRestores.values.read(await partialRestores.row(id), item),
     }),
     "recoveries.reveal": operation({
       api: ["POST /recoveries/{id}/value/reveal", "Reveal a redacted key of a plan; requires a reason"],
@@ -42,7 +42,7 @@ export function createValueOperations(deps: TargetDeps) {
       signIn: "recent",
       auditAction: "secret.reveal",
       reason: (input) => input.reason,
-      run: async (_, { id, item }) => values.reveal(await row(id), item),
+      run: async (_, { id, item }) => partialRestores.values.reveal(await partialRestores.row(id), item),
     }),
   };
 }
