@@ -8,10 +8,13 @@ import { startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";
 import { createLookingToken, quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import { readPage } from "#testing/manual.ts";
+import { runPeriodically } from "#testing/periodic-rounds.ts";
 import { startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { RestoreDetail } from "./contract.ts";
+
+runPeriodically("summaries");
 
 // One story in its order: a server is rebuilt at its address. Its configuration has the management token.
 

@@ -4,10 +4,13 @@ import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts
 import { readKey, writeKey } from "#testing/consul-http.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
+import { runPeriodically } from "#testing/periodic-rounds.ts";
 import { refusal } from "#testing/refusal.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
 import { waitFor } from "#testing/wait-for.ts";
+
+runPeriodically("open repairs");
 
 // The proxy is staging's address. Like a name in Consul's DNS, it can lead to production after a restore.
 
@@ -162,8 +165,9 @@ it.each(["its servers", "a user"])(
         .filter(({ condition, endedAt }) => condition === "repairs" && endedAt === null)
         .map(({ severity }) => severity);
     };
-    await snapkeep.runtime.watch();
-    expect(await severities()).toEqual(["notice"]);
+    await expect
+      .poll(() => snapkeep.runtime.watch().then(severities), { interval: 1_000 })
+      .toEqual(["notice"]);
 
     if (ender === "a user") await snapkeep.execute("restores.dismissRepairs", { id });
     else leadTo(staging);
