@@ -63,8 +63,7 @@ const matchAllOrNone = (answer: boolean, ...notes: string[]): LossRecords => ({
 export const allRecords = matchAllOrNone(true);
 
 const endedNote = "This loss has ended, because its records are back or a user has marked it as intended.";
-const olderNote =
-  "The loss refers to another snapshot, so these values may be older than the deleted ones.";
+const olderNote = "The loss refers to another snapshot, so these values may be older than the deleted ones.";
 const inexactNote =
   "Snapkeep doesn't know the exact records of this loss, so the plan includes everything that is missing in the selection. Check that none of it was deleted on purpose.";
 
