@@ -21,10 +21,10 @@ export function createObjectiveHistory(db: Database) {
     },
 
     /** Adds the RPOs that differ from the last record of their datacenter, or are its first. */
-    async extend(history: ObjectiveHistory, current: ReadonlyMap<string, ObjectiveRecord>): Promise<void> {
+    async extend(history: ObjectiveHistory, current: ReadonlyMap<string, ObjectiveRecord[]>): Promise<void> {
       const changed = [...current]
-        .filter(([key, { minutes }]) => history[key]?.at(-1)?.minutes !== minutes)
-        .map(([key, record]) => [key, [...(history[key] ?? []), record]]);
+        .filter(([key, records]) => history[key]?.at(-1)?.minutes !== records.at(-1)?.minutes)
+        .map(([key, records]) => [key, [...(history[key] ?? []), ...records]]);
       if (changed.length > 0)
         await writeSetting(
           db.prisma,

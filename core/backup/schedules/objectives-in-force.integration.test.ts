@@ -3,6 +3,7 @@ import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { evidence } from "#core/monitoring/evidence/contract.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { clusterId, newDataFolder, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { askRecords } from "#testing/test-records.ts";
 
 const [hourly, daily] = ["30 * * * *", "0 0 * * *"];
 let consul: SingleServer;
@@ -113,4 +114,23 @@ it("the evidence report judges each hour by the RPO that alerts used, also while
   ])
     expect(firstPage).toContain(text);
   expect(rest).not.toContain("<lab>");
+});
+
+it("an upgrade during the wait for a first run doesn't judge the past by that wait's longer RPO", async () => {
+  await schedule(hourly);
+  expect(await standing()).toBe("25 h, met");
+  await snapkeep.stop();
+  await askRecords(
+    snapkeep.dataFolder,
+    `DELETE FROM "Setting" WHERE "key" = ?`,
+    "schedules.objectiveHistory",
+  );
+  snapkeep = await start(snapkeep.dataFolder);
+  expect(await standing()).toBe("25 h, met");
+  hours = 21;
+  const day = new Date(midnightMs).toISOString().slice(0, 10);
+  const { content } = await snapkeep.execute("evidence.report", { from: day, to: day, format: "json" });
+  expect(evidence.parse(JSON.parse(content)).datacenters).toMatchObject([
+    { objectiveAssumedUntil: `${day}T20:00:00.000Z`, objectives: [{ minutes: 120 }, { minutes: 1_500 }] },
+  ]);
 });

@@ -91,7 +91,7 @@ export function createObjectives({ db, store, clock, log }: Deps) {
   ): Promise<DatacenterHealth[]> => {
     // First, so that a call with outdated schedules can't record them after newer ones.
     const recorded = await history.read();
-    const current = new Map<string, ObjectiveRecord>();
+    const current = new Map<string, ObjectiveRecord[]>();
     const schedules = groupBy(await store.list(), ({ clusterId }) => clusterId);
     const before = (await readSetting(db.prisma, settingKey)) ?? "{}";
     const objectives = storedObjectives.readOr(before, {});
@@ -100,13 +100,16 @@ export function createObjectives({ db, store, clock, log }: Deps) {
     for (const dc of datacenters) {
       const cluster = byId.get(dc.clusterId);
       const schedule = holdsFor(schedules.get(dc.clusterId) ?? [], dc);
-      const sinceMs = beginMsOf(
-        cluster?.objectiveFollows ? objectives[keyOf(dc)]?.firstRun : undefined,
-        schedule,
-      );
+      const wait = cluster?.objectiveFollows ? objectives[keyOf(dc)]?.firstRun : undefined;
       const health = cluster === undefined ? dc : await withObjective(dc, cluster, schedule, objectives);
       withObjectives.push(health);
-      current.set(keyOf(dc), { sinceMs, minutes: health.objectiveMinutes });
+      const record = { sinceMs: beginMsOf(wait, schedule), minutes: health.objectiveMinutes };
+      // After an upgrade, the first record judges all earlier time, where the longer RPO of a wait would hide misses.
+      const beforeWait =
+        cluster && wait && recorded[keyOf(dc)] === undefined
+          ? [{ ...record, minutes: objectiveOf(cluster, schedule, new Date(clock.nowMs())) }]
+          : [];
+      current.set(keyOf(dc), [...beforeWait, record]);
     }
     const after = JSON.stringify(objectives);
     if (after !== before) await writeSetting(db.prisma, settingKey, after).catch(warn);
