@@ -28,7 +28,7 @@ export const preflightQuery = (id: string) =>
     },
   });
 
-/** Asked anew each time its dialog opens, because the user may have added an address. */
+/** Asked again each time its dialog opens, because the user may have added an address. */
 export const authMethodsCheckQuery = (id: string) => ({
   ...apiQuery<AuthMethodsCheck>("clusters", apiPath`/restores/${id}/auth-methods/check`, { every: false }),
   gcTime: 0,
