@@ -7,7 +7,7 @@ export const formerAnchors: Readonly<Record<string, readonly string[]>> = {
   "docs/api.md#find-the-cluster-id": ["find-the-id-of-a-cluster"],
   "docs/archive-format.md#the-archive-format": ["statebin", "records"],
   "docs/audit-log.md#audit-log": ["find-an-answer"],
-  "docs/benchmarks.md#30000-keys": ["a-usual-datacenter"],
+  "docs/benchmarks.md#ratios": ["a-usual-datacenter", "30000-keys", "ten-times-the-size", "one-gigabyte"],
   "docs/benchmarks.md#memory": ["memory-under-load"],
   "docs/benchmarks.md#the-method": [
     "other-measurements",
