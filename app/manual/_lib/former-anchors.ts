@@ -4,6 +4,9 @@
  */
 export const formerAnchors: Readonly<Record<string, readonly string[]>> = {
   "CHANGELOG.md#before-you-upgrade-from-010": ["subjects-of-notifications", "log-messages"],
+  "CHANGELOG.md#fixes-for-destinations": ["destinations"],
+  "CHANGELOG.md#fixes-for-outages-and-restores": ["outages-and-restores"],
+  "CHANGELOG.md#fixes-for-notifications-and-signing-in": ["notifications-and-signing-in"],
   "docs/api.md#find-the-cluster-id": ["find-the-id-of-a-cluster"],
   "docs/archive-format.md#the-archive-format": ["statebin", "records"],
   "docs/audit-log.md#audit-log": ["find-an-answer"],
