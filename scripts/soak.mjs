@@ -1,4 +1,5 @@
 // npm run soak: runs `never-lose` and all other property tests with one seed after another, and shrinks what fails.
+// `incidents` plays a generated accident for each seed (testing/incidents/README.md).
 // Then `nth-fault` fails one database statement or file operation after the other (testing/nth-fault/README.md).
 // On Linux, `endurance` then cuts transfers for 600 cycles, and checks that they leave nothing behind.
 // --seeds <count>   how many seeds, 20 by default
@@ -43,6 +44,17 @@ const endurance = {
   again: "endurance",
 };
 
+/**
+ * @param {number} first
+ * @param {number} count
+ */
+const incidents = (first, count) => ({
+  name: "incidents",
+  args: ["--config=testing/incidents/vitest.config.ts"],
+  env: { SOAK_SEED: String(first), SOAK_SEEDS: String(count) },
+  again: `--from ${first} --seeds ${count} incidents`,
+});
+
 /** @type {(path: string, filters: string[]) => boolean} */
 const isChosen = (path, filters) => filters.length === 0 || filters.some((filter) => path.includes(filter));
 
@@ -61,7 +73,8 @@ await runMain(async () => {
   const files = propertyTests(filters);
   const databases = ["sqlite", "postgresql"].filter((name) => isChosen(`nth-fault/${name}`, filters));
   const hasEndurance = process.platform === "linux" && isChosen("endurance", filters);
-  if (files.length + databases.length === 0 && !hasEndurance)
+  const hasIncidents = isChosen("incidents", filters);
+  if (files.length + databases.length === 0 && !hasEndurance && !hasIncidents)
     throw new Trouble(`No test of the soak matches ${filters.join(" or ")}.`);
   await findConsul({ fetch: true, say });
   const needsS3 = files.some((file) => readFileSync(inRepo(file), "utf8").includes("startS3Server"));
@@ -82,6 +95,7 @@ await runMain(async () => {
       env: { SOAK_SEED: String(seed) },
       again: [`--from ${seed} --seeds 1`, ...(filters.length === 0 ? [".test."] : filters)].join(" "),
     })),
+    ...(hasIncidents ? [incidents(first, count)] : []),
     ...databases.map((database) => ({
       name: `nth-fault/${database}`,
       args: ["--config=testing/nth-fault/vitest.config.ts", `--project=${database}`],

@@ -151,6 +151,8 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     /** The setup token to print if there are no users yet. */
     setupToken: await access.prepareSetup(),
 
+    runSchedules: scheduler.scheduleClock.look,
+    followOutages: services.outages.runRound,
     sweep: scheduler.sweep,
     watch: scheduler.watch,
     summarize: services.summarizer.work,

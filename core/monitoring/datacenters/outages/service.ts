@@ -62,7 +62,7 @@ export function createOutages(deps: Deps) {
     return running;
   }
 
-  async function round(): Promise<void> {
+  async function runRound(): Promise<void> {
     await tracker.update();
     // A server that comes back has been restarted.
     for (const health of deps.health.lastReadings())
@@ -74,7 +74,7 @@ export function createOutages(deps: Deps) {
     for (const health of due)
       askServers(health).catch((error: unknown) => log.warn({ err: error }, "servers could not be asked"));
   }
-  const rounds = createRounds(round, {
+  const rounds = createRounds(runRound, {
     name: "outages",
     everyMs: 5_000,
     log,
@@ -152,6 +152,7 @@ export function createOutages(deps: Deps) {
     async dismiss(dc: Datacenter, snapshotId: string, tx: Tx): Promise<void> {
       if (!(await store.dismiss(dc, snapshotId, tx))) throw conflict("This snapshot is no longer offered.");
     },
+    runRound,
     start: rounds.start,
     stop(): Promise<void> {
       isStopped = true;

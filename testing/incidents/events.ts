@@ -1,0 +1,134 @@
+import { existsSync, readFileSync } from "node:fs";
+import { minuteMs } from "#core/kernel/durations.ts";
+import { isAppError } from "#core/kernel/errors.ts";
+import { datedArchive } from "../data/dated-archive.ts";
+import { uploadArchive } from "../upload-archive.ts";
+import type { Disk } from "./consul.ts";
+import { folders, toValue, typeOf } from "./records.ts";
+import { dc1, type Scene } from "./scene.ts";
+import type { EventName } from "./story.ts";
+import { pass, passDays, passToRun } from "./time.ts";
+import { followMainButton } from "./user.ts";
+
+/** The factor spreads ten choices over a long list. */
+const pick = <Item>(items: readonly Item[], choice: number): Item | undefined =>
+  items[(choice * 37) % items.length];
+const folderOf = (choice: number): string => folders[choice % folders.length] ?? "";
+const namesIn = ({ live }: Scene, prefix: string): string[] =>
+  [...live.keys()].filter((name) => name.startsWith(prefix));
+const missingNames = (scene: Scene): string[] =>
+  scene.damage().flatMap(({ name, kind }) => (kind === "missing" ? name : []));
+
+/** Someone means this change. Without a record to change, nothing happens. */
+async function intend(scene: Scene, change: "write" | "delete", name: string | undefined): Promise<void> {
+  if (name === undefined) return;
+  const value = change === "write" ? toValue(name, scene.model.writeCount()) : undefined;
+  await scene.consul.set(name, value);
+  scene.model.intend(name, value);
+  scene.log(`    ${change} ${value ?? name}`);
+}
+
+/** The team's own job saves an image of the server's disk, and a snapshot file. */
+export async function backUpAtNight({ consul, nightFiles, clock }: Scene): Promise<void> {
+  await consul.saveDisk("night");
+  await consul.raiseIndex(30);
+  nightFiles.push(datedArchive(await consul.save(), clock.nowMs()));
+}
+
+async function failAndStartFrom(scene: Scene, disk: Disk): Promise<void> {
+  const { consul, untold } = scene;
+  await consul.waitForAutopilot();
+  await pass(scene, 15_000);
+  await consul.server.kill();
+  untold.set("the outage", []);
+  await pass(scene, minuteMs);
+  await pass(scene, 2 * minuteMs);
+  if (untold.has("the outage")) scene.faults.add("No channel hears of an outage");
+  await consul.startFrom(disk);
+}
+
+/** Of the archives with the least damage, the latest. */
+function bestArchive({ model, snapkeep, log, labelOf }: Scene): Buffer {
+  const [[id] = [""]] = [...model.snapshots]
+    .filter(([snapshotId]) => existsSync(snapkeep.archivePath(snapshotId)))
+    .reverse()
+    .sort(([, a], [, b]) => model.damageIn(a).length - model.damageIn(b).length);
+  log(`    the team downloads ${labelOf(id)}`);
+  return readFileSync(snapkeep.archivePath(id));
+}
+
+export const events: Record<EventName, (scene: Scene, choice: number) => Promise<unknown>> = {
+  async write(scene, choice) {
+    for (const folder of [folderOf(choice), folderOf(choice + 1)])
+      await intend(scene, "write", pick(namesIn(scene, folder), choice));
+    if (choice > 4) await intend(scene, "write", `${folderOf(choice)}new${scene.model.writeCount()}`);
+  },
+  configure: (scene, choice) => intend(scene, "write", pick(namesIn(scene, "entry-"), choice)),
+  tidy: (scene, choice) => intend(scene, "delete", pick(namesIn(scene, folderOf(choice)), choice + 3)),
+  // Applications need one token, so deleting the last one would be an accident.
+  revoke: (scene, choice) => intend(scene, "delete", pick(namesIn(scene, "token-").slice(1), choice)),
+  hour: (scene) => passToRun(scene),
+  async day(scene, choice) {
+    if (scene.damage().length === 0) await backUpAtNight(scene);
+    await passDays(scene, choice === 9 ? 5 : 1);
+  },
+  async restart(scene) {
+    await scene.restartSnapkeep();
+    await pass(scene, minuteMs);
+  },
+  async upload(scene, choice) {
+    await uploadArchive(scene.snapkeep, pick(scene.nightFiles, choice) ?? Buffer.of(), dc1);
+    await pass(scene, minuteMs);
+  },
+
+  drop: ({ consul }, choice) => consul.deleteFolder(folderOf(choice)),
+  dropEntry: ({ consul }, choice) => consul.set(`entry-${choice % 3}`, undefined),
+  async wipe(scene, choice) {
+    await scene.consul.deleteFolder("");
+    const others = [...namesIn(scene, "token-"), ...namesIn(scene, "entry-")];
+    if (choice > 6) for (const name of others) await scene.consul.set(name, undefined);
+  },
+  oldFile: ({ consul, nightFiles }, choice) => consul.restore(pick(nightFiles, choice)),
+  outage: (scene) => failAndStartFrom(scene, "own"),
+  oldDisk: (scene) => failAndStartFrom(scene, "night"),
+  rebuild: (scene) => failAndStartFrom(scene, "empty"),
+
+  hotfix(scene, choice) {
+    const broken = scene
+      .damage()
+      .filter(({ name }) => typeOf(name) !== "token" && !scene.model.isDeleted(name));
+    return intend(scene, "write", pick(broken, choice)?.name);
+  },
+  /** An application finds no settings, and writes its defaults. */
+  async defaults(scene) {
+    const keys = missingNames(scene).filter((name) => typeOf(name) === "key");
+    for (const key of keys.slice(0, 3)) await scene.consul.set(key, toValue(key, "default"));
+  },
+  /** The team runs `consul snapshot restore`. */
+  async fixByFile(scene, choice) {
+    if (scene.damage().length > 0)
+      await scene.consul.restore(choice < 6 ? bestArchive(scene) : scene.nightFiles.at(-1));
+  },
+  /** The team writes the missing records again from its repository. */
+  async fixByImport(scene) {
+    for (const name of missingNames(scene)) await scene.consul.set(name, scene.model.lastWrite(name)?.value);
+  },
+
+  async follow(scene) {
+    await pass(scene, 15_000);
+    await followMainButton(scene);
+  },
+  async followLate(scene) {
+    await passDays(scene, 1);
+    await followMainButton(scene);
+  },
+  async undo({ undos, log, readSnapshots }) {
+    await undos
+      .pop()?.()
+      .catch((error: unknown) => {
+        if (!isAppError(error) || error.code === "internal") throw error;
+        log(`    refused: ${error.message}`);
+      });
+    await readSnapshots();
+  },
+};

@@ -1,0 +1,9 @@
+/** What Snapkeep may miss in a story, each with the page of the manual that says so, and the words there. */
+export const limits = {
+  untilNextSnapshot: ["after-an-accident", "After the next snapshot, Snapkeep raises an alert"],
+  thirdTime: ["alerts", "It is a notice if this is at least the third time in 30 days"],
+  restoredDuringOffer: ["datacenters", "during an offer then appears under *Written again*"],
+  deletedDuringAccident: ["datacenters", "deleted on purpose during an accident"],
+} as const;
+
+export type Limit = keyof typeof limits;

@@ -1,0 +1,28 @@
+// Every value is unique and names its record, as in `<shop/k3=17>`. So a search for text finds what an archive or an
+// answer of Consul contains, without any of Snapkeep's code.
+
+/** The values of keys, ACL tokens and config entries, by their names. */
+export type Records = ReadonlyMap<string, string>;
+
+const numbered = (prefix: string, count: number): string[] =>
+  Array.from({ length: count }, (_, at) => `${prefix}${at}`);
+
+const folderSizes = { "shop/": 30, "billing/": 16, "web/": 14, "search/": 14, "auth/": 14 };
+export const folders = Object.keys(folderSizes);
+export const firstKeys = Object.entries(folderSizes).flatMap(([folder, size]) =>
+  numbered(`${folder}k`, size),
+);
+export const tokens = numbered("token-", 4);
+export const configEntries = numbered("entry-", 3);
+
+export const typeOf = (name: string): "token" | "config entry" | "key" =>
+  tokens.includes(name) ? "token" : configEntries.includes(name) ? "config entry" : "key";
+export const accessorOf = (token: string): string =>
+  `0000000${tokens.indexOf(token)}-aaaa-4000-8000-000000000000`;
+
+export const toValue = (name: string, version: number | "default"): string => `<${name}=${version}>`;
+export const recordsIn = (text: string): Records =>
+  new Map([...text.matchAll(/<([\w/-]+)=\w+>/g)].map(([value, name = ""]) => [name, value]));
+
+/** The record that a row of a page is about. */
+export const nameIn = ({ label }: { label: string }): string => /(token|entry)-\d/.exec(label)?.[0] ?? label;

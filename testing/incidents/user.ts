@@ -1,0 +1,75 @@
+import { minuteMs } from "#core/kernel/durations.ts";
+import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts";
+import { nameIn } from "./records.ts";
+import { applyPlan, restoreEverything, restoreLoss, untilEnded } from "./restores.ts";
+import { dc1, type Scene } from "./scene.ts";
+import { pass, passToRun } from "./time.ts";
+
+const stepsMax = 10;
+
+/** The manual's steps: keep what is preselected, add what is really lost, leave "Written again" alone, and dismiss. */
+async function reviewLostWrites(scene: Scene, snapshotId: string): Promise<void> {
+  const { model } = scene;
+  const { execute } = scene.snapkeep;
+  const { id } = await execute("comparisons.start", { a: { snapshotId }, b: dc1 });
+  await untilEnded(() => execute("comparisons.get", { id }));
+  const { groups, returnedTokens = [] } = await execute("comparisons.restorable", { id, view: "lost" });
+  const offered = model.snapshots.get(snapshotId) ?? scene.live;
+  const selected = groups.flatMap(({ action, fate, title, isPreselected, items }) => {
+    const lost = items.filter((item) => model.isNewer(nameIn(item), offered, scene.live));
+    scene.log(
+      `    list: ${action} ${items.length} in ${title} (${fate}), of which ${lost.length} would help`,
+    );
+    if (action === "delete" && items.length - lost.length >= 10)
+      scene.faults.add("The list of lost writes offers to delete a good folder");
+    if (fate !== "rewritten") return isPreselected ? items : lost;
+    for (const name of lost.map(nameIn))
+      if (scene.lastWriters.get(name) === "a partial restore") scene.excuses.set(name, "restoredDuringOffer");
+    return [];
+  });
+  if (selected.length > 0) {
+    const items = selected.map((item) => item.id);
+    const plan = await execute("recoveries.planDifferences", { ...dc1, id, view: "lost", items });
+    await applyPlan(scene, "a review", plan.id);
+  }
+  for (const token of returnedTokens.map(nameIn).filter(model.isDeleted))
+    await scene.change("a review", () => scene.consul.set(token, undefined));
+  await execute("datacenters.dismissOffer", { ...dc1, snapshotId });
+  // An undo after the dismissal would be the user's own decision.
+  scene.undos = [];
+}
+
+function snapshotOf(action: DatacenterAction | undefined): string | undefined {
+  if (action?.kind === "link") return /[?&](?:a|snapshot)=([^&]+)/.exec(action.href)?.[1];
+  return action && "snapshotId" in action ? action.snapshotId : undefined;
+}
+
+function pressMainButton(scene: Scene, [main, ...others]: DatacenterAction[]): Promise<unknown> {
+  const snapshotId = snapshotOf(main);
+  const intended = others.find((action) => action.kind === "intended");
+  if (main?.kind === "take") return scene.snapkeep.take();
+  if (main?.kind === "restorePart" && intended && scene.damage().every(({ kind }) => kind !== "missing"))
+    return scene.snapkeep.execute("losses.markIntended", { id: intended.id, reason: "We deleted these." });
+  if (main?.kind === "restorePart") return restoreLoss(scene, main.snapshotId, main.selections);
+  if (snapshotId === undefined) {
+    scene.faults.add(`The main button "${main?.label}" doesn't help`);
+    return passToRun(scene);
+  }
+  const isReview = main?.kind === "link" && main.href.includes("view=lost");
+  return isReview ? reviewLostWrites(scene, snapshotId) : restoreEverything(scene, snapshotId);
+}
+
+/** The user opens the datacenter's page, and follows its main button until the status is green. */
+export async function followMainButton(scene: Scene): Promise<void> {
+  for (let step = 0; step < stepsMax; step += 1) {
+    const { verdict, now } = await scene.snapkeep.execute("datacenters.check", dc1);
+    const { kind, headline, sentence, actions } = verdict;
+    const snapshotId = snapshotOf(actions[0]);
+    const button = `${actions[0]?.label}${snapshotId ? ` ${scene.labelOf(snapshotId)}` : ""}`;
+    scene.log(`  page: ${headline}. ${sentence} [${button}] ${now.title}`);
+    if (kind === "protected") return;
+    await pressMainButton(scene, actions);
+    await pass(scene, minuteMs);
+  }
+  throw new Error(`The status isn't green after ${stepsMax} steps.`);
+}

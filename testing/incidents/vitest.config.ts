@@ -1,0 +1,13 @@
+import { defineConfig } from "vitest/config";
+import { nodeFlags } from "../node-flags.mjs";
+
+export default defineConfig({
+  test: {
+    include: ["testing/incidents/incidents.soak.ts"],
+    setupFiles: ["testing/each-file.ts", "testing/pause-rounds.ts"],
+    execArgv: nodeFlags,
+    experimental: { fsModuleCache: true },
+    testTimeout: 2 * 3_600_000,
+    hookTimeout: 240_000,
+  },
+});
