@@ -82,6 +82,33 @@ test("a restore from the command line is noticed, and its lost writes come back 
       await expect(page.getByRole("row").filter({ hasText: words })).toContainText(
         /Snapshot .*\d\d:\d\d:\d\d/,
       );
+
+    await test.step("a repair with the same file loses the writes from before and during an accident", async () => {
+      await takeCompared(page, "before the accident");
+      await callConsul(target, "DELETE", "/v1/kv/?recurse");
+      await callConsul(target, "DELETE", `/v1/acl/token/${AccessorID}`);
+      await takeCompared(page, "after the revocation");
+      await callConsul(target, "PUT", "/v1/snapshot", lastWeek);
+      await takeCompared(page, "after the repair");
+      await page.goto("/");
+      await expect(verdict).toContainText(/snapshot first, and dismiss it to get to the .* snapshot/);
+      await verdict.getByRole("button").click();
+      await expect(page.getByRole("menuitem")).toHaveText(["Dismiss…", "Show alerts", "Silence…"]);
+      await page.keyboard.press("Escape");
+      await page.getByRole("link", { name: "Review lost writes…" }).click();
+      await expect(list).toContainText(`AccessorID ${AccessorID}`);
+      await expect(list).not.toContainText("consul acl token delete");
+      await expect(list.getByRole("checkbox")).toHaveCount(0);
+      await expectGoodLooks(page, "the lost writes of an accident");
+
+      await page.goto("/");
+      await choose("Dismiss…");
+      await expect(page.getByRole("dialog")).toContainText("once the offer is 30 days old");
+      await page.getByRole("dialog").getByRole("button", { name: "Dismiss", exact: true }).click();
+      await expect(verdict).not.toContainText("snapshot first");
+      await page.getByRole("link", { name: "Review lost writes…" }).click();
+      await expect(list.getByRole("list", { name: /^May have been changed/ })).toContainText("password");
+    });
     expect(errors).toEqual([]);
   } finally {
     await context.close();

@@ -67,6 +67,7 @@ export const asked = (source: keyof ConditionContext["ask"], answers: object): C
 export const offer = {
   ...dc,
   snapshotId: "s-1",
+  newestSnapshotId: "s-1",
   takenAt: ago(2),
   since: new Date(ago(1)),
   isCertain: true,

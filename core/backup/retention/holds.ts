@@ -76,7 +76,7 @@ export function heldWords(holds: readonly Hold[], attempt: Attempt): string | nu
     return `The latest snapshot ${attempt.state === "failed" ? "failed" : `is ${attempt.state}`}. Nothing is deleted until there is a good snapshot.`;
   if (holds.includes("copy")) return "Some snapshots are kept until they have a copy, for up to 14 days.";
   if (holds.includes("outage"))
-    return "A snapshot with writes that the datacenter may have lost is kept during an outage, and while Snapkeep offers it.";
+    return "A snapshot with writes that the datacenter may have lost is kept during an outage, and for up to 30 days after Snapkeep first offers it.";
   return holds.includes("loss") || holds.includes("notice")
     ? "The last snapshot before a loss is kept for 30 days. For a critical loss, the 30 days start when the loss is closed."
     : null;

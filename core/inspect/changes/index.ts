@@ -35,6 +35,7 @@ export {
   isLargeFall,
   withoutExplained,
 } from "./rule/counts.ts";
+export { hasReturnedRecords, type LossOutline } from "./search/returned.ts";
 export { createSecondLooks } from "./search/second-look.ts";
 export { type ChangeService, createChangeService, sinceOf, singleDatacenterOf } from "./service.ts";
 export { type ChangeStore, createChangeStore } from "./store.ts";

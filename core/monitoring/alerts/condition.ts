@@ -20,11 +20,14 @@ import type { SystemStatus } from "./system-status.ts";
 export type AlertOffer = Datacenter & {
   snapshotId: string;
   takenAt: string;
+  /** The offers of one proof share an alert, which is named after the newest of their snapshots. */
+  newestSnapshotId: string;
   /** The start of its outage. Without one, when Snapkeep found that the datacenter went back. */
   since: Date;
   /** The datacenter is known to be behind the snapshot. */
   isCertain: boolean;
   isRecurring: boolean;
+  showsAccident: boolean;
   proofText: string | null;
 };
 /** What an outage has left. `isInDoubt`: the leader's raft index looks too low, and the next checks will tell. */

@@ -58,8 +58,8 @@ export const afterOutage = (past: string): OutcomeRule =>
     if (offer !== undefined) {
       const detail = `It has a leader again, but may be missing writes that the snapshot from ${utc(offer.takenAt)} has.`;
       const outcome = stays(`${detail} ${offer.proofText ?? ""}`.trim());
-      // Nobody was told about an outage of less than a minute, and this is its only alert.
-      const isNews = offer.isCertain && severity !== "critical";
+      // Nobody was told about an outage of less than a minute, and only a proof has an alert of its own.
+      const isNews = offer.isCertain && offer.proofText === null && severity !== "critical";
       return isNews ? { stays: { ...outcome.stays, severity: "warning" }, isNews } : outcome;
     }
     if (isInDoubt) return stays("It has a leader again. Snapkeep is checking its raft index.");

@@ -73,7 +73,8 @@ it.each([
 it.each<[string, number, Open, string[]]>([
   ["the first outage", 1, {}, [usualKey]],
   ["the second outage", 0.5, {}, [ownKey]],
-  ["neither, because it has its own alert", 1, { [offerKey]: 3 }, []],
+  ["the outage before its own alert", 1, { [offerKey]: 0.9 }, [usualKey]],
+  ["neither, because its own alert is older", 1, { [offerKey]: 3 }, []],
 ])("an offer keeps open the alert of %s", async (_, hours, more, keys) => {
   const open = { [ownKey]: 0.49, [usualKey]: 0.99, ...more };
   const left = aftermath({ offers: [{ ...offer, since: new Date(ago(hours)) }] });
@@ -87,17 +88,29 @@ it.each<[string, object, Open, string[]]>([
   ["is a warning", {}, {}, ["warning"]],
   ["is a notice if it recurs", { isRecurring: true }, {}, ["notice"]],
   ["needs a proof", { proofText: null }, {}, []],
-  ["leaves an outage's alert the only one", {}, { [usualKey]: 1 }, []],
-  ["leaves a second outage's alert the only one", {}, { [ownKey]: 1 }, []],
+  ["is sent beside an outage's alert", {}, { [usualKey]: 1 }, ["warning"]],
   ["outlasts a later outage", {}, { [usualKey]: 0.5, [offerKey]: 1 }, ["warning"]],
 ])("the alert about going back %s", async (_, change, open, expected) => {
   const { conditions } = await find(open, asked("outages", { offers: gives([{ ...offer, ...change }]) }));
   expect(conditions.map(({ severity }) => severity)).toEqual(expected);
 });
 
-it("an outage that was too short to be sent is sent if it has lost writes", async () => {
-  const outcome = await endOf({ key: usualKey, severity: "notice" }, {}, aftermath({ offers: [offer] }));
-  expect(outcome).toMatchObject({ stays: { severity: "warning" }, isNews: true });
+it("two offers share one alert, which stays until both have ended", async () => {
+  const accident = { ...offer, showsAccident: true };
+  const complete = { ...offer, snapshotId: "s-0", takenAt: ago(3) };
+  for (const offers of [[accident, complete], [complete], [accident]]) {
+    const { conditions } = await find({}, asked("outages", { offers: gives(offers) }));
+    expect(conditions.map(({ key, detail }) => [key, detail.includes("don't restore all")])).toEqual([
+      [offerKey, !offers.includes(complete)],
+    ]);
+  }
+});
+
+it("an outage that was too short to be sent is sent if it has lost writes, unless their proof is", async () => {
+  const endWith = (proofText: string | null) =>
+    endOf({ key: usualKey, severity: "notice" }, {}, aftermath({ offers: [{ ...offer, proofText }] }));
+  expect(await endWith(null)).toMatchObject({ stays: { severity: "warning" }, isNews: true });
+  expect(await endWith(offer.proofText)).not.toHaveProperty("isNews");
 });
 
 it("the end of an outage that may have dropped config entries links to their restore", async () => {

@@ -75,6 +75,10 @@ export const proof = z.object({
   followsOutage: z.boolean(),
   /** There was no outage, and the same has happened twice in the 30 days before. */
   isRecurring: z.boolean(),
+  /** The snapshot lacks records that an accident deleted, and that are back. A full restore would delete them again. */
+  showsAccident: z.literal(true).optional(),
+  /** If going back has lost the writes of several snapshots, each of the older ones names the newest. */
+  newestSnapshotId: z.string().optional(),
 });
 export type Proof = z.infer<typeof proof>;
 
@@ -106,7 +110,7 @@ export const datacenterPage = datacenterRow.extend({
   toRestore: snapshotChoice.nullable(),
   /** For a restore onto new servers. */
   newerStale: newerStale.nullable(),
-  /** Until the snapshot is restored or dismissed, for up to three days. */
+  /** Until the snapshot is restored or dismissed, for up to three days. Of several, this is the latest snapshot. */
   offer: outageOffer.nullable(),
 });
 export type DatacenterPage = z.infer<typeof datacenterPage>;

@@ -1,5 +1,6 @@
 import { troubleOf } from "#core/platform/clusters/names.ts";
 import type { DatacenterAction, OfferKind, VerdictKind } from "./contract.ts";
+import { keepsSnapshots } from "./outages/offers.ts";
 import { say } from "./phrase.ts";
 import { isForNewServers, rebuildOf, restoreOntoLabel } from "./rebuilt.ts";
 import { leadingLoss, type Situation } from "./situation.ts";
@@ -21,7 +22,7 @@ const milderKinds: readonly VerdictKind[] = ["gap", "unknown", "protected"];
  * that, so the main button leads to the differences.
  */
 export function withOffer(verdict: Draft, all: Situation): Draft {
-  const { offer, health, live, name, newerStale } = all;
+  const { offer, nextOffer, health, live, name, newerStale } = all;
   if (offer === undefined || troubleOf(health) !== null) return verdict;
   const { kind, snapshotId, takenAt, proof } = offer;
   // While the new servers are empty, their own verdict offers the snapshot.
@@ -43,11 +44,15 @@ export function withOffer(verdict: Draft, all: Situation): Draft {
             `Snapkeep offers ${snapshot} to restore lost writes.`,
           ],
         };
+  // Only the first statement is certain to be shown.
+  const order =
+    nextOffer &&
+    `Old values and revoked tokens may be back, so review ${snapshot} first, and dismiss it to get to the ${time(nextOffer.takenAt, all)} snapshot.`;
   const fullLabel = newerStale?.id === snapshotId ? restoreOntoLabel : "Restore everything…";
   const actions: DatacenterAction[] = [
     { kind: "link", label: "Review lost writes…", href: `/comparisons?a=${snapshotId}&b=live&view=lost` },
-    { kind: "restoreAll", label: fullLabel, snapshotId },
-    { kind: "dismiss", label: "Dismiss…", snapshotId },
+    ...(proof?.showsAccident ? [] : [{ kind: "restoreAll", label: fullLabel, snapshotId } as const]),
+    { kind: "dismiss", label: "Dismiss…", snapshotId, isKept: keepsSnapshots(proof) },
   ];
   // The buttons of such a loss would bring back the deleted records, but not the changed ones.
   const beforeLoss = live.large?.snapshot ?? leadingLoss(live)?.snapshot;
@@ -71,7 +76,7 @@ export function withOffer(verdict: Draft, all: Situation): Draft {
   return {
     ...(isLossOfOutage ? verdict : { kind: "warning", tone: "warning", label }),
     headline: say(headline),
-    statements,
+    statements: order ? [order] : statements,
     otherProblems: isLossOfOutage ? [verdict.headline, ...otherProblems] : [],
     actions,
   };

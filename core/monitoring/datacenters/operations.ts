@@ -77,10 +77,7 @@ function pageOperations({ datacenters, outages, clusters }: Deps) {
       run: ({ caller }, dc) => datacenters.check(viewerOf(caller), dc),
     }),
     "datacenters.dismissOffer": operation({
-      api: [
-        `DELETE ${path}/offers/{snapshotId}`,
-        "Stop offering a snapshot with lost writes, and leave it to retention",
-      ],
+      api: [`DELETE ${path}/offers/{snapshotId}`, "Stop offering a snapshot with lost writes"],
       input: datacenterRef.extend({ snapshotId: z.string().min(1).max(60) }),
       output: datacenterRef,
       ...one,

@@ -48,8 +48,10 @@ function pageOf(situation: FullSituation, serverBuild: string | null): Datacente
   const { live, toRestore, newerStale = null, offer = null } = situation;
   const loss = leadingLoss(live);
   const ofLoss = loss && offeredSnapshotOf(loss);
-  const isLossLater = ofLoss !== undefined && ofLoss.takenAt > (offer?.takenAt ?? "");
-  const needed = rebuildOf(situation)?.snapshot ?? (isLossLater ? ofLoss : offer);
+  // The picked snapshot gets a button for a full restore, which would repeat an accident.
+  const offered = [offer, situation.nextOffer].find((candidate) => !candidate?.proof?.showsAccident);
+  const isLossLater = ofLoss !== undefined && ofLoss.takenAt > (offered?.takenAt ?? "");
+  const needed = rebuildOf(situation)?.snapshot ?? (isLossLater ? ofLoss : offered);
   const pickedId = needed?.snapshotId ?? (toRestore && suggestedOf(toRestore).id);
   const steps = stepsOf(situation, connectAndRestore(situation));
   const now = nowOf(situation, serverBuild);

@@ -30,6 +30,8 @@ export type Situation = {
   outage?: (OutageSnapshots & { survivors: readonly Survivor[] }) | undefined;
   newerStale?: NewerStale | undefined;
   offer?: OutageOffer | undefined;
+  /** The older snapshot that is offered after that one. */
+  nextOffer?: OutageOffer | undefined;
   /** The leader came back from an outage with a lower raft index than the latest snapshot has. */
   isBackBelow?: boolean;
   nowMs: number;

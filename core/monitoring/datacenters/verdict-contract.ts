@@ -14,8 +14,8 @@ export const datacenterAction = z.discriminatedUnion("kind", [
   /** The input for the plan of a partial restore. */
   z.object({ kind: z.literal("restorePart"), label, snapshotId: z.string(), selections: z.array(selection) }),
   z.object({ kind: z.literal("restoreAll"), label, snapshotId: z.string() }),
-  /** Ends the offer of a snapshot after an outage. */
-  z.object({ kind: z.literal("dismiss"), label, snapshotId: z.string() }),
+  /** Ends the offer of a snapshot with lost writes. `isKept`: retention still keeps it until the offer is 30 days old. */
+  z.object({ kind: z.literal("dismiss"), label, snapshotId: z.string(), isKept: z.boolean() }),
   /** `id`, of a loss or a removal, and `count` are the input for marking it. `what`: "30 keys". */
   z.object({
     kind: z.literal("intended"),

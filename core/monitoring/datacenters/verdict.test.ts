@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import type { Loss, MissingPart } from "#core/inspect/changes/contract.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
+import { datacenterHref } from "#core/platform/clusters/names.ts";
 import { onlyLatest } from "#core/restore/full/choice/index.ts";
 import { fleetOf } from "./fleet.ts";
 import { verdictKinds } from "./names.ts";
@@ -378,4 +379,13 @@ it.each([
   const verdict = verdictOf({ ...fine, ...live({ large }, replaced), newerStale });
   expect(verdict.actions[0]).toMatchObject({ kind: "restoreAll", snapshotId });
   expect(verdict.sentence).toContain("The stale snapshot from 02:40 UTC");
+});
+
+it.each([
+  [{}, "Take snapshot"],
+  [{ unclearAnswer: "The ACL system is in legacy mode" }, "Check cluster…"],
+])("with %j, the alert of an outage that waits for a snapshot leads to %s", (health, label) => {
+  const action = { kind: "link", label: "Open", href: datacenterHref(fine.health) } as const;
+  const outage = { ...alert("unreachable", "critical", "dc1 was unreachable."), since: at("03:05"), action };
+  expect(verdictOf(withAlerts(withHealth(health, replaced), outage)).actions[0]?.label).toBe(label);
 });

@@ -125,11 +125,14 @@ const overdue: Rule = (all) => {
 /** Other rules judge these from the current state, which their saved alerts follow with a delay. */
 const judgedAbove: readonly ConditionName[] = ["removal", "no-snapshot", "overdue", "loss", "went-back"];
 
+const isOfOutage = ({ condition }: { condition: ConditionName }): boolean =>
+  condition === "unreachable" || condition === "no-leader";
+
 const warning: Rule = (all) => {
   const { name, health, alerts } = all;
   // The alert of an outage outlasts it while a leader proves nothing. An offer says that in its own words.
   const isJudgedAbove = ({ condition, since }: Situation["alerts"][number]): boolean =>
-    condition === "unreachable" || condition === "no-leader"
+    isOfOutage({ condition })
       ? all.offer !== undefined || doubtAfterOutage(health, new Date(since)) === null
       : judgedAbove.includes(condition);
   const open = alerts.filter((alert) => alert.severity !== "notice" && !isJudgedAbove(alert));
@@ -147,7 +150,9 @@ const warning: Rule = (all) => {
   if (worst === undefined) return null;
   const title = withLabel(withoutStop(worst.title), worst, name);
   const isThisPage = worst.action?.kind === "link" && worst.action.href === datacenterHref(health);
-  const action = isThisPage ? checkCluster : worst.action;
+  // The alert of an outage that is left here waits for a good snapshot, unless a request is still failing.
+  const awaitsSnapshot = isOfOutage(worst) && !(all.denial ?? health.tokenProblem ?? health.unclearAnswer);
+  const action = awaitsSnapshot ? take : isThisPage ? checkCluster : worst.action;
   // The servers can be rebuilt while an earlier restore still has its alert.
   const other = health.tokenProblem === undefined ? take : (connectAndRestore(all) ?? take);
   const more =

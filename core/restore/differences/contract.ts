@@ -30,6 +30,14 @@ const differenceGroup = z.object({
 });
 export type DifferenceGroup = z.infer<typeof differenceGroup>;
 
+/** The first records besides keys that the snapshot of an accident lacks. Some may have been deleted on purpose. */
+const returnedRecords = z.object({
+  tokens: z.array(z.object({ label: z.string(), accessorId: z.string() })),
+  others: z.array(z.object({ kind: z.enum(restorableKinds), label: z.string() })),
+  unnamedCount: z.number(),
+});
+export type ReturnedRecords = z.infer<typeof returnedRecords>;
+
 export const differenceList = z.object({
   groups: z.array(differenceGroup),
   /** The differences that no group has. */
@@ -44,6 +52,7 @@ export const differenceList = z.object({
         "added",
         "unsupported",
         "newer",
+        "returned",
       ]),
       count: z.number(),
       /** Only in the view of lost writes: how many of them may be lost writes, and the first names. */
@@ -52,6 +61,8 @@ export const differenceList = z.object({
   ),
   /** Only in the view of lost writes: the first tokens that the snapshot lacks, and that may be older than it. */
   returnedTokens: z.array(z.object({ label: z.string(), command: z.string() })).optional(),
+  /** Instead of `returnedTokens`, if the snapshot shows an accident. The list then deletes and preselects nothing. */
+  accident: returnedRecords.optional(),
 });
 export type DifferenceList = z.infer<typeof differenceList>;
 export type LeftOutReason = DifferenceList["leftOut"][number]["reason"];

@@ -2,6 +2,7 @@ import { kindWords } from "#core/engine/archive/names.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import type { DifferenceList, LeftOutReason } from "./contract.ts";
 import { keyTextOf, restorableKindOf } from "./left-out.ts";
+import { createReturnedRecords } from "./returned-records.ts";
 
 /** `lostLine`: the datacenter went back, and this difference may be one of its lost writes. */
 export type LeftOutDifference = { reason: LeftOutReason; lostLine?: DifferenceLine };
@@ -19,15 +20,20 @@ function isSelfHealing(reason: LeftOutReason, line: DifferenceLine): boolean {
 }
 
 /** Counts what the list leaves out, and names the lost writes among it. */
-export function createLeftOutTally(labelOf: (line: DifferenceLine) => string) {
+export function createLeftOutTally(labelOf: (line: DifferenceLine) => string, showsAccident = false) {
   const entries = new Map<LeftOutReason, DifferenceList["leftOut"][number]>();
   const returnedTokens: NonNullable<DifferenceList["returnedTokens"]> = [];
+  const returned = createReturnedRecords(labelOf);
   return {
     add({ reason, lostLine: line }: LeftOutDifference): void {
       const entry = entries.get(reason) ?? { reason, count: 0 };
       entries.set(reason, entry);
       entry.count += 1;
       if (line === undefined || isSelfHealing(reason, line)) return;
+      if (reason === "returned") {
+        returned.add(line);
+        return;
+      }
       const isToken = line.kind === "acl-token" && line.change === "added" && reason !== "unsupported";
       if (isToken && accessorId.test(line.id) && returnedTokens.length < tokensMax) {
         returnedTokens.push({ label: labelOf(line), command: `consul acl token delete -id ${line.id}` });
@@ -42,6 +48,7 @@ export function createLeftOutTally(labelOf: (line: DifferenceLine) => string) {
     result: (): Omit<DifferenceList, "groups"> => ({
       leftOut: [...entries.values()],
       ...(returnedTokens.length > 0 && { returnedTokens }),
+      ...(showsAccident && { accident: returned.result }),
     }),
   };
 }

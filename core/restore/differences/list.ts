@@ -34,7 +34,10 @@ export async function* sortDifferences(
       yield { reason: fate };
       continue;
     }
-    const reason = whyLeftOut(line, { vaults: survey.vaults, owner: facts?.owner ?? null });
+    const isReturned = focus.showsAccident && line.change === "added";
+    const reason = isReturned
+      ? "returned"
+      : whyLeftOut(line, { vaults: survey.vaults, owner: facts?.owner ?? null });
     const kind = restorableKindOf(line);
     if (reason !== null || kind === undefined) {
       yield {
@@ -81,6 +84,7 @@ function addFirstKey(
 export async function toDifferenceList(
   sorted: AsyncIterable<SortedDifference>,
   { records }: DifferenceSurvey,
+  showsAccident = false,
 ): Promise<DifferenceList> {
   const groups: DifferenceGroup[] = [];
   const labelOf = (line: DifferenceLine): string =>
@@ -90,7 +94,7 @@ export async function toDifferenceList(
         : (records.get(toKindAndIdentity(line.kind, line.id))?.label ?? line.id),
       labelCharsMax,
     );
-  const leftOut = createLeftOutTally(labelOf);
+  const leftOut = createLeftOutTally(labelOf, showsAccident);
   for await (const difference of sorted) {
     if ("reason" in difference) {
       leftOut.add(difference);

@@ -154,3 +154,12 @@ it("a lock's key and an entry that would lose items stay unselected", async () =
   ).toBe(false);
   expect(isPreselected(line, { identityNow: null, deletesItems: true }, focus)).toBe(false);
 });
+
+it("the snapshot of an accident has nothing preselected, because its writes can be an application's defaults", async () => {
+  const [lost] = await judge([key("a", 1), key("a", 2)], [key("a", 1)], 1);
+  const { line, focus, isSelected } = lost ?? expect.unreachable();
+  expect([isSelected, isPreselected(line, undefined, { ...focus, showsAccident: true })]).toEqual([
+    true,
+    false,
+  ]);
+});

@@ -24,7 +24,13 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
     countsOf,
     lossesIn: (dc) => stores.lossRows.lowering(dc, new Date(0)),
   });
-  const outages = createOutages({ ...deps, store: stores.outageRows, findToRestore, countsOf });
+  const outages = createOutages({
+    ...deps,
+    store: stores.outageRows,
+    findToRestore,
+    countsOf,
+    lossesSince: stores.lossRows.urgent,
+  });
   const losses = createLosses({
     ...deps,
     store: stores.lossRows,

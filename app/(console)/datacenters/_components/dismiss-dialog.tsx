@@ -6,10 +6,10 @@ import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { dismissOffer } from "../actions.ts";
 
-type Props = { snapshotId: string; dc: Datacenter; opened: boolean; onClose: () => void };
+type Props = { snapshotId: string; isKept: boolean; dc: Datacenter; opened: boolean; onClose: () => void };
 
 /** Ends the offer of a snapshot with lost writes. */
-export function DismissDialog({ snapshotId, dc, ...common }: Props) {
+export function DismissDialog({ snapshotId, isKept, dc, ...common }: Props) {
   const dismiss = useAction(dismissOffer, common.onClose);
   return (
     <ActionDialog
@@ -23,8 +23,8 @@ export function DismissDialog({ snapshotId, dc, ...common }: Props) {
       <p className="t2">
         Review the lost writes first. Confirm that {datacenterLabel(dc)} needs nothing more from the snapshot,
         and that no revoked ACL token has come back. Snapkeep then stops offering it, and{" "}
-        <strong>retention can delete the snapshot</strong>. To keep it, pin it first. Nothing changes in
-        Consul.
+        <strong>retention can delete the snapshot</strong>
+        {isKept && " once the offer is 30 days old"}. To keep it, pin it first. Nothing changes in Consul.
       </p>
     </ActionDialog>
   );

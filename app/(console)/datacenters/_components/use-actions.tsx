@@ -70,7 +70,7 @@ export function useActions(dc: Datacenter) {
     <DialogSlot dialog={dialog}>
       {(common, seen) =>
         seen.kind === "dismiss" ? (
-          <DismissDialog {...common} snapshotId={seen.snapshotId} dc={dc} />
+          <DismissDialog {...common} snapshotId={seen.snapshotId} isKept={seen.isKept} dc={dc} />
         ) : (
           <IntendedDialog {...common} action={seen} dc={dc} />
         )

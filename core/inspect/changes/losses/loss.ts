@@ -81,7 +81,10 @@ export const isNews = ({ currentLevel, alertedAt, startedAt }: StoredLoss, nowMs
   currentLevel === "critical" || Math.abs(nowMs - (alertedAt ?? startedAt).getTime()) < newsMs;
 
 /** The parts of a loss at its largest. */
-export const originalPartsOf = ({ parts, originalParts }: StoredLoss): MissingPart[] =>
+export const originalPartsOf = ({
+  parts,
+  originalParts,
+}: Pick<StoredLoss, "parts" | "originalParts">): MissingPart[] =>
   originalParts !== null && countOfParts(originalParts) > countOfParts(parts) ? originalParts : parts;
 
 /** The distance counts in both directions, because the clock may have been set back. */

@@ -59,7 +59,7 @@ export async function findAbsent(
 /** The absent records in the folders and types of a loss's parts or, if it has none yet, of its lost counts. */
 export async function absentWithin(
   absent: Absent,
-  { parts, lostCounts }: StoredLoss,
+  { parts, lostCounts }: Pick<StoredLoss, "parts" | "lostCounts">,
   watchedFolders: readonly string[],
 ): Promise<Missing> {
   const keyPaths = parts.length > 0 ? parts.flatMap((part) => part.place ?? []) : foldersOf(lostCounts);

@@ -18,7 +18,8 @@ const quickSnapshotMs = 5_000;
 
 /**
  * Takes the snapshots that a warning or a critical loss needs: as the second look, after Snapkeep wrote records back,
- * and when they are back, so that the latest snapshot has them. It also forgets old losses.
+ * and when they are back, so that the latest snapshot has them.
+ * Lost writes that were restored get one, too, or the next loss would bring the old values back. It also forgets old losses.
  */
 export function createSecondLooks(deps: {
   store: LossStore;
@@ -30,6 +31,7 @@ export function createSecondLooks(deps: {
   restoringDatacenters: () => Promise<ReadonlySet<string>>;
   /** When Snapkeep last wrote something back there, since then. */
   writtenAt: (dc: Datacenter, since: Date) => Promise<Date | null>;
+  restoresFromOffers: (since: Date) => Promise<readonly (Datacenter & { appliedAt: Date | null })[]>;
   everyMs?: number | undefined;
   clock: SeenClock;
   log: Logger;
@@ -40,12 +42,17 @@ export function createSecondLooks(deps: {
 
   async function runRound(): Promise<void> {
     await store.forget(new Date(clock.seenMs() - keptMs));
-    const all = await store.urgent(new Date(clock.nowMs() - hourMs));
+    const since = new Date(clock.nowMs() - hourMs);
+    const [all, restores] = [await store.urgent(since), await deps.restoresFromOffers(since)];
     if (all.every(({ isSeenTwice }) => isSeenTwice)) wantedMs.clear();
-    if (all.length === 0) return;
+    if (all.length + restores.length === 0) return;
     const restoring = await deps.restoringDatacenters();
     const idle = all.filter((loss) => !restoring.has(keyOf(loss)));
     await Promise.all([...groupBy(idle, keyOf).values()].map(attendInTurn));
+    for (const { appliedAt, ...dc } of restores.filter((restore) => !restoring.has(keyOf(restore))))
+      await takeUnlessSince(dc, appliedAt).catch((error: unknown) =>
+        log.info({ err: error, ...dc }, "snapshot of the restored writes could not be taken yet"),
+      );
   }
 
   async function attendInTurn(losses: readonly StoredLoss[]): Promise<void> {

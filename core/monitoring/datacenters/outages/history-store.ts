@@ -112,6 +112,12 @@ export function createHistoryStore({ prisma }: Database) {
         return !wasAppliedBefore && firstByteSentAt !== null && firstByteSentAt <= until;
       });
     },
+    /** The partial restores of all datacenters that have written something since then. */
+    partialRestoresSince: (since: Date) =>
+      prisma.recovery.findMany({
+        where: { appliedAt: { gte: since }, state: { in: ["applied", "partial"] } },
+        select: { clusterId: true, datacenter: true, snapshotId: true, appliedAt: true },
+      }),
     restorable,
     goodAfter: (outage: OutageKey) => lastGood(outage, ">"),
     async snapshotsOf(outage: OutageKey & { serverIds: readonly string[] }): Promise<OutageSnapshots> {

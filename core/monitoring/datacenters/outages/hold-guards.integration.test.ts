@@ -9,6 +9,8 @@ const outage = { ...dc1, since: daysAgo(5) };
 type Story = {
   endedDaysAgo?: number;
   isDismissed?: true;
+  isWithdrawn?: true;
+  proof?: { isRecurring: boolean };
   restoredId?: string;
   /** What a rollback of that restore has restored. */
   rollbackId?: string;
@@ -25,12 +27,19 @@ const metaJson = JSON.stringify({
   Configuration: { Servers: [server] },
 });
 const ended = { endedDaysAgo: 2.9 };
+const proven = { endedDaysAgo: 29.9, proof: { isRecurring: false } };
+const sighting = { snapshotId: "good", raftIndex: 100, laterIndex: 50, foundAt: "", followsOutage: true };
 
 it.each<[string, Story, string[]]>([
   ["hasn't ended", {}, ["good", "stale"]],
   ["has left an offer", ended, ["stale"]],
   ["ended over three days ago", { endedDaysAgo: 3.1 }, []],
   ["was dismissed", { ...ended, isDismissed: true }, []],
+  ["has a proof", proven, ["good", "stale"]],
+  ["has a proof, and was dismissed", { ...proven, isDismissed: true }, ["good", "stale"]],
+  ["has a proof from over 30 days ago", { ...proven, endedDaysAgo: 30.1 }, []],
+  ["has a recurring proof", { ...proven, proof: { isRecurring: true } }, []],
+  ["has a proof, but lost no writes after all", { ...proven, isWithdrawn: true }, []],
   ["had its snapshot restored", { ...ended, restoredId: "stale" }, []],
   [
     "had its snapshot restored and rolled back",
@@ -52,6 +61,8 @@ it.each<[string, Story, string[]]>([
   async (_, {
     endedDaysAgo,
     isDismissed,
+    isWithdrawn,
+    proof,
     restoredId,
     rollbackId,
     uploadIndex = 90,
@@ -75,6 +86,8 @@ it.each<[string, Story, string[]]>([
     await store.begin(outage, serverIds);
     if (endedDaysAgo)
       await store.end(outage, { offer: "new_servers", snapshotId: "stale" }, daysAgo(endedDaysAgo));
+    if (proof) await store.putProof(outage, { ...sighting, ...proof }, null, db.prisma);
+    if (isWithdrawn) await store.withdraw(dc1, "stale");
     if (isDismissed) await store.dismiss(dc1, "stale", db.prisma);
     const restore = (id: string, snapshotId: string, returnOf: string | null) =>
       db.prisma.restore.create({

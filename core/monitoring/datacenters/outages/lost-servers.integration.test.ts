@@ -109,8 +109,8 @@ it.each([
       pages.map(({ condition }) => condition),
       way,
     ).toEqual(conditions);
-    expect([password, offer?.snapshotId, open.map(({ condition }) => condition)], way).toEqual(
-      way === "an older file" ? ["leaked", goodId, ["unreachable"]] : ["rotated", undefined, []],
+    expect([password, offer?.snapshotId, open.map(({ condition }) => condition).sort()], way).toEqual(
+      way === "an older file" ? ["leaked", goodId, ["unreachable", "went-back"]] : ["rotated", undefined, []],
     );
   }
 

@@ -1,8 +1,9 @@
 import type { LossHolds } from "#core/backup/retention/index.ts";
+import { lossKeptMs } from "#core/inspect/changes/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import type { Scope } from "#core/kernel/scope.ts";
-import type { OutageOffer } from "../contract.ts";
+import { type Datacenter, keyOf, type Scope } from "#core/kernel/scope.ts";
+import type { OutageOffer, Proof } from "../contract.ts";
 import { newerStaleOf } from "./standing.ts";
 import { isOpen, type Outage, type OutageStore } from "./store.ts";
 
@@ -14,7 +15,10 @@ const offeredForMs = 3 * dayMs;
 export const isExpired = ({ endedSeenAt }: Outage, clock: SeenClock): boolean =>
   endedSeenAt !== null && clock.seenMs() - endedSeenAt.getTime() > offeredForMs;
 
-/** What these outages still offer. An offer lasts until its snapshot is restored, or for three days. */
+/**
+ * What these outages still offer. An offer lasts until its snapshot is restored, or for three days. The latest snapshot
+ * comes first: a value that was restored from an older one would look like a hotfix, and stay.
+ */
 export async function offersOf(
   { store, clock }: OfferDeps,
   outages: readonly Outage[],
@@ -27,14 +31,34 @@ export async function offersOf(
     if (snapshot !== null && !(await store.isRestored(outage, snapshotId)))
       offers.push({ kind, snapshotId, takenAt: snapshot.takenAt, ...(proof && { proof }) });
   }
-  return offers;
+  return offers.sort((a, b) => Date.parse(b.takenAt) - Date.parse(a.takenAt));
+}
+
+const toDatacenter = (scope?: Scope): Datacenter | undefined =>
+  scope && { clusterId: scope.clusterId ?? "", datacenter: scope.datacenter ?? "" };
+
+const recentlyOffered = ({ store, clock }: OfferDeps, scope?: Scope): Promise<Outage[]> =>
+  store.offeredAfter(new Date(clock.seenMs() - lossKeptMs), toDatacenter(scope));
+
+/** The partial restores since a time from a snapshot that is offered, or recently was. */
+export async function restoresFromOffers(
+  deps: OfferDeps,
+  since: Date,
+): Promise<(Datacenter & { appliedAt: Date | null })[]> {
+  const restores = await deps.store.partialRestoresSince(since);
+  const outages = restores.length === 0 ? [] : await recentlyOffered(deps);
+  return outages.flatMap(({ clusterId, datacenter, snapshotId }) =>
+    restores
+      .filter(
+        (restore) => restore.snapshotId === snapshotId && keyOf(restore) === keyOf({ clusterId, datacenter }),
+      )
+      .map(({ appliedAt }) => ({ clusterId, datacenter, appliedAt })),
+  );
 }
 
 /** The snapshots that an outage offers, or may offer once it has ended. */
 export async function heldByOutages(deps: OfferDeps, scope?: Scope): Promise<Set<string | undefined>> {
-  const outages = await deps.store.list(
-    scope && { clusterId: scope.clusterId ?? "", datacenter: scope.datacenter ?? "" },
-  );
+  const outages = await deps.store.list(toDatacenter(scope));
   const heldIds = new Set<string | undefined>(
     (await offersOf(deps, outages)).map(({ snapshotId }) => snapshotId),
   );
@@ -45,11 +69,19 @@ export async function heldByOutages(deps: OfferDeps, scope?: Scope): Promise<Set
   return heldIds;
 }
 
-/** Makes retention keep those, too. */
+/**
+ * An old password can go unnoticed for weeks, so the snapshots of a proof stay as long as that of a loss. But a datacenter
+ * that is reset every night would fill the disk with them.
+ */
+export const keepsSnapshots = (proof: Proof | null | undefined): boolean => proof?.isRecurring === false;
+
+/** Makes retention keep the snapshots of outages and proofs, too. */
 export const withOutageHolds =
   (readLossHolds: ReadHolds, deps: OfferDeps): ReadHolds =>
   async (scope) => {
     const heldIds = await heldByOutages(deps, scope);
+    for (const { snapshotId, proof } of await recentlyOffered(deps, scope))
+      if (keepsSnapshots(proof)) heldIds.add(proof?.snapshotId).add(snapshotId ?? undefined);
     const lossHoldOf = await readLossHolds(scope);
     return (dc, snapshot) => {
       const hold = lossHoldOf(dc, snapshot);

@@ -1,8 +1,5 @@
 import { expect, it } from "vitest";
-import { countRecords } from "#core/engine/archive/changes/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import { createChoiceStore, createFindToRestore } from "#core/restore/full/index.ts";
-import { replay, type State, toHistory, type Write } from "#testing/data/raft-history.ts";
 import { restoreRow } from "#testing/fixtures/approval-fixture.ts";
 import {
   daysAgo,
@@ -12,7 +9,6 @@ import {
 } from "#testing/fixtures/deletion-fixture.ts";
 import { allIds, openTracker, snapshotOf } from "#testing/fixtures/outage-rows.ts";
 import type { Sighting } from "./proofs.ts";
-import { judgeHistory } from "./went-back.ts";
 
 const openFixture = prepareDeletionFixtures();
 type RestoreChange = Parameters<typeof restoreRow>[1];
@@ -119,6 +115,15 @@ it("an outage that ended with all old IDs still gets an offer, of its newer stal
   ]);
 });
 
+it("the good snapshot of an outage doesn't replace an earlier one, because it can be a wreck", async () => {
+  const { store, tracker, check, offeredIds } = await openScene();
+  await check({ state: "no_leader" });
+  await check({ state: "ok" });
+  const taken = async (id: string) => (await store.taken(dc1, id)) ?? expect.unreachable();
+  await tracker.prove(dc1, await taken("first"), await taken("b"));
+  expect(await offeredIds()).toEqual(["first"]);
+});
+
 it.each([
   [29, true],
   [31, false],
@@ -148,95 +153,3 @@ it.each([
     expect(await offeredIds()).toEqual(offered);
   },
 );
-
-const newIds = ["s8", "s9"];
-const keys = (count: number, value: number | null): Write[] =>
-  Array.from({ length: count }, (_, at) => ({ kind: "kv", name: `shop/${at}`, value }));
-/** The night's file has 40 keys, of which one was rotated before the complete snapshot. */
-const night = keys(40, 1);
-const complete = [...night, ...keys(1, 2)];
-const restored = (file: Write[], raftIndex = 200): State => ({ ...replay(file), raftIndex });
-const deleting = (count: number) => replay([...complete, ...keys(count, null)]);
-const empty = restored([], 5);
-const few = [...keys(3, 1), ...keys(1, 2)];
-
-/** Judges one snapshot after the other. Their IDs are `0`, `1` and so on, and all but the first have these servers. */
-async function judgeInTurn(
-  states: State[],
-  serverIds: string[],
-  afterFirst?: (scene: Scene) => Promise<void>,
-) {
-  const scene = await openTracker(await openFixture());
-  const indexOf = async (id: string) => (await toHistory(states[Number(id)] ?? expect.unreachable())).index;
-  const countsOf = async (id: string) => countRecords(await indexOf(id));
-  const findToRestore = createFindToRestore({
-    store: createChoiceStore(scene.db),
-    snapshots: { get: () => expect.unreachable(), lastSuggested: () => expect.unreachable() },
-    countsOf,
-    lossesIn: async () => [],
-  });
-  const deps = { store: scene.store, contents: { openWhole: indexOf }, countsOf, findToRestore };
-  for (const [at, { raftIndex }] of states.entries()) {
-    await scene.addSnapshots({ [at]: snapshotOf(at === 0 ? allIds : serverIds, 6 - at, raftIndex) });
-    await judgeHistory(deps, dc1, String(at), scene.tracker.prove);
-    if (at === 0) await afterFirst?.(scene);
-  }
-  return scene;
-}
-type Scene = Awaited<ReturnType<typeof openTracker>>;
-
-it.each<[string, State[], string[], string[]]>([
-  ["new servers got an older file", [restored(night)], newIds, ["0"]],
-  ["new servers got the latest file", [restored(complete)], newIds, []],
-  ["new servers are empty", [empty], newIds, []],
-  ["new servers only have what applications wrote", [restored(keys(3, 9), 8)], newIds, []],
-  ["empty new servers then got an older file", [empty, restored(night)], newIds, ["0"]],
-  ["empty new servers then got the latest file", [empty, restored(complete)], newIds, []],
-  ["empty new servers then got a depleted file", [empty, restored(keys(12, 1))], newIds, []],
-  ["the old servers are empty", [empty], allIds, ["0"]],
-  ["they then got an older file", [empty, restored(night)], allIds, ["0"]],
-  ["they then got the latest file", [empty, empty, restored(complete)], allIds, []],
-  ["they lost that, too, and got it again", [empty, restored([], 3), restored(complete)], allIds, []],
-  ["a wipe was repaired with the latest file", [deleting(40), restored(complete)], allIds, []],
-  ["a wipe was repaired with an older file", [deleting(40), restored(night)], allIds, ["0"]],
-  ["a wipe was repaired with a depleted file", [deleting(40), restored(keys(12, 1))], allIds, ["0"]],
-  ["a depleted datacenter was repaired", [deleting(25), restored(complete)], allIds, []],
-  ["it got a file with only a few more keys", [deleting(21), restored(keys(25, 1))], allIds, ["0"]],
-  [
-    "a depleted datacenter went back, and still is",
-    [deleting(26), restored([...complete, ...keys(25, null)])],
-    allIds,
-    ["1"],
-  ],
-  ["a deletion that depleted nothing was reverted", [deleting(5), restored(complete)], allIds, ["1"]],
-])("offers the right snapshot if %s", async (_, later, serverIds, offered) => {
-  const { offeredIds } = await judgeInTurn([replay(complete), ...later], serverIds);
-  expect(await offeredIds()).toEqual(offered);
-});
-
-it.each<[string, State[], string[], string[]]>([
-  ["is on empty new servers", [empty], newIds, []],
-  ["was wiped and repaired", [replay([...few, ...keys(3, null)]), restored(few)], allIds, []],
-  ["was empty, and got an older file", [empty, restored(keys(3, 1))], newIds, ["0"]],
-  [
-    "was empty, and an application wrote one key",
-    [restored([], 2), replay([...few, ...keys(3, null), ...keys(1, 9)])],
-    allIds,
-    ["0"],
-  ],
-])(
-  "offers the right snapshot of a datacenter with three keys that %s",
-  async (_, later, serverIds, offered) => {
-    const { offeredIds } = await judgeInTurn([replay(few), ...later], serverIds);
-    expect(await offeredIds()).toEqual(offered);
-  },
-);
-
-it("the index of empty servers is no fork of the file that they got", async () => {
-  const outage = { ...dc1, since: daysAgo(5.5) };
-  const { store } = await judgeInTurn([replay(complete), empty, restored(night)], allIds, async (scene) => {
-    await scene.store.begin(outage, allIds);
-    await scene.store.end(outage, { offer: "behind", snapshotId: "0", forkIndex: 1 }, daysAgo(0));
-  });
-  expect(await store.list()).toMatchObject([{ snapshotId: "0", forkIndex: null }]);
-});

@@ -17,9 +17,15 @@ export type ProofDeps = OfferDeps & {
 };
 /** A later snapshot or a health check that contradicts a snapshot. */
 export type Sighting = Pick<TakenSnapshot, "raftIndex" | "serverIds" | "takenAt" | "durationMs"> & {
-  highestFork?: number;
+  highestFork?: number | undefined;
   /** It is a snapshot that has keys and isn't depleted. */
   hasData?: boolean;
+  /** The contradicted snapshot shows an accident. */
+  showsAccident?: true;
+  /** An earlier snapshot that contradicts it, too, such as that of empty servers. No later preflight has shown its writes. */
+  lostBy?: TakenSnapshot | undefined;
+  /** The snapshots of later accidents, which the same sighting may have contradicted. */
+  newerIds?: readonly string[];
 };
 
 const recurringWithinMs = 30 * dayMs;
@@ -27,7 +33,7 @@ const recurringWithinMs = 30 * dayMs;
 const recurringAfter = 2;
 
 export const possibleCauses =
-  "Possible causes are peers.json, deleted raft folders, a reverted virtual machine, or a restore from the command line.";
+  "Possible causes are peers.json, deleted raft folders, a reverted virtual machine, a restore from the command line, or a move to new servers with consul kv import.";
 
 export const proofText = ({ raftIndex, laterIndex }: Proof): string =>
   laterIndex < raftIndex
@@ -53,11 +59,31 @@ export async function isExplained(
     )
   )
     return true;
-  if (await store.hasRestoreBetween(dc, snapshot, new Date(later.takenAt.getTime() + later.durationMs)))
-    return true;
+  const until = later.lostBy?.takenAt ?? new Date(later.takenAt.getTime() + later.durationMs);
+  if (await store.hasRestoreBetween(dc, snapshot, until)) return true;
   // `rebuilt.ts` deals with new servers until they have data.
   if (later.hasData || later.serverIds.length === 0) return false;
   return (await store.formerAmong(later.serverIds, { ...dc, since: snapshot.takenAt })).length === 0;
+}
+
+/** The offers that one sighting leads to count as one time. */
+const recentTimes = (findings: readonly Outage[], seenMs: number): number =>
+  findings.filter(
+    ({ proof, endedSeenAt }) =>
+      proof?.followsOutage === false &&
+      proof.newestSnapshotId === undefined &&
+      seenMs - (endedSeenAt?.getTime() ?? 0) < recurringWithinMs,
+  ).length;
+
+/** A stale or uploaded snapshot from the outage has all writes of the contradicted one, and more. A good one can be a wreck. */
+async function snapshotToOffer(
+  { store }: OfferDeps,
+  snapshot: TakenSnapshot,
+  outage?: Outage,
+): Promise<string> {
+  if (!outage?.snapshotId || (await store.taken(outage, outage.snapshotId)) !== undefined) return snapshot.id;
+  const stale = await store.restorable(outage, outage.snapshotId);
+  return stale !== null && stale.raftIndex > snapshot.raftIndex ? stale.id : snapshot.id;
 }
 
 /** Stores that a datacenter went back behind a snapshot, with the offer and an audit entry. */
@@ -68,30 +94,36 @@ export async function saveProof(
   later: Sighting,
 ): Promise<void> {
   const { store, db, audit, clock } = deps;
+  const findings = await store.withFindings(dc);
+  const newer = findings.find(({ proof }) => proof !== null && later.newerIds?.includes(proof.snapshotId));
   const outages = (await store.between(dc, snapshot.takenAt, later.takenAt)).filter(
-    (outage) => outage.proof === null && !wentFurther(outage, later),
+    (outage) => newer === undefined && outage.proof === null && !wentFurther(outage, later),
   );
   const outage = outages.findLast(({ offer }) => offer !== null) ?? outages[0];
-  const wasRecentlyWithoutOutage = ({ proof, endedSeenAt }: Outage): boolean =>
-    proof?.followsOutage === false && clock.seenMs() - (endedSeenAt?.getTime() ?? 0) < recurringWithinMs;
-  const recent = (await store.withFindings(dc)).filter(wasRecentlyWithoutOutage);
+  const { followsOutage, isRecurring } = newer?.proof ?? {
+    followsOutage: outage !== undefined,
+    isRecurring: outage === undefined && recentTimes(findings, clock.seenMs()) >= recurringAfter,
+  };
   const proof: Proof = {
     snapshotId: snapshot.id,
     raftIndex: snapshot.raftIndex,
     foundAt: later.takenAt.toISOString(),
     laterIndex: later.raftIndex,
-    followsOutage: outage !== undefined,
-    isRecurring: outage === undefined && recent.length >= recurringAfter,
+    followsOutage,
+    isRecurring,
+    showsAccident: later.showsAccident,
+    newestSnapshotId: newer?.proof?.newestSnapshotId ?? newer?.snapshotId ?? undefined,
   };
-  // A stale snapshot from the outage has all writes of this one, and more.
-  const newest = outage?.snapshotId ? await store.restorable(outage, outage.snapshotId) : null;
-  const snapshotId = newest !== null && newest.raftIndex > snapshot.raftIndex ? newest.id : snapshot.id;
-  // If the servers were known to be behind, the proof is no news, and a dismissed offer stays dismissed.
-  const offer = outage?.offer === "behind" ? null : { snapshotId, endedSeenAt: new Date(clock.seenMs()) };
+  const snapshotId = await snapshotToOffer(deps, snapshot, outage);
+  // If the servers were known to be behind this snapshot, a dismissed offer stays dismissed.
+  const isKnown = outage?.offer === "behind" && outage.snapshotId === snapshotId;
+  const forkIndex = (outage ?? newer)?.forkIndex ?? null;
+  const offer = isKnown ? null : { snapshotId, forkIndex, endedSeenAt: new Date(clock.seenMs()) };
+  const key = outage ?? (await store.freeKey(newer ?? { ...dc, since: later.takenAt }));
   const target = await datacenterTarget(deps.clusters, dc);
   const subject = systemSubject({ action: "datacenter.went_back", by: "snapkeep", target });
   await db.transaction(async (tx) => {
-    await store.putProof(outage ?? { ...dc, since: later.takenAt }, proof, offer, tx);
+    await store.putProof(key, proof, offer, tx);
     await audit.write(
       subject,
       "ok",

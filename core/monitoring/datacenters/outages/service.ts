@@ -12,11 +12,12 @@ import { troubleOf } from "#core/platform/clusters/names.ts";
 import { type Quorum, survivorsOf } from "../quorum.ts";
 import { readQuorum } from "../read-quorum.ts";
 import type { Situation } from "../situation.ts";
-import { heldByOutages, offersOf } from "./offers.ts";
+import type { AccidentDeps } from "./accidents.ts";
+import { heldByOutages, offersOf, restoresFromOffers } from "./offers.ts";
 import { possibleCauses, proofText } from "./proofs.ts";
 import { isOpen, type Outage } from "./store.ts";
 import { createOutageTracker, type TrackerDeps } from "./tracker.ts";
-import { type HistoryDeps, judgeHistory } from "./went-back.ts";
+import { judgeHistory } from "./went-back.ts";
 
 export type Outages = ReturnType<typeof createOutages>;
 type Deps = {
@@ -24,7 +25,7 @@ type Deps = {
   clusters: Pick<ClusterService, "client">;
   log: Logger;
 } & TrackerDeps &
-  HistoryDeps;
+  AccidentDeps;
 type Health = Datacenter & Pick<DatacenterHealth, "raftIndex" | "recoveredAt" | "since" | "state">;
 
 /** An older list of servers isn't shown, because `peers.json` must not be filled from it. */
@@ -100,9 +101,11 @@ export function createOutages(deps: Deps) {
           ...snapshot,
           clusterId: outage.clusterId,
           datacenter: outage.datacenter,
+          newestSnapshotId: proof?.newestSnapshotId ?? snapshot.snapshotId,
           since: outage.since,
           isCertain: kind === "behind",
           isRecurring: proof?.isRecurring ?? false,
+          showsAccident: proof?.showsAccident ?? false,
           proofText: proof === undefined ? null : `${proofText(proof)} ${possibleCauses}`,
         });
     return offers;
@@ -112,14 +115,25 @@ export function createOutages(deps: Deps) {
     /** @param only without it, datacenters that are down add no queries, because a list shows no steps. */
     async read(
       only?: Datacenter,
-    ): Promise<(health: Health) => Promise<Pick<Situation, "isBackBelow" | "offer" | "outage" | "quorum">>> {
+    ): Promise<
+      (
+        health: Health,
+      ) => Promise<Pick<Situation, "isBackBelow" | "nextOffer" | "offer" | "outage" | "quorum">>
+    > {
       const byDatacenter = groupBy(await store.list(only), keyOf);
       return async (health) => {
         const outages = byDatacenter.get(keyOf(health)) ?? [];
-        const [offer] = await offersOf(deps, outages);
+        const [offer, ...others] = await offersOf(deps, outages);
+        const nextOffer = others.find(({ snapshotId }) => snapshotId !== offer?.snapshotId);
         const outage =
           only !== undefined || health.state === "ok" ? await detailsOf(health, outages) : undefined;
-        return { offer, outage, quorum: quorumOf(health), isBackBelow: tracker.isBackBelow(health) };
+        return {
+          offer,
+          nextOffer,
+          outage,
+          quorum: quorumOf(health),
+          isBackBelow: tracker.isBackBelow(health),
+        };
       };
     },
     /** Doesn't wait for the next round. Asks the servers if the datacenter has no leader. */
@@ -148,6 +162,12 @@ export function createOutages(deps: Deps) {
     /** The raft index from which a datacenter went on instead of continuing an offered snapshot, if that is known. */
     forkOf: async (dc: Datacenter, offeredId: string): Promise<number | null> =>
       (await store.list(dc)).findLast(({ snapshotId }) => snapshotId === offeredId)?.forkIndex ?? null,
+    /** Whether a snapshot that is or was offered shows an accident. */
+    showsAccident: async (dc: Datacenter, offeredId: string): Promise<boolean> =>
+      (await store.withFindings(dc)).some(
+        ({ snapshotId, proof }) => proof?.showsAccident && [snapshotId, proof.snapshotId].includes(offeredId),
+      ),
+    restoresFromOffers: (since: Date) => restoresFromOffers(deps, since),
     withFindings: store.withFindings,
     async dismiss(dc: Datacenter, snapshotId: string, tx: Tx): Promise<void> {
       if (!(await store.dismiss(dc, snapshotId, tx))) throw conflict("This snapshot is no longer offered.");

@@ -23,8 +23,12 @@ export function lostWritesRow(
     ...common,
     at: proof.foundAt,
     hasTime: false,
-    title: say("The datacenter went back in time"),
-    detail: sentences(proofText(proof), possibleCauses),
+    ...(proof.newestSnapshotId === undefined
+      ? {
+          title: say("The datacenter went back in time"),
+          detail: sentences(proofText(proof), possibleCauses),
+        }
+      : { title: say("The datacenter also went back behind an earlier snapshot"), detail: proofText(proof) }),
     ...(keptIds.has(snapshotId ?? "") && { snapshotId, focus: { view: "lost" } }),
   });
 }

@@ -1,65 +1,71 @@
-import { compareHistories } from "#core/engine/archive/changes/index.ts";
-import { type IndexDeps, isFull, openIndex } from "#core/inspect/changes/index.ts";
+import { isFull } from "#core/inspect/changes/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
+import { type AccidentDeps, findBeforeAccident, hasOwnWrites } from "./accidents.ts";
+import { compareSnapshots } from "./compare-snapshots.ts";
 import type { TakenSnapshot } from "./history-store.ts";
 import type { Sighting } from "./proofs.ts";
-import { findComplete, isRefilled, type WreckDeps } from "./wrecks.ts";
+import { findComplete, isRefilled } from "./wrecks.ts";
 
-export type HistoryDeps = IndexDeps & WreckDeps;
 type Prove = (dc: Datacenter, snapshot: TakenSnapshot, later: Sighting) => Promise<void>;
 
-/** @returns null if an index can't be read */
-async function compare(deps: IndexDeps, earlier: TakenSnapshot, later: TakenSnapshot) {
-  const [before, after] = [await openIndex(deps, earlier.id), await openIndex(deps, later.id)];
-  if (before === null || after === null) return null;
-  const { contradictions, highestFork } = await compareHistories(
-    { ...earlier, index: before },
-    { ...later, index: after },
-  );
-  return { wentBack: later.raftIndex < earlier.raftIndex || contradictions > 0, highestFork };
-}
-
 /**
- * Compares a new snapshot with the latest one that had ended before it began, and calls `prove` if the datacenter went
- * back between them.
+ * Compares a new snapshot with the latest one that had ended before it began, and calls `prove` for each snapshot whose
+ * writes the datacenter has lost by going back, newest first.
  *
- * A repair goes back on purpose. If a script wipes the datacenter at 02:00, and a user restores the file of 01:00 with
- * `consul`, the wreck of 02:01 has nothing that anyone misses. So the last complete snapshot takes its place.
+ * A repair goes back on purpose, and can lose the writes of several snapshots. A password is rotated at 01:00, a script
+ * deletes its folder at 02:00, the team revokes the script's token, and then restores the file of midnight with `consul`.
+ * Only the snapshot of the accident has the revocation, and only the complete one before it has the password.
  * @throws ContentsIndexError if an index is damaged
  */
 export async function judgeHistory(
-  deps: HistoryDeps,
+  deps: AccidentDeps,
   dc: Datacenter,
   snapshotId: string,
   prove: Prove,
 ): Promise<void> {
   const { store } = deps;
-  const later = await store.taken(dc, snapshotId);
-  const previous = later && (await store.endedBefore(dc, later.seenMs));
-  if (later === undefined || previous === undefined) return;
+  const taken = await store.taken(dc, snapshotId);
+  const previous = taken && (await store.endedBefore(dc, taken.seenMs));
+  if (taken === undefined || previous === undefined) return;
   const countsOf = async ({ id }: TakenSnapshot) => (await deps.countsOf(id)) ?? {};
-  const [before, now] = [await countsOf(previous), await countsOf(later)];
-  const direct = await compare(deps, previous, later);
+  const now = await countsOf(taken);
+  const direct = await compareSnapshots(deps, previous, taken);
   // Finding a wreck reads the counts of a month, which an ordinary snapshot doesn't need.
-  if (!direct?.wentBack && !isRefilled(before, now)) return;
+  if (!direct?.wentBack && !isRefilled(await countsOf(previous), now)) return;
 
-  const isWreck = (await findComplete(deps, dc, later)) !== null;
-  const sighting = { ...later, hasData: !isWreck && now.keys !== 0 };
-  // After a cleanup, both can be depleted, and the previous one still has writes that are worth offering.
-  const isAsDepleted = isWreck && before.keys !== 0 && !isRefilled(before, now);
-  const completeId = isAsDepleted ? null : await findComplete(deps, dc, previous);
-  if (completeId === null) {
-    if (direct?.wentBack) await prove(dc, previous, { ...sighting, highestFork: direct.highestFork });
-    return;
+  const isWreck = (await findComplete(deps, dc, taken)) !== null;
+  const later = { ...taken, isWreck, hasData: !isWreck && now.keys !== 0 };
+
+  /** @param newer the snapshots of the accidents after this snapshot, newest first */
+  async function judge(snapshot: TakenSnapshot, newer: readonly TakenSnapshot[]): Promise<void> {
+    const comparison = snapshot === previous ? direct : await compareSnapshots(deps, snapshot, later);
+    const sighting = { ...later, highestFork: comparison?.highestFork, newerIds: newer.map(({ id }) => id) };
+    const { keys } = await countsOf(snapshot);
+    const beforeId = await findBeforeAccident(deps, dc, snapshot, later);
+    if (beforeId === null) {
+      const isRepaired =
+        comparison !== null && newer.length > 0 && !isWreck && isFull(now.keys ?? 0, keys ?? 0);
+      if (comparison?.wentBack) await prove(dc, snapshot, sighting);
+      else if (isRepaired) await store.withdraw(dc, snapshot.id);
+      return;
+    }
+    // The leader's raft index can have led to an offer before any snapshot showed the repair.
+    await store.markAccident(dc, snapshot.id);
+    // The index of empty servers says nothing about the data that they got afterwards.
+    if (keys === 0) await store.forgetFork(dc, beforeId);
+    const before = await store.taken(dc, beforeId);
+    const next = newer.at(-1);
+    const until = (next ?? later).takenAt;
+    const isOffered =
+      comparison?.wentBack && before && (await hasOwnWrites(deps, dc, { before, snapshot, until }));
+    if (isOffered) {
+      const lostBy = next && (await compareSnapshots(deps, snapshot, next))?.wentBack ? next : undefined;
+      await prove(dc, snapshot, { ...sighting, showsAccident: true, lostBy });
+    }
+    // The complete snapshot is found by the wall clock, which may have been set back.
+    if (before && !newer.some(({ id }) => id === beforeId)) await judge(before, [...newer, snapshot]);
+    // This comes last, so that an open alert always has an offer.
+    if (!isOffered) await store.withdraw(dc, snapshot.id);
   }
-
-  await store.withdraw(dc, previous.id);
-  // The index of empty servers says nothing about the data that they got afterwards.
-  if (before.keys === 0) await store.forgetFork(dc, completeId);
-  const complete = await store.taken(dc, completeId);
-  const found = complete && (await compare(deps, complete, later));
-  if (!complete || !found) return;
-  if (found.wentBack) await prove(dc, complete, { ...sighting, highestFork: found.highestFork });
-  else if (!isWreck && isFull(now.keys ?? 0, (await countsOf(complete)).keys ?? 0))
-    await store.withdraw(dc, complete.id);
+  await judge(previous, []);
 }

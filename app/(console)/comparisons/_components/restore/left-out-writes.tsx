@@ -2,6 +2,7 @@ import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import strip from "#app/_ui/layout/cli-strip.module.css";
 import type { DifferenceList } from "#core/restore/differences/contract.ts";
 import { leftOutWritesWords } from "../../_lib/difference-words.ts";
+import { RecordsToCheck } from "./records-to-check.tsx";
 import css from "./restore.module.css";
 
 /** The lost writes that a plan can't repair. */
@@ -9,6 +10,7 @@ export function LeftOutWrites({ list }: { list: DifferenceList }) {
   const lines = leftOutWritesWords(list);
   return (
     <>
+      {list.accident && <RecordsToCheck {...list.accident} />}
       {list.returnedTokens !== undefined && (
         <div className={css.remark}>
           <p className={css.title}>Revoked ACL tokens may be back</p>
@@ -34,8 +36,9 @@ export function LeftOutWrites({ list }: { list: DifferenceList }) {
             <p key={line}>{line}</p>
           ))}
           <p className="t2">
-            Repeat them, or restore everything. A full restore discards all that was written since the
-            snapshot.
+            {list.accident
+              ? "Repeat them. A full restore of this snapshot would delete the records that are back."
+              : "Repeat them, or restore everything. A full restore discards all that was written since the snapshot."}
           </p>
         </div>
       )}

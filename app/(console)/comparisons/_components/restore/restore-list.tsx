@@ -62,6 +62,12 @@ function Choices({ comparison, target, focus, list }: Props & { list: Difference
     });
   return (
     <>
+      {list.accident && (
+        <p className={css.part}>
+          This snapshot lacks records that were deleted and are back now, so this list deletes nothing. It can
+          have hotfixes from that time, but also defaults that applications wrote.
+        </p>
+      )}
       {hint !== "" && <p className={css.part}>{hint}</p>}
       {sections.map((section) => (
         <GroupList

@@ -1,0 +1,57 @@
+// A snapshot shows an accident if it is a wreck, or if going back has returned records of a loss that it shows.
+import { hasReturnedRecords, type IndexDeps, type LossOutline } from "#core/inspect/changes/index.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
+import { compareSnapshots } from "./compare-snapshots.ts";
+import type { TakenSnapshot } from "./history-store.ts";
+import { newerStaleOf } from "./standing.ts";
+import { findComplete, isRefilled, type WreckDeps } from "./wrecks.ts";
+
+export type AccidentDeps = IndexDeps &
+  WreckDeps & {
+    /** The warning and critical losses that nobody has marked as intended, and that hadn't ended before this time. */
+    lossesSince: (at: Date, dc: Datacenter) => Promise<readonly LossOutline[]>;
+  };
+type LaterSnapshot = TakenSnapshot & { isWreck: boolean };
+
+/** @returns the ID of the snapshot from before the latest accident that this one shows. null: it shows none. */
+export async function findBeforeAccident(
+  deps: AccidentDeps,
+  dc: Datacenter,
+  snapshot: TakenSnapshot,
+  later: LaterSnapshot,
+): Promise<string | null> {
+  let latest: TakenSnapshot | undefined;
+  for (const loss of await deps.lossesSince(snapshot.takenAt, dc)) {
+    const before = await deps.store.taken(dc, loss.snapshotId ?? "");
+    if (before === undefined || before.seenMs >= snapshot.seenMs || before.seenMs <= (latest?.seenMs ?? 0))
+      continue;
+    if (await hasReturnedRecords(deps, loss, snapshot.id, later.id)) latest = before;
+  }
+  if (latest !== undefined) return latest.id;
+  const [counts, laterCounts] = [
+    (await deps.countsOf(snapshot.id)) ?? {},
+    (await deps.countsOf(later.id)) ?? {},
+  ];
+  // After a cleanup, both can be depleted, and the earlier one is then an ordinary snapshot.
+  const isAsDepleted = later.isWreck && counts.keys !== 0 && !isRefilled(counts, laterCounts);
+  return isAsDepleted ? null : findComplete(deps, dc, snapshot);
+}
+
+/**
+ * Whether people may have written something during an accident, such as a hotfix or a revocation. Empty new servers don't
+ * continue the earlier history, so they never count.
+ * @param until the time of the next snapshot that is judged
+ */
+export async function hasOwnWrites(
+  deps: AccidentDeps,
+  dc: Datacenter,
+  { before, snapshot, until }: { before: TakenSnapshot; snapshot: TakenSnapshot; until: Date },
+): Promise<boolean> {
+  const comparison = await compareSnapshots(deps, before, snapshot);
+  if (comparison === null) return snapshot.raftIndex > before.raftIndex;
+  if (comparison.wentBack) return false;
+  // A stale snapshot is offered in its place, and has later writes.
+  for (const outage of await deps.store.between(dc, snapshot.takenAt, until))
+    if (newerStaleOf(await deps.store.snapshotsOf(outage)) !== null) return true;
+  return comparison.hasWrites();
+}
