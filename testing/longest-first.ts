@@ -4,6 +4,7 @@ import { filesOfPart } from "./parts.mjs";
 /** From the summary of `npm test -- --all`. Vitest only knows the durations after a first run in the same clone. */
 const longest = [
   "core/runtime/never-lose",
+  "testing/incidents/incidents",
   "core/runtime/instances/two-instances",
   "core/monitoring/datacenters/outages/outage",
   "core/backup/self/destinations",

@@ -8,6 +8,7 @@ import {
   accessorOf,
   configEntries,
   firstKeys,
+  landmark,
   type Records,
   recordsIn,
   tokens,
@@ -71,6 +72,11 @@ export async function startStoryConsul() {
   }
 
   for (const name of [...firstKeys, ...tokens, ...configEntries]) await set(name, toValue(name, 0));
+  await call("PUT", "catalog/register", {
+    Node: landmark,
+    Address: "127.0.0.1",
+    NodeMeta: { note: toValue(landmark, 0) },
+  });
   await saveDisk("first");
   return {
     server,

@@ -4,6 +4,11 @@ export const limits = {
   thirdTime: ["alerts", "It is a notice if this is at least the third time in 30 days"],
   restoredDuringOffer: ["datacenters", "during an offer then appears under *Written again*"],
   deletedDuringAccident: ["datacenters", "deleted on purpose during an accident"],
+  deletedBeforeAccident: ["datacenters", "or since the last snapshot before it"],
+  revokedAfterSnapshot: ["restores", "**ACL tokens deleted after the snapshot** are valid again"],
+  writtenAfterGoingBack: ["datacenters", "isn't offered if the datacenter had already gone back"],
+  ignoredOffer: ["datacenters", "when you dismiss it, or after three days"],
+  ignoredWarning: ["changes", "The status reports the loss for three days"],
 } as const;
 
 export type Limit = keyof typeof limits;

@@ -1,4 +1,4 @@
-import type { Records } from "./records.ts";
+import { landmark, type Records } from "./records.ts";
 
 type Write = {
   /** undefined deletes the record. */
@@ -16,12 +16,18 @@ export type Damage = Pick<Write, "snapshotIds"> & {
 export class Model {
   readonly snapshots = new Map<string, Records>();
   accidents = 0;
-  readonly #idsWithDeletion = new Set<string>();
+  readonly #damageOfSnapshots = new Map<string, Set<Damage["kind"]>>();
   readonly #writes = new Map<string, Write[]>();
 
   intend(name: string, value: string | undefined): void {
     const write = { value, accidentsBefore: this.accidents, snapshotIds: [] };
     this.#writes.set(name, [...(this.#writes.get(name) ?? []), write]);
+  }
+
+  /** The user has agreed to discard the writes that are newer than these records, so only later snapshots count for them. */
+  discard(name: string, records: Records): void {
+    for (const write of this.#writes.get(name)?.slice(this.#versionIn(records, name) + 1) ?? [])
+      write.snapshotIds = [];
   }
 
   /** A snapshot only shows that a deletion was meant if no accident came in between. */
@@ -31,11 +37,19 @@ export class Model {
       for (const { value, accidentsBefore, snapshotIds } of writes)
         if (value === records.get(name) && (value !== undefined || accidentsBefore === this.accidents))
           snapshotIds.push(id);
-    if (this.damageIn(records).some(({ kind }) => kind === "missing")) this.#idsWithDeletion.add(id);
+    this.#damageOfSnapshots.set(id, new Set(this.damageIn(records).map(({ kind }) => kind)));
   }
 
   /** Whether the snapshot lacks records that an accident has deleted. */
-  showsDeletion = (snapshotId: string): boolean => this.#idsWithDeletion.has(snapshotId);
+  showsDeletion = (snapshotId: string): boolean => this.#shows(snapshotId, "missing");
+  /** Whether the snapshot has older data than an earlier one, or is from servers that started empty. */
+  showsGoingBack = (snapshotId: string): boolean =>
+    this.#shows(snapshotId, "outdated") ||
+    this.#shows(snapshotId, "revived") ||
+    !this.snapshots.get(snapshotId)?.has(landmark);
+  /** Whether a snapshot has the write that these records have. */
+  isSaved = (name: string, records: Records): boolean =>
+    (this.#writes.get(name)?.[this.#versionIn(records, name)]?.snapshotIds.length ?? 0) > 0;
   writeCount = (): number => [...this.#writes.values()].flat().length;
   names = (): string[] => [...this.#writes.keys()];
   lastWrite = (name: string): Write | undefined => this.#writes.get(name)?.at(-1);
@@ -54,6 +68,10 @@ export class Model {
       if (value === undefined) return [{ name, snapshotIds, kind: "revived" }];
       return [{ name, snapshotIds, kind: version < 0 ? "default" : "outdated" }];
     });
+  }
+
+  #shows(snapshotId: string, kind: Damage["kind"]): boolean {
+    return this.#damageOfSnapshots.get(snapshotId)?.has(kind) ?? false;
   }
 
   /** -1: nobody has meant this value. */

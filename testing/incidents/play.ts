@@ -18,7 +18,8 @@ async function playEvent(scene: Scene, event: StoryEvent): Promise<void> {
   scene.log(toText([event]));
   if (isVisit(name)) return void (await happen());
   if (canHarm(name)) scene.model.accidents += 1;
-  const changed = await scene.change(name, happen);
+  const before = scene.live;
+  const changed = (await scene.change(name, happen)).filter((record) => scene.model.isSaved(record, before));
   // Users know of their own undo.
   if (canHarm(name) && name !== "undo") scene.untold.set(name, changed);
   if (!isHasty && !isOrdinary(name)) await passMinutes(scene);
@@ -33,7 +34,8 @@ async function playEnd(scene: Scene): Promise<void> {
   await passToRun(scene);
   await followMainButton(scene);
   if (scene.damage().length < damagedCount) scene.limits.add("untilNextSnapshot");
-  for (const damage of scene.damage()) reportDamage(scene, "The status is green", damage);
+  for (const damage of scene.damage())
+    reportDamage(scene, "The status is green", damage, scene.excuses.get(damage.name));
 }
 
 export async function playStory(consul: StoryConsul, story: readonly StoryEvent[]): Promise<Ending> {

@@ -15,6 +15,9 @@ export const firstKeys = Object.entries(folderSizes).flatMap(([folder, size]) =>
 export const tokens = numbered("token-", 4);
 export const configEntries = numbered("entry-", 3);
 
+/** A node that no event deletes. Only the snapshots of servers that started empty lack it. */
+export const landmark = "landmark";
+
 export const typeOf = (name: string): "token" | "config entry" | "key" =>
   tokens.includes(name) ? "token" : configEntries.includes(name) ? "config entry" : "key";
 export const accessorOf = (token: string): string =>

@@ -3,12 +3,12 @@ import { withoutTokens } from "#app/_client/without-tokens.ts";
 import { preflightNames } from "#core/restore/full/contract.ts";
 import type { Selection } from "#core/restore/partial/contract.ts";
 import { waitFor } from "../wait-for.ts";
-import { accessorOf, tokens, typeOf } from "./records.ts";
+import { accessorOf, nameIn, type Records, tokens, typeOf } from "./records.ts";
 import { dc1, type Scene } from "./scene.ts";
 
 const reason = "an accident";
 
-export const untilEnded = <Job extends { state: string }>(read: () => Promise<Job>): Promise<Job> =>
+const untilEnded = <Job extends { state: string }>(read: () => Promise<Job>): Promise<Job> =>
   waitFor("the end of a job", () => read().then((job) => (/ing$|interrupted/.test(job.state) ? null : job)));
 const readPlan = ({ snapkeep }: Scene, id: string) =>
   untilEnded(() => snapkeep.execute("recoveries.get", { id }));
@@ -29,19 +29,24 @@ async function press(
   const shown = JSON.stringify(warnings);
   const changed = await scene.change(button, () => work().then(scene.readSnapshots));
   for (const name of changed.filter((record) => model.isNewer(record, before, scene.live))) {
-    const isUnseenDeletion =
-      !before.has(name) && model.lastWrite(name)?.snapshotIds.every(model.showsDeletion);
-    if (new RegExp(`${name}\\b`).test(shown))
+    if (!new RegExp(`${name}\\b`).test(shown)) judgeRevert(scene, button, name, before);
+    else {
+      model.discard(name, scene.live);
       await scene.change("a repeated write", () => scene.consul.set(name, before.get(name)));
-    else if (isUnseenDeletion && typeOf(name) === "key") scene.limits.add("deletedDuringAccident");
-    else
-      scene.faults.add(
-        `Without a warning, ${button} ${before.has(name) ? "reverts" : "revives"} a ${typeOf(name)}`,
-      );
+    }
   }
 }
 
-export async function applyPlan(scene: Scene, button: string, id: string): Promise<void> {
+function judgeRevert({ model, limits, faults }: Scene, button: string, name: string, before: Records): void {
+  const { snapshotIds = [] } = model.lastWrite(name) ?? {};
+  if (before.has(name)) faults.add(`Without a warning, ${button} reverts a ${typeOf(name)}`);
+  else if (typeOf(name) === "token" && button === "a full restore") limits.add("revokedAfterSnapshot");
+  else if (typeOf(name) === "key" && snapshotIds.every(model.showsDeletion))
+    limits.add(snapshotIds.length === 0 ? "deletedBeforeAccident" : "deletedDuringAccident");
+  else faults.add(`Without a warning, ${button} revives a ${typeOf(name)}`);
+}
+
+async function applyPlan(scene: Scene, button: string, id: string): Promise<void> {
   const { canApply, warnings, counts, notes } = await readPlan(scene, id);
   const texts = [...warnings.map(({ title }) => title), ...notes].join(" ");
   scene.log(`    plan: ${counts.create} new, ${counts.update} changed, ${counts.delete} deleted. ${texts}`);
@@ -52,7 +57,25 @@ export async function applyPlan(scene: Scene, button: string, id: string): Promi
   scene.undos = [() => run("undo")];
 }
 
-/** If the plan warns of tokens that were revoked, the user leaves them out. */
+/** "Compare with now", and its list of differences. */
+export async function openDifferences(scene: Scene, snapshotId: string, view?: "lost") {
+  const { model, snapkeep } = scene;
+  const { id } = await snapkeep.execute("comparisons.start", { a: { snapshotId }, b: dc1 });
+  await untilEnded(() => snapkeep.execute("comparisons.get", { id }));
+  return {
+    ...(await snapkeep.execute("comparisons.restorable", { id, view })),
+    helps: (item: { label: string }): boolean =>
+      model.isNewer(nameIn(item), model.snapshots.get(snapshotId) ?? scene.live, scene.live),
+    async restore(button: string, selected: readonly { id: number }[]): Promise<void> {
+      if (selected.length === 0) return;
+      const items = selected.map((item) => item.id);
+      const plan = await snapkeep.execute("recoveries.planDifferences", { ...dc1, id, view, items });
+      await applyPlan(scene, button, plan.id);
+    },
+  };
+}
+
+/** If the plan warns of tokens that were revoked, the user leaves them out. If it advises a comparison, she makes one. */
 export async function restoreLoss(scene: Scene, snapshotId: string, selections: Selection[]): Promise<void> {
   const plan = (chosen: Selection[]) =>
     scene.snapkeep.execute("recoveries.plan", { ...dc1, snapshotId, selections: chosen });
@@ -63,6 +86,15 @@ export async function restoreLoss(scene: Scene, snapshotId: string, selections: 
     .filter((accessorId) => JSON.stringify(first.warnings).includes(accessorId));
   const { id } = revokedIds.length === 0 ? first : await plan(withoutTokens(selections, revokedIds));
   await applyPlan(scene, "a partial restore", id);
+  if (!first.notes.some((note) => note.includes("Compare with now"))) return;
+  const { undos } = scene;
+  const { groups, helps, restore } = await openDifferences(scene, snapshotId);
+  await restore(
+    "a partial restore",
+    groups.flatMap(({ items }) => items.filter(helps)),
+  );
+  // Undoing values that she has compared would be her own decision.
+  scene.undos = undos;
 }
 
 export async function restoreEverything(scene: Scene, snapshotId: string): Promise<void> {

@@ -48,18 +48,20 @@ export async function openScene(consul: StoryConsul) {
     channel: await startWebhookReceiver(),
     live: await consul.read(),
     /** The files of the team's own nightly job. */
-    nightFiles: new Array<Buffer>(),
+    nightFiles: [] as Buffer[],
     /** The event or button that last changed each record. */
     lastWriters: new Map<string, string>(),
     /** The records of each accident that no channel has heard of yet. */
     untold: new Map<string, readonly string[]>(),
     /** The records that a limit has kept the user from repairing. */
     excuses: new Map<string, Limit>(),
+    /** For how many days each damaged record has waited for the user. */
+    ignoredDays: new Map<string, number>(),
     /** At most one: the undo of the user's last restore. */
-    undos: new Array<() => Promise<unknown>>(),
+    undos: [] as (() => Promise<unknown>)[],
     faults: new Set<string>(),
     limits: new Set<Limit>(),
-    trace: new Array<string>(),
+    trace: [] as string[],
 
     log(text: string): void {
       scene.trace.push(`${new Date(clock.nowMs()).toISOString().slice(8, 16)} ${text}`);
@@ -72,9 +74,11 @@ export async function openScene(consul: StoryConsul) {
       await work();
       scene.live = await consul.read();
       const names = model.names().filter((name) => before.get(name) !== scene.live.get(name));
-      for (const name of names) {
-        scene.lastWriters.set(name, writer);
+      for (const name of names) scene.lastWriters.set(name, writer);
+      const damaged = new Set(scene.damage().map(({ name }) => name));
+      for (const name of names.filter((record) => !damaged.has(record))) {
         scene.excuses.delete(name);
+        scene.ignoredDays.delete(name);
       }
       return names;
     },

@@ -4,8 +4,8 @@ import { usualRules } from "#core/backup/retention/names.ts";
 import { hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { clusterId } from "../runtime.ts";
 import { waitFor } from "../wait-for.ts";
-import { reportDamage } from "./report-damage.ts";
 import { firstKeys, typeOf } from "./records.ts";
+import { limitFor, reportDamage } from "./report-damage.ts";
 import { dc1, type Scene } from "./scene.ts";
 
 /** A day skips most of its hourly runs, so retention keeps that many fewer snapshots. */
@@ -56,7 +56,7 @@ function readChannel({ channel, model, untold, faults, log }: Scene): void {
 /** The manual promises an alert within minutes for ten old keys or a config entry, and for old values after a snapshot. */
 async function checkTold(scene: Scene, hasSnapshot: boolean): Promise<void> {
   for (const [accident, names] of scene.untold) {
-    const damage = scene.damage().filter(({ name }) => names.includes(name));
+    const damage = scene.damage().filter((record) => names.includes(record.name) && !limitFor(scene, record));
     const missing = damage.filter(({ kind }) => kind === "missing");
     const isLoss =
       missing.filter(({ name }) => firstKeys.includes(name)).length >= 10 ||
@@ -93,5 +93,13 @@ export async function passDays(scene: Scene, days: number): Promise<void> {
     for (const damage of scene.damage())
       if (!damage.snapshotIds.some((id) => existsSync(archivePath(id))))
         reportDamage(scene, "Retention has deleted the last snapshot that could repair it", damage);
+  }
+  // A critical loss doesn't expire.
+  const isCritical = scene.live.size < firstKeys.length / 2;
+  for (const { name, kind } of scene.damage()) {
+    const ignoredDays = (scene.ignoredDays.get(name) ?? 0) + days;
+    scene.ignoredDays.set(name, ignoredDays);
+    if (ignoredDays >= 3 && !(isCritical && kind === "missing"))
+      scene.excuses.set(name, kind === "missing" ? "ignoredWarning" : "ignoredOffer");
   }
 }

@@ -1,7 +1,7 @@
 import { minuteMs } from "#core/kernel/durations.ts";
 import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts";
 import { nameIn } from "./records.ts";
-import { applyPlan, restoreEverything, restoreLoss, untilEnded } from "./restores.ts";
+import { openDifferences, restoreEverything, restoreLoss } from "./restores.ts";
 import { dc1, type Scene } from "./scene.ts";
 import { pass, passToRun } from "./time.ts";
 
@@ -9,14 +9,15 @@ const stepsMax = 10;
 
 /** The manual's steps: keep what is preselected, add what is really lost, leave "Written again" alone, and dismiss. */
 async function reviewLostWrites(scene: Scene, snapshotId: string): Promise<void> {
-  const { model } = scene;
-  const { execute } = scene.snapkeep;
-  const { id } = await execute("comparisons.start", { a: { snapshotId }, b: dc1 });
-  await untilEnded(() => execute("comparisons.get", { id }));
-  const { groups, returnedTokens = [] } = await execute("comparisons.restorable", { id, view: "lost" });
-  const offered = model.snapshots.get(snapshotId) ?? scene.live;
+  const {
+    groups,
+    returnedTokens = [],
+    accident,
+    helps,
+    restore,
+  } = await openDifferences(scene, snapshotId, "lost");
   const selected = groups.flatMap(({ action, fate, title, isPreselected, items }) => {
-    const lost = items.filter((item) => model.isNewer(nameIn(item), offered, scene.live));
+    const lost = items.filter(helps);
     scene.log(
       `    list: ${action} ${items.length} in ${title} (${fate}), of which ${lost.length} would help`,
     );
@@ -27,14 +28,12 @@ async function reviewLostWrites(scene: Scene, snapshotId: string): Promise<void>
       if (scene.lastWriters.get(name) === "a partial restore") scene.excuses.set(name, "restoredDuringOffer");
     return [];
   });
-  if (selected.length > 0) {
-    const items = selected.map((item) => item.id);
-    const plan = await execute("recoveries.planDifferences", { ...dc1, id, view: "lost", items });
-    await applyPlan(scene, "a review", plan.id);
-  }
-  for (const token of returnedTokens.map(nameIn).filter(model.isDeleted))
+  await restore("a review", selected);
+  for (const token of [...returnedTokens, ...(accident?.tokens ?? [])]
+    .map(nameIn)
+    .filter(scene.model.isDeleted))
     await scene.change("a review", () => scene.consul.set(token, undefined));
-  await execute("datacenters.dismissOffer", { ...dc1, snapshotId });
+  await scene.snapkeep.execute("datacenters.dismissOffer", { ...dc1, snapshotId });
   // An undo after the dismissal would be the user's own decision.
   scene.undos = [];
 }
@@ -61,6 +60,7 @@ function pressMainButton(scene: Scene, [main, ...others]: DatacenterAction[]): P
 
 /** The user opens the datacenter's page, and follows its main button until the status is green. */
 export async function followMainButton(scene: Scene): Promise<void> {
+  scene.ignoredDays.clear();
   for (let step = 0; step < stepsMax; step += 1) {
     const { verdict, now } = await scene.snapkeep.execute("datacenters.check", dc1);
     const { kind, headline, sentence, actions } = verdict;

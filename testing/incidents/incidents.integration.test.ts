@@ -1,0 +1,28 @@
+// The shortest story of each fault that was fixed. `npm run soak -- incidents` looks for new ones.
+import { afterAll, expect, it } from "vitest";
+import { startStoryConsul } from "./consul.ts";
+import type { Limit } from "./limits.ts";
+import { playStory } from "./play.ts";
+import { parseStory } from "./story.ts";
+
+const consul = await startStoryConsul();
+afterAll(consul.stop);
+
+it.each<[string, string, Limit[]]>([
+  ["a repair with the night's file doesn't hide a rotated password", "drop fixByFile:7", []],
+  ["a repair after a wipe doesn't hide a revocation", "wipe revoke hour fixByFile", []],
+  ["a hotfix outlasts the review of both offers", "drop! hotfix fixByFile:7", []],
+  ["an outage doesn't put the wreck in the place of the complete snapshot", "wipe outage fixByFile:7", []],
+  [
+    "a restore onto new servers doesn't hide a revocation",
+    "wipe revoke hour rebuild",
+    ["revokedAfterSnapshot"],
+  ],
+  ["a proof reaches the channel while the outage's alert is open", "rebuild fixByFile:7", []],
+  ["the next loss doesn't bring the old values back", "oldFile hour follow drop", []],
+  ["retention keeps the snapshot of an offer that has expired", "oldFile day:9", ["ignoredOffer"]],
+  ["the main button takes the snapshot that an alert waits for", "rebuild! fixByFile", []],
+])("%s: %s", async (_, story, limits) => {
+  const { trace, ...ending } = await playStory(consul, parseStory(story));
+  expect(ending, trace).toEqual({ faults: [], limits });
+});
