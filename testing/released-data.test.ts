@@ -17,6 +17,7 @@ import { chosenAlerts } from "#core/monitoring/alerts/pending-messages.ts";
 import { latestMessagesOf } from "#core/monitoring/alerts/receipts.ts";
 import { storedSilences } from "#core/monitoring/alerts/silence.ts";
 import { storedAction } from "#core/monitoring/alerts/to-message.ts";
+import { proof } from "#core/monitoring/datacenters/contract.ts";
 import { parseGrants } from "#core/platform/access/grants.ts";
 import { parseTexts } from "#core/platform/clusters/view.ts";
 import { storedLines } from "#core/restore/full/preflight/line.ts";
@@ -114,6 +115,7 @@ it.each<[string, (text: string) => unknown]>([
   ["Loss.countsJson", storedCounts.read],
   ["Loss.missingJson", (text) => JSON.parse(toMissingJson(storedMissing.read(text)))],
   ["LossReport.checkJson", storedCheck.read],
+  ["Outage.proofJson", (text) => proof.parse(JSON.parse(text))],
   ["RestorePreflight.linesJson", (linesJson) => storedLines({ linesJson })],
   ["Restore.acceptedJson", (acceptedJson) => acceptedOf({ acceptedJson })],
   ["Recovery.selectionJson", (selectionJson) => parseSelections({ selectionJson })],

@@ -22,6 +22,7 @@ it.each([
   ["4f6e1b4", 8, rotatedKey],
   ["4ff0517", 8, rotatedKey],
   ["ea169f9", 8, rotatedKey],
+  ["8831639", 8, firstKey],
 ])("the data folder of the release %s is rotated, and still verifies", async (release, secrets, oldKey) => {
   const folder = makeTempFolder("snapkeep-released-");
   onTestFinished(() => removeTempFolder(folder));
