@@ -11,6 +11,8 @@ const quiet = [
 ];
 // A page lives for a second or two. Optimizing its scripts costs more than it saves in that time.
 const frugal = ["--js-flags=--no-opt --no-maglev --single-threaded-gc"];
+// The headless shell moves each letter to a whole pixel, which spaces words unevenly in the manual's pictures.
+const evenText = process.env.SCREENSHOTS === undefined ? [] : ["--font-render-hinting=none"];
 const isRoot = process.getuid?.() === 0;
 const chromium = process.env.CHROMIUM_BIN;
 const longest = "{datacenter,destinations,in-trouble,installed,pages,screens,tasks}.spec.ts";
@@ -36,7 +38,7 @@ export default defineConfig({
       ...(chromium === undefined ? {} : { executablePath: chromium }),
       // Chromium's sandbox doesn't work as root.
       chromiumSandbox: !isRoot,
-      args: [...quiet, ...frugal, ...(isRoot ? ["--no-sandbox"] : [])],
+      args: [...quiet, ...frugal, ...evenText, ...(isRoot ? ["--no-sandbox"] : [])],
     },
     // Pages show times in the browser's zone, which would otherwise be the developer's.
     timezoneId: "UTC",

@@ -6,7 +6,7 @@ import { seedKeys } from "#testing/consul/consul-seed.ts";
 import { startConsulCluster } from "#testing/consul-cluster.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { applyPlan, ended, openTake, send } from "./support/acts.ts";
-import { dc1Page, partsOf } from "./support/datacenter-page.ts";
+import { cardOf, dc1Page, partsOf } from "./support/datacenter-page.ts";
 import { commandOf, type Demo, startDemo, tryItOf } from "./support/demo.ts";
 import { expect, test } from "./support/fixtures.ts";
 import { admin, startSnapkeep } from "./support/snapkeep.ts";
@@ -104,6 +104,10 @@ test("the guides lead from the setup to a restored key", async ({ browser }) => 
 async function restoreFolder(page: Page, demo: Demo): Promise<void> {
   const { headline, picked, timeline, verdict } = partsOf(page);
   await demo.signIn(page, "on-call");
+  await expect(cardOf(page, "dc1").getByRole("button", { name: "Restore 30 keys…" })).toBeEnabled();
+  for (const label of ["dc1", "dc2"])
+    await expect(cardOf(page, label).getByRole("definition")).toHaveCount(3);
+  await shoot(page, "overview");
   await page.goto(dc1Page);
   await expect(headline).toContainText("lost payments/routes/");
   await expect(picked.getByRole("checkbox", { name: /payments/ }).first()).toBeChecked();
@@ -113,6 +117,14 @@ async function restoreFolder(page: Page, demo: Demo): Promise<void> {
   await page.getByLabel("Reason").fill("INC-215: deploy 413 deleted the routes");
   await press(page, "Restore 30 keys in dc1");
   await expect(page.getByRole("heading", { name: "30 keys restored in dc1" })).toBeVisible();
+}
+
+async function showEarlierValue(page: Page): Promise<void> {
+  await page.goto(`${dc1Page}?key=checkout/config.yaml`);
+  await page.getByRole("listbox", { name: "Versions" }).getByRole("option").nth(1).click();
+  await expect(page.getByRole("region", { name: "Selected version" }).locator("mark").first()).toBeVisible();
+  await expect(page.getByRole("button", { name: "Restore this version…" })).toBeEnabled();
+  await shoot(page, "key-history");
 }
 
 async function takeWithoutLeader(page: Page, demo: Demo, commands: { pause: string; resume: string }) {
@@ -145,6 +157,7 @@ test("a small laptop shows twelve snapshots in one line each, a deleted folder, 
     await expect(page.getByText(/^Hash chain verified up to entry [\d,]+$/)).toBeVisible();
     await expect(rows.filter({ hasText: /restored .*payments/ }).first()).toContainText("on-call");
     await shoot(page, "audit");
+    await showEarlierValue(page);
 
     await takeWithoutLeader(page, demo, { pause, resume });
     await page.setViewportSize({ width: 1280, height: 720 });
@@ -163,6 +176,7 @@ test("a small laptop shows twelve snapshots in one line each, a deleted folder, 
     await page.setViewportSize(tall);
     await page.goto("/snapshots?chart=size");
     await expect(page.getByRole("slider").first()).toBeVisible();
+    await expect(page.getByRole("button", { name: "Show the values as a table" })).toBeEnabled();
     await shoot(page, "history", { x: 0, y: 0, ...tall });
   } finally {
     await page.close();

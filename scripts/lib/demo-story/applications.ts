@@ -48,8 +48,25 @@ function buildsOf(datacenter: string, hour: number): [string, string][] {
   });
 }
 
+/** The team tunes this file every day, so that its key has a history. */
+const checkoutConfigOn = (day: number): string => `release: 4.${6 + day}.0
+replicas: ${day < 3 ? 4 : 6}
+gateway:
+  url: https://gateway.example.com/v2
+  timeout_ms: ${2_500 - 250 * day}
+  retries: 3
+features:
+  saved_cards: true
+  express_checkout: ${day >= 5}
+`;
+
 /** Writes what has happened in some hours of the week, so a datacenter grows alike with any number of snapshots. */
 export function work(consul: ConsulTarget, datacenter: string, hours: readonly number[]): Promise<void> {
   const builds = hours.flatMap((hour) => buildsOf(datacenter, hour));
-  return write(consul, [...builds, ["jobs/reports/last-run", String(hours.at(-1))]]);
+  const hour = hours.at(-1) ?? 0;
+  return write(consul, [
+    ...builds,
+    ["jobs/reports/last-run", String(hour)],
+    ["checkout/config.yaml", checkoutConfigOn(Math.floor(hour / 24))],
+  ]);
 }
