@@ -1,6 +1,6 @@
 // npm run bench: measures the figures of the manual on this host. CONTRIBUTING.md says which part feeds which page.
 // --only a,b         of accidents, accidents-tenfold, usual, tenfold, gigabyte, crowd, memory, keys, search, audit,
-//                    take-over, losses, live, pages, fleet (all)
+//                    take-over, losses, live, load, pages, fleet (all)
 // --runs N           rounds per figure (5, but 1 at ten times the size and for gigabyte)
 // --databases a,b    for the fleet: sqlite, postgresql (both)
 // --days N           for the fleet: the length of its history (365)
@@ -20,6 +20,7 @@ import { measureCrowd } from "./bench/crowd-figures.mjs";
 import { measureFleet } from "./bench/fleet/figures.mjs";
 import { measurePages } from "./bench/fleet/page-figures.mjs";
 import { measureLive } from "./bench/live-figures.mjs";
+import { measureLoad } from "./bench/load-figures.mjs";
 import { measureLosses } from "./bench/loss-figures.mjs";
 import { measureManyKeys, measureMemory, toMemoryFigures } from "./bench/memory.mjs";
 import { measureRestores } from "./bench/restore-figures.mjs";
@@ -52,6 +53,7 @@ const names = [
   "take-over",
   "losses",
   "live",
+  "load",
   "pages",
   "fleet",
 ];
@@ -75,6 +77,8 @@ const sizes = {
     keys: { usual: 30_000, tenfold: 300_000, gigabyte: 2_100, small: 200, large: 4_200 },
     auditEntries: 1_000_000,
     liveKeys: [10_000, 100_000, 1_000_000],
+    // An idle Consul collects its garbage every two minutes.
+    loadMinutes: 4,
     fleetDays: 365,
     diskBytes: 24e9,
   },
@@ -82,6 +86,7 @@ const sizes = {
     keys: { usual: 3_000, tenfold: 30_000, gigabyte: 200, small: 60, large: 400 },
     auditEntries: 50_000,
     liveKeys: [10_000, 100_000],
+    loadMinutes: 0.5,
     fleetDays: 36,
     diskBytes: 4e9,
   },
@@ -184,6 +189,7 @@ function createParts({ runs: chosenRuns, size, fleet }, sandbox, consulBinary) {
     "take-over": async () => measureTakeOver({ runs, folder, environment, programs: await findPostgresql() }),
     losses: measureLosses,
     live: () => measureLive({ runs, sizes: size.liveKeys, environment }),
+    load: () => measureLoad({ keys: size.keys.usual, minutes: size.loadMinutes, environment }),
     pages: (step) => measurePages({ folder, environment: fleetEnvironment }, step),
     async fleet(step) {
       const programs = fleet.databases.includes("postgresql") ? await findPostgresql() : null;

@@ -1,11 +1,12 @@
 // Measures the CPU time of a live check in Consul and in this process, which runs Snapkeep. Needs Linux.
 // Arguments: the number of rounds, then the numbers of keys, lowest first. Prints all times in ms.
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { inParallel } from "#testing/consul/consul-seed.ts";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
 import { deleteTree } from "#testing/fixtures/partial-restore-fixture.ts";
 import { startRuntime } from "#testing/runtime.ts";
+import { cpuMsOf } from "./cpu-time.ts";
 
 const [runs = 5, ...sizes] = process.argv.slice(2).map(Number);
 const consul = await startConsulServer({ dev: true, acl: true });
@@ -24,15 +25,6 @@ async function fill(from: number, to: number): Promise<void> {
   });
 }
 
-/** The scheduler counts nanoseconds for each thread. The process's own counter has steps of 10 ms. */
-function consulCpuMs(): number {
-  const tasks = `/proc/${consul.server.pid()}/task`;
-  const times = readdirSync(tasks).map((id) =>
-    Number.parseInt(readFileSync(`${tasks}/${id}/schedstat`, "utf8"), 10),
-  );
-  return times.reduce((sum, ns) => sum + ns / 1e6, 0);
-}
-
 const memoryKb = (name: string): number =>
   Number(new RegExp(`${name}:\\s*(\\d+)`).exec(readFileSync("/proc/self/status", "utf8"))?.[1]);
 
@@ -44,12 +36,12 @@ async function measure(prepare: (run: number) => Promise<unknown>) {
   const beforeKb = memoryKb("VmRSS");
   for (let run = 0; run < runs; run += 1) {
     await prepare(run);
-    const [consulMs, own, startedMs] = [consulCpuMs(), process.cpuUsage(), performance.now()];
+    const [consulMs, own, startedMs] = [cpuMsOf(consul), process.cpuUsage(), performance.now()];
     await snapkeep.runtime.checkLive();
     const { user, system } = process.cpuUsage(own);
     found.wallMs = Math.min(found.wallMs, performance.now() - startedMs);
     found.snapkeepMs += (user + system) / 1_000 / runs;
-    found.consulMs += (consulCpuMs() - consulMs) / runs;
+    found.consulMs += (cpuMsOf(consul) - consulMs) / runs;
   }
   return { ...found, grownMb: (memoryKb("VmHWM") - beforeKb) / 1_000 };
 }
