@@ -6,9 +6,10 @@ export const limits = {
   deletedDuringAccident: ["datacenters", "deleted on purpose during an accident"],
   deletedBeforeAccident: ["datacenters", "or since the last snapshot before it"],
   revokedAfterSnapshot: ["restores", "**ACL tokens deleted after the snapshot** are valid again"],
-  writtenAfterGoingBack: ["datacenters", "isn't offered if the datacenter had already gone back"],
+  writtenAfterGoingBack: ["datacenters", "may not be offered if the datacenter had already gone back"],
   ignoredOffer: ["datacenters", "when you dismiss it, or after three days"],
   ignoredWarning: ["changes", "The status reports the loss for three days"],
+  fewKeysLeft: ["changes", "If only a few records are still missing, the loss becomes less severe"],
 } as const;
 
 export type Limit = keyof typeof limits;

@@ -1,6 +1,6 @@
 import { minuteMs } from "#core/kernel/durations.ts";
 import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts";
-import { nameIn } from "./records.ts";
+import { firstKeys, nameIn, typeOf } from "./records.ts";
 import { openDifferences, restoreEverything, restoreLoss } from "./restores.ts";
 import { dc1, type Scene } from "./scene.ts";
 import { pass, passToRun } from "./time.ts";
@@ -58,6 +58,16 @@ function pressMainButton(scene: Scene, [main, ...others]: DatacenterAction[]): P
   return isReview ? reviewLostWrites(scene, snapshotId) : restoreEverything(scene, snapshotId);
 }
 
+/** Below a green status, the timeline can still say that a few keys are missing. */
+function excuseNotice(scene: Scene, title: string): void {
+  const keys = scene
+    .damage()
+    .filter(({ name, kind }) => typeOf(name) === "key" && (kind === "missing" || kind === "default"));
+  const missingCount = keys.filter(({ name, kind }) => kind === "missing" && firstKeys.includes(name)).length;
+  if (missingCount > 0 && missingCount < 10 && /keys? (is|are) missing/.test(title))
+    for (const { name } of keys) scene.excuses.set(name, "fewKeysLeft");
+}
+
 /** The user opens the datacenter's page, and follows its main button until the status is green. */
 export async function followMainButton(scene: Scene): Promise<void> {
   scene.ignoredDays.clear();
@@ -67,7 +77,7 @@ export async function followMainButton(scene: Scene): Promise<void> {
     const snapshotId = snapshotOf(actions[0]);
     const button = `${actions[0]?.label}${snapshotId ? ` ${scene.labelOf(snapshotId)}` : ""}`;
     scene.log(`  page: ${headline}. ${sentence} [${button}] ${now.title}`);
-    if (kind === "protected") return;
+    if (kind === "protected") return excuseNotice(scene, now.title);
     await pressMainButton(scene, actions);
     await pass(scene, minuteMs);
   }

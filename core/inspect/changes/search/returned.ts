@@ -3,7 +3,10 @@ import { originalPartsOf, type StoredLoss } from "../losses/loss.ts";
 import { lostRecordsIn } from "../losses/records-in.ts";
 import { absentWithin, findAbsent } from "./find-absent.ts";
 
-export type LossOutline = Pick<StoredLoss, "snapshotId" | "parts" | "originalParts" | "lostCounts">;
+export type LossOutline = Pick<
+  StoredLoss,
+  "snapshotId" | "missingInId" | "parts" | "originalParts" | "lostCounts"
+>;
 
 /**
  * Whether one snapshot lacks records of a loss that a later one has again. It reads them from the indexes, because a loss

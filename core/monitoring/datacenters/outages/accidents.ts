@@ -38,8 +38,8 @@ export async function findBeforeAccident(
 }
 
 /**
- * Whether people may have written something during an accident, such as a hotfix or a revocation. Empty new servers don't
- * continue the earlier history, so they never count.
+ * Whether people may have written something during an accident, such as a hotfix or a revocation. A wreck that doesn't
+ * continue the earlier history, such as that of empty new servers, never counts.
  * @param until the time of the next snapshot that is judged
  */
 export async function hasOwnWrites(
@@ -49,9 +49,30 @@ export async function hasOwnWrites(
 ): Promise<boolean> {
   const comparison = await compareSnapshots(deps, before, snapshot);
   if (comparison === null) return snapshot.raftIndex > before.raftIndex;
-  if (comparison.wentBack) return false;
+  if (comparison.wentBack)
+    return (
+      (await findComplete(deps, dc, snapshot)) === null && hasWritesSinceLoss(deps, dc, before, snapshot)
+    );
   // A stale snapshot is offered in its place, and has later writes.
   for (const outage of await deps.store.between(dc, snapshot.takenAt, until))
     if (newerStaleOf(await deps.store.snapshotsOf(outage)) !== null) return true;
   return comparison.hasWrites();
+}
+
+/**
+ * If the accident was itself a restore of an old file, the differences from before it are only old values. But people can
+ * have worked with that data for a week, so the first snapshot of the loss is compared instead.
+ */
+async function hasWritesSinceLoss(
+  deps: AccidentDeps,
+  dc: Datacenter,
+  before: TakenSnapshot,
+  snapshot: TakenSnapshot,
+): Promise<boolean> {
+  const loss = (await deps.lossesSince(snapshot.takenAt, dc)).find(
+    ({ snapshotId }) => snapshotId === before.id,
+  );
+  const first = await deps.store.taken(dc, loss?.missingInId ?? "");
+  const comparison = first && (await compareSnapshots(deps, first, snapshot));
+  return comparison?.hasWrites() ?? true;
 }

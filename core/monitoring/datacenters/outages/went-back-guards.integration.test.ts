@@ -126,6 +126,7 @@ const file = [
   record("acl-token", 1),
   record("config-entry", 1),
 ];
+const older = [...night, ...folder("auth", 1)];
 const morning = [...file, ...keys(1, 2)];
 const dropped = [...morning, ...folder("web", null)];
 const hotfixed = [...dropped, ...keys(1, 3)];
@@ -135,7 +136,13 @@ function lossOf(name: string, snapshotId = "0"): LossOutline {
   const text = `${name}/`;
   const place = { text, keyId: Buffer.from(text).toString("base64url"), isFolder: true, isUtf8: true };
   const parts = [{ kind: "kv" as const, place, count: 12, of: 12, names: [], selections: [] }];
-  return { snapshotId, parts, originalParts: null, lostCounts: [] };
+  return {
+    snapshotId,
+    missingInId: String(Number(snapshotId) + 1),
+    parts,
+    originalParts: null,
+    lostCounts: [],
+  };
 }
 const webLoss = [lossOf("web")];
 
@@ -158,7 +165,9 @@ it.each<[string, Write[][], Write[], LossOutline[], string]>([
   ["the loss came after the snapshot", [hotfixed], file, [lossOf("web", "1")], "1"],
   ["the file lacks the folder, too", [hotfixed], dropped, webLoss, "1"],
   ["a token was revoked after a wipe", [[...wiped, record("acl-token", null)]], morning, [], "1!"],
-  ["applications wrote to empty servers", [keys(3, 9).reverse()], file, [], "0"],
+  ["an older file caused the loss", [older, older], morning, webLoss, ""],
+  ["people then worked with that file's data", [older, [...older, ...keys(2, 5)]], morning, webLoss, "2!"],
+  ["applications wrote to empty servers", [keys(2, 9), keys(3, 9)], file, webLoss, "0"],
   [
     "each of two losses had a hotfix",
     [hotfixed, [...hotfixed, ...folder("auth", null), ...keys(1, 4)]],
