@@ -56,11 +56,12 @@ export const startRestoreInput = z
     tokenAfter: oneTimeToken,
     /** Saves `tokenAfter` as the cluster's token if the restore removes that. Otherwise, it is never stored. */
     saveTokenAfter: z.boolean().default(false),
-    /**
-     * After a success, also use the previous token again and repair the nodes, as far as that is needed and the caller has
-     * the permissions. It ends no sessions.
-     */
-    repair: z.boolean().default(false),
+    repair: z
+      .boolean()
+      .describe(
+        "After a success, also use the previous token again and repair the nodes, as far as that is needed and the caller has the permissions. It ends no sessions.",
+      )
+      .default(false),
   })
   .refine((input) => input.confirmDatacenter.split("/").at(-1) === input.datacenter, {
     path: ["confirmDatacenter"],
@@ -82,8 +83,12 @@ export const returnInput = restoreRef.extend({
   withoutSafetyReason,
   token: oneTimeToken,
   tokenAfter: oneTimeToken,
-  /** After a success, also use the previous token again, if that is needed and the caller has the permission. */
-  repair: z.boolean().default(false),
+  repair: z
+    .boolean()
+    .describe(
+      "After a success, also use the previous token again, if that is needed and the caller has the permission.",
+    )
+    .default(false),
 });
 export type ReturnInput = z.input<typeof returnInput>;
 

@@ -20,8 +20,12 @@ export const preflightLine = z.object({
   accept: z.string(),
   /** The warning follows from any restore onto empty servers, so the console doesn't ask. `accepted` still needs it. */
   isExpected: z.boolean().optional(),
-  /** The warning follows from a copy of another datacenter or its rollback, so the console leaves it out. `accepted` still needs it. */
-  isFolded: z.boolean().optional(),
+  isFolded: z
+    .boolean()
+    .describe(
+      "The warning follows from a copy of another datacenter or its rollback, so the console leaves it out. `accepted` still needs it.",
+    )
+    .optional(),
   /** For `token`: the current token stops working, and `repair` can save the token that took the snapshot instead. */
   hasPreviousToken: z.boolean().optional(),
 });
