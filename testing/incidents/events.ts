@@ -102,7 +102,10 @@ export const events: Record<EventName, (scene: Scene, choice: number) => Promise
   /** An application finds no settings, and writes its defaults. */
   async defaults(scene) {
     const keys = missingNames(scene).filter((name) => typeOf(name) === "key");
-    for (const key of keys.slice(0, 3)) await scene.consul.set(key, toValue(key, "default"));
+    for (const key of keys.slice(0, 3)) {
+      await scene.consul.set(key, toValue(key, "default"));
+      if (scene.checkedNames.has(key)) scene.excuses.set(key, "earlyDefault");
+    }
   },
   /** The team runs `consul snapshot restore`. */
   async fixByFile(scene, choice) {

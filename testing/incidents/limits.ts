@@ -10,6 +10,8 @@ export const limits = {
   ignoredOffer: ["datacenters", "when you dismiss it, or after three days"],
   ignoredWarning: ["changes", "The status reports the loss for three days"],
   fewKeysLeft: ["changes", "If only a few records are still missing, the loss becomes less severe"],
+  earlyDefault: ["changes", "rewrites with its default before Snapkeep sees the deletion"],
+  rolledBack: ["restores", "discards all writes since the restore"],
 } as const;
 
 export type Limit = keyof typeof limits;

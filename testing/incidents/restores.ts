@@ -7,6 +7,7 @@ import { accessorOf, nameIn, type Records, tokens, typeOf } from "./records.ts";
 import { dc1, type Scene } from "./scene.ts";
 
 const reason = "an accident";
+const confirmation = { confirmDatacenter: "dc1", reason, repair: true };
 
 const untilEnded = <Job extends { state: string }>(read: () => Promise<Job>): Promise<Job> =>
   waitFor("the end of a job", () => read().then((job) => (/ing$|interrupted/.test(job.state) ? null : job)));
@@ -91,7 +92,7 @@ export async function restoreLoss(scene: Scene, snapshotId: string, selections: 
   const { groups, helps, restore } = await openDifferences(scene, snapshotId);
   await restore(
     "a partial restore",
-    groups.flatMap(({ items }) => items.filter(helps)),
+    groups.flatMap(({ items }) => items.filter((item) => scene.live.has(nameIn(item)) && helps(item))),
   );
   // Undoing values that she has compared would be her own decision.
   scene.undos = undos;
@@ -103,11 +104,16 @@ export async function restoreEverything(scene: Scene, snapshotId: string): Promi
   const { lines, impact } = await untilEnded(() => execute("restores.preflight", { id: preflightId }));
   const warnings = lines.filter(({ result, isExpected }) => result !== "pass" && !isExpected);
   scene.log(`    preflight: ${warnings.map(({ title }) => title).join(", ")}`);
-  const confirmation = { confirmDatacenter: "dc1", reason, repair: true };
   await press(scene, "a full restore", [warnings, impact?.keys], async () => {
     const input = { ...dc1, ...confirmation, snapshotId, preflightId, accepted: [...preflightNames] };
     const { id } = await readRestore(scene, (await execute("restores.start", input)).id);
-    const rollBack = () => scene.snapkeep.execute("restores.returnToSafety", { id, ...confirmation });
-    scene.undos = [async () => readRestore(scene, (await rollBack()).id)];
+    scene.undos = [() => rollBack(scene, id)];
   });
+}
+
+/** The writes that only its own safety snapshot has are discarded on purpose. */
+async function rollBack(scene: Scene, id: string): Promise<void> {
+  const { model, live, excuses, snapkeep } = scene;
+  for (const name of model.names()) if (!model.isSaved(name, live)) excuses.set(name, "rolledBack");
+  await readRestore(scene, (await snapkeep.execute("restores.returnToSafety", { id, ...confirmation })).id);
 }

@@ -47,6 +47,8 @@ export async function openScene(consul: StoryConsul) {
     snapkeep: await startRuntime(options),
     channel: await startWebhookReceiver(),
     live: await consul.read(),
+    /** The names that existed when Snapkeep last looked. */
+    checkedNames: new Set<string>(),
     /** The files of the team's own nightly job. */
     nightFiles: [] as Buffer[],
     /** The event or button that last changed each record. */

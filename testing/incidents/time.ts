@@ -38,6 +38,7 @@ export async function pass(scene: Scene, ms: number): Promise<void> {
   await scene.readSnapshots();
   await runtime.summarize();
   await runtime.watch();
+  scene.checkedNames = new Set(scene.live.keys());
   readChannel(scene);
   logLines.length = 0;
 }

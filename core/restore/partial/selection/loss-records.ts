@@ -69,7 +69,7 @@ const inexactNote =
 
 /** A loss only tracks names. A key that exists again may have an application's default instead of its old value. */
 const backNote = (count: number): string =>
-  `The plan leaves out ${countOf(count, "key or record that exists", "keys and records that exist")} again. Snapkeep hasn't compared the values, which may be an application's defaults. To check them, open the snapshot and choose Compare with now.`;
+  `The plan leaves out ${countOf(count, "key or record that was", "keys and records that were")} written again. Snapkeep hasn't compared the values, which may be an application's defaults. To check them, open the snapshot and choose Compare with now.`;
 
 function toLossRecords(loss: StoredLossRecords, snapshotId: string): LossRecords {
   const { hasEnded, missing, intendedAcls } = loss;
