@@ -42,7 +42,7 @@ test("a restore from the command line is noticed, and its lost writes come back 
     await page.goto("/audit");
     await expect(page.getByRole("main")).toContainText(/found that .*dc1.* went back in time/);
     await page.goto("/");
-    const { headline, timeline, verdict, choose } = partsOf(page);
+    const { headline, timeline, verdict, picked, choose } = partsOf(page);
     await expect(headline).toHaveText("dc1 went back in time");
     await expect(verdict.getByRole("link").or(verdict.getByRole("button"))).toHaveCount(2);
     await expect(timeline).toContainText("Possible causes");
@@ -91,10 +91,14 @@ test("a restore from the command line is noticed, and its lost writes come back 
       await callConsul(target, "PUT", "/v1/snapshot", lastWeek);
       await takeCompared(page, "after the repair");
       await page.goto("/");
-      await expect(verdict).toContainText(/snapshot first, and dismiss it to get to the .* snapshot/);
+      await expect(verdict).toContainText("snapshot first, and dismiss it to get to another, older snapshot");
       await verdict.getByRole("button").click();
       await expect(page.getByRole("menuitem")).toHaveText(["Dismiss…", "Show alerts", "Silence…"]);
       await page.keyboard.press("Escape");
+      await timeline.getByText("The datacenter went back in time").first().click();
+      await expect(picked).toContainText("A full restore would delete them again");
+      await expect(picked.getByText("Restore everything…")).toBeHidden();
+      await expectGoodLooks(page, "two offers");
       await page.getByRole("link", { name: "Review lost writes…" }).click();
       await expect(list).toContainText(`AccessorID ${AccessorID}`);
       await expect(list).not.toContainText("consul acl token delete");

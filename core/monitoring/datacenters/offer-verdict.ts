@@ -47,7 +47,7 @@ export function withOffer(verdict: Draft, all: Situation): Draft {
   // Only the first statement is certain to be shown.
   const order =
     nextOffer &&
-    `Old values and revoked tokens may be back, so review ${snapshot} first, and dismiss it to get to the ${time(nextOffer.takenAt, all)} snapshot.`;
+    `Old values and revoked tokens may be back, so review ${snapshot} first, and dismiss it to get to another, older snapshot.`;
   const fullLabel = newerStale?.id === snapshotId ? restoreOntoLabel : "Restore everything…";
   const actions: DatacenterAction[] = [
     { kind: "link", label: "Review lost writes…", href: `/comparisons?a=${snapshotId}&b=live&view=lost` },

@@ -12,6 +12,7 @@ import { ageWords } from "#core/kernel/time-words.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { groupNamesMax, type PickedSnapshot, type PickGroup, type pickInput } from "./contract.ts";
 import { presenceOf } from "./key-presence.ts";
+import type { Outages } from "./outages/service.ts";
 import { named, say, sentences } from "./phrase.ts";
 import { missingGroups, routineAmong } from "./pick-groups.ts";
 
@@ -19,6 +20,7 @@ type Deps = {
   snapshots: Pick<SnapshotService, "get">;
   contents: Pick<ContentsService, "openWhole">;
   losses: Pick<Losses, "comingBack" | "hasKey" | "history">;
+  outages: Pick<Outages, "showsAccident">;
   clock: Clock;
 };
 type ChangedData = ChangedKeys & { configEntries: string[] };
@@ -33,13 +35,15 @@ type Lists = Pick<PickedSnapshot, "comesBack" | "note"> & {
 
 const foldersMax = 20;
 const pairsKept = 16;
+const accidentText =
+  "This snapshot lacks records that were deleted and came back later. A full restore would delete them again.";
 const unreadable: Lists = {
   comesBack: [],
   note: "Could not read the key names in this snapshot. Open Details to see its contents.",
 };
 
 /** What a restore of one snapshot would change. Reads only indexes and the stored live check. */
-export function createPick({ snapshots, contents, losses, clock }: Deps) {
+export function createPick({ snapshots, contents, losses, outages, clock }: Deps) {
   const pairs = new Map<string, ChangedData>();
   const open = (id: string) => contents.openWhole(id, null).catch(() => null);
 
@@ -134,6 +138,8 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
       key === ""
         ? await listsOf({ ...dc, rowId }, snapshot.takenAt, back, changed)
         : await listsOfKey({ ...dc, rowId }, id, key);
+    if (await outages.showsAccident(dc, id))
+      return { snapshot, ...lists, everythingText: accidentText, showsAccident: true };
     const ageMs = clock.nowMs() - Date.parse(snapshot.takenAt);
     const everythingText = `A full restore discards the changes made since this snapshot (${ageMs < minuteMs ? "less than a minute" : ageWords(ageMs)} ago)${removesWords(back, changed)}`;
     return { snapshot, ...lists, everythingText };

@@ -156,5 +156,7 @@ export const pickedSnapshot = z.object({
   note: z.string(),
   /** "A full restore discards the changes made since this snapshot (42 min ago) and removes 3 newer keys." */
   everythingText: z.string(),
+  /** As in the proof of an offer. */
+  showsAccident: z.literal(true).optional(),
 });
 export type PickedSnapshot = z.infer<typeof pickedSnapshot>;

@@ -16,7 +16,7 @@ const leftOutNouns: Record<LeftOutReason, readonly [one: string, many: string]> 
   added: ["added ACL record, query or intention", "added ACL records, queries or intentions"],
   unsupported: ["record that needs a full restore", "records that need a full restore"],
   newer: ["change that is newer than the snapshot", "changes that are newer than the snapshot"],
-  returned: ["deletion that may be part of the accident", "deletions that may be part of the accident"],
+  returned: ["record that isn't in the snapshot", "records that aren't in the snapshot"],
 };
 
 export function leftOutWords({ leftOut }: DifferenceList): string {

@@ -27,7 +27,7 @@ function compareWords({ within, changedIn, view }: DifferenceFocus): string {
 
 /** The ways to restore the picked snapshot. A comparison makes Consul take a snapshot, so only the user starts it. */
 export function RestoreChoices({ picked, dc, focus, onChoose }: Props) {
-  const { snapshot, everythingText } = picked;
+  const { snapshot, everythingText, showsAccident } = picked;
   const compare = useMutation({
     mutationFn: () => unwrapped(compareWithNow({ a: { snapshotId: snapshot.id }, b: dc })),
     onSuccess: onChoose,
@@ -59,16 +59,18 @@ export function RestoreChoices({ picked, dc, focus, onChoose }: Props) {
       </div>
       <div className={css.way}>
         <p>{everythingText}</p>
-        <GuardedButton
-          permission="restore.run"
-          scopes={[dc]}
-          fullWidth
-          reason={unusable}
-          leftSection={<IconRestore aria-hidden />}
-          href={`/restores/new?snapshot=${snapshot.id}`}
-        >
-          Restore everything…
-        </GuardedButton>
+        {!showsAccident && (
+          <GuardedButton
+            permission="restore.run"
+            scopes={[dc]}
+            fullWidth
+            reason={unusable}
+            leftSection={<IconRestore aria-hidden />}
+            href={`/restores/new?snapshot=${snapshot.id}`}
+          >
+            Restore everything…
+          </GuardedButton>
+        )}
       </div>
     </>
   );

@@ -127,7 +127,7 @@ export async function saveProof(
     await audit.write(
       subject,
       "ok",
-      `${proofText(proof)} Snapshot ${snapshotId} was taken before that. ${possibleCauses}`,
+      `${proofText(proof)} Snapshot ${snapshotId} was taken before that${proof.showsAccident ? ", but lacks deleted records" : ""}. ${possibleCauses}`,
       tx,
     );
   });

@@ -12,7 +12,8 @@ export function RecordsToCheck({ tokens, others, unnamedCount }: ReturnedRecords
       <p className={css.title}>Check these records, which exist now but aren't in the snapshot</p>
       <p className="t2">
         Snapkeep can't tell a revocation from the accident, and applications may need them. Only delete those
-        that you had deleted on purpose.
+        that you had deleted on purpose. The next list or a new loss can then offer them, so don't restore
+        them there.
       </p>
       {tokens.map(({ label, accessorId }) => (
         <p key={accessorId}>
