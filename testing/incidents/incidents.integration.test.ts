@@ -18,10 +18,11 @@ it.each<[string, string, Limit[]]>([
     "wipe revoke hour rebuild",
     ["revokedAfterSnapshot"],
   ],
-  ["a proof reaches the channel while the outage's alert is open", "rebuild fixByFile:7", []],
+  ["a proof reaches the channel while the outage's alert is open", "oldDisk! hour", []],
+  ["an older disk doesn't get the wreck offered", "wipe oldDisk", []],
   ["the next loss doesn't bring the old values back", "oldFile hour follow drop", []],
   ["retention keeps the snapshot of an offer that has expired", "oldFile day:9", ["ignoredOffer"]],
-  ["the main button takes the snapshot that an alert waits for", "rebuild! fixByFile", []],
+  ["the main button takes the snapshot that an alert waits for", "rebuild follow oldDisk fixByFile:8", []],
 ])("%s: %s", async (_, story, limits) => {
   const { trace, ...ending } = await playStory(consul, parseStory(story));
   expect(ending, trace).toEqual({ faults: [], limits });
