@@ -79,8 +79,10 @@ describe("while the row can't be written", () => {
     await refuse("UPDATE", "Restore", "NEW.verdict IS NOT NULL AND OLD.verdict IS NULL");
     const id = await fixture.begin(input);
     await logged(id, tryingAgain);
-    await allow();
+    // Without an overlap, a retry between the two refusals could end the restore.
+    const allowVerdict = allow;
     await refuse("UPDATE", "Restore", "NEW.state = 'succeeded' AND OLD.state = 'running'");
+    await allowVerdict();
     await logged(id, tryingAgain, 3);
     expect(await fixture.read(id)).toMatchObject({ state: "running", phase: "comparing" });
     await allow();
