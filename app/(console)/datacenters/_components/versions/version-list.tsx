@@ -49,7 +49,7 @@ export function VersionList({ rows, selected, onSelect }: Props) {
                 {timeOf(version.takenAt)}
               </time>
             )}{" "}
-            <span className={label === "Deleted" ? "grow c-warn med" : "grow t3"}>
+            <span className={`${css.label} ${label === "Deleted" ? "c-warn med" : "t3"}`}>
               {version?.isLatest ? <Tag>Latest</Tag> : label}
             </span>{" "}
             {version !== null && label !== "Deleted" && (
