@@ -65,6 +65,7 @@ export function withOffer(verdict: Draft, all: Situation): Draft {
       otherProblems: [
         ...otherProblems,
         `${name} ${proof === undefined ? "may have lost writes" : "went back in time"}, so ${danger}`,
+        ...(nextOffer ? ["an older snapshot follows once you dismiss the offered one"] : []),
       ],
       actions: [
         ...verdict.actions,

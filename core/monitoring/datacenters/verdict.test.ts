@@ -371,6 +371,14 @@ it.each<[string, Partial<Situation>, string]>([
   expect(nowOf(situation).tone).not.toBe("good");
 });
 
+it("says that a second offer follows, even if a later loss leads the status", () => {
+  const offer = { kind: "behind", snapshotId: "s-accident", takenAt: at("00:30") } as const;
+  const nextOffer = { ...offer, snapshotId: "s-complete", takenAt: at("00:00") };
+  const situation = { ...fine, ...live({ large }), offer };
+  expect(verdictOf(situation).sentence).not.toContain("older snapshot");
+  expect(verdictOf({ ...situation, nextOffer }).sentence).toContain("an older snapshot follows");
+});
+
 it.each([
   ["complete", true, "s-stale"],
   ["incomplete", false, "s-1"],
