@@ -3,6 +3,7 @@ export const limits = {
   untilNextSnapshot: ["after-an-accident", "After the next snapshot, Snapkeep raises an alert"],
   thirdTime: ["alerts", "It is a notice if this is at least the third time in 30 days"],
   restoredDuringOffer: ["datacenters", "during an offer then appears under *Written again*"],
+  defaultDuringOffer: ["datacenters", "with its default, that key is under *Written again*"],
   deletedDuringAccident: ["datacenters", "deleted on purpose during an accident"],
   deletedBeforeAccident: ["datacenters", "or since the last snapshot before it"],
   revokedAfterSnapshot: ["restores", "**ACL tokens deleted after the snapshot** are valid again"],

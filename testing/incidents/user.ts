@@ -7,7 +7,7 @@ import { pass, passToRun } from "./time.ts";
 
 const stepsMax = 10;
 
-/** The manual's steps: keep what is preselected, add what is really lost, leave "Written again" alone, and dismiss. */
+/** The user keeps what is preselected, adds what is really lost, leaves "Written again" alone, and dismisses the offer. */
 async function reviewLostWrites(scene: Scene, snapshotId: string): Promise<void> {
   const {
     groups,
@@ -24,8 +24,11 @@ async function reviewLostWrites(scene: Scene, snapshotId: string): Promise<void>
     if (action === "delete" && items.length - lost.length >= 10)
       scene.faults.add("The list of lost writes offers to delete a good folder");
     if (fate !== "rewritten") return isPreselected ? items : lost;
-    for (const name of lost.map(nameIn))
-      if (scene.lastWriters.get(name) === "a partial restore") scene.excuses.set(name, "restoredDuringOffer");
+    for (const name of lost.map(nameIn)) {
+      const writer = scene.lastWriters.get(name);
+      if (writer === "a partial restore") scene.excuses.set(name, "restoredDuringOffer");
+      if (writer === "defaults") scene.excuses.set(name, "defaultDuringOffer");
+    }
     return [];
   });
   await restore("a review", selected);

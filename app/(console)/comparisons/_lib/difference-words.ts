@@ -83,7 +83,7 @@ const lostTitles = {
   preselected: "Lost, and not written since",
   lost: "Lost, but not preselected",
   unsure: "May have been changed or deleted since: check before you restore",
-  rewritten: rewrittenTitle("the snapshot"),
+  rewritten: `${rewrittenTitle("the snapshot")}, which may be a hotfix or only a default`,
   returned: "Deleted before the snapshot, and back now: delete again",
   added: "Not in the snapshot, and may have been created since: check before you delete",
 };
