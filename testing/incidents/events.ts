@@ -104,7 +104,7 @@ export const events: Record<EventName, (scene: Scene, choice: number) => Promise
     const keys = missingNames(scene).filter((name) => typeOf(name) === "key");
     for (const key of keys.slice(0, 3)) {
       await scene.consul.set(key, toValue(key, "default"));
-      if (scene.checkedNames.has(key)) scene.excuses.set(key, "earlyDefault");
+      scene.wasDefaultEarly.set(key, scene.checkedNames.has(key));
     }
   },
   /** The team runs `consul snapshot restore`. */

@@ -16,7 +16,8 @@ export type Damage = Pick<Write, "snapshotIds"> & {
 export class Model {
   readonly snapshots = new Map<string, Records>();
   accidents = 0;
-  readonly #damageOfSnapshots = new Map<string, Set<Damage["kind"]>>();
+  #hasGoneBack = false;
+  readonly #marksOfSnapshots = new Map<string, { lacksRecords: boolean; hasGoneBack: boolean }>();
   readonly #writes = new Map<string, Write[]>();
 
   intend(name: string, value: string | undefined): void {
@@ -37,16 +38,25 @@ export class Model {
       for (const { value, accidentsBefore, snapshotIds } of writes)
         if (value === records.get(name) && (value !== undefined || accidentsBefore === this.accidents))
           snapshotIds.push(id);
-    this.#damageOfSnapshots.set(id, new Set(this.damageIn(records).map(({ kind }) => kind)));
+    this.observe(records);
+    const lacksRecords = this.damageIn(records).some(({ kind }) => kind === "missing");
+    this.#marksOfSnapshots.set(id, { lacksRecords, hasGoneBack: this.#hasGoneBack });
+    if (!lacksRecords) this.#hasGoneBack = false;
+  }
+
+  /** Notices old data and servers that started empty. Hotfixes can cover all old values before the next snapshot. */
+  observe(records: Records): void {
+    this.#hasGoneBack ||=
+      !records.has(landmark) ||
+      this.damageIn(records).some(({ kind }) => kind === "outdated" || kind === "revived");
   }
 
   /** Whether the snapshot lacks records that an accident has deleted. */
-  showsDeletion = (snapshotId: string): boolean => this.#shows(snapshotId, "missing");
-  /** Whether the snapshot has older data than an earlier one, or is from servers that started empty. */
+  showsDeletion = (snapshotId: string): boolean =>
+    this.#marksOfSnapshots.get(snapshotId)?.lacksRecords ?? false;
+  /** Whether the datacenter had old data at some time between the last complete snapshot and this one. */
   showsGoingBack = (snapshotId: string): boolean =>
-    this.#shows(snapshotId, "outdated") ||
-    this.#shows(snapshotId, "revived") ||
-    !this.snapshots.get(snapshotId)?.has(landmark);
+    this.#marksOfSnapshots.get(snapshotId)?.hasGoneBack ?? false;
   /** Whether a snapshot has the write that these records have. */
   isSaved = (name: string, records: Records): boolean =>
     (this.#writes.get(name)?.[this.#versionIn(records, name)]?.snapshotIds.length ?? 0) > 0;
@@ -68,10 +78,6 @@ export class Model {
       if (value === undefined) return [{ name, snapshotIds, kind: "revived" }];
       return [{ name, snapshotIds, kind: version < 0 ? "default" : "outdated" }];
     });
-  }
-
-  #shows(snapshotId: string, kind: Damage["kind"]): boolean {
-    return this.#damageOfSnapshots.get(snapshotId)?.has(kind) ?? false;
   }
 
   /** -1: nobody has meant this value. */

@@ -20,6 +20,7 @@ async function playEvent(scene: Scene, event: StoryEvent): Promise<void> {
   if (canHarm(name)) scene.model.accidents += 1;
   const before = scene.live;
   const changed = (await scene.change(name, happen)).filter((record) => scene.model.isSaved(record, before));
+  scene.model.observe(scene.live);
   // Users know of their own undo.
   if (canHarm(name) && name !== "undo") scene.untold.set(name, changed);
   if (!isHasty && !isOrdinary(name)) await passMinutes(scene);

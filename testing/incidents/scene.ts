@@ -49,6 +49,8 @@ export async function openScene(consul: StoryConsul) {
     live: await consul.read(),
     /** The names that existed when Snapkeep last looked. */
     checkedNames: new Set<string>(),
+    /** For each key that got a default, whether that was before Snapkeep saw its deletion. */
+    wasDefaultEarly: new Map<string, boolean>(),
     /** The files of the team's own nightly job. */
     nightFiles: [] as Buffer[],
     /** The event or button that last changed each record. */

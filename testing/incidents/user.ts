@@ -26,7 +26,8 @@ async function reviewLostWrites(scene: Scene, snapshotId: string): Promise<void>
     if (fate !== "rewritten") return isPreselected ? items : lost;
     for (const name of lost.map(nameIn)) {
       const writer = scene.lastWriters.get(name);
-      if (writer === "a partial restore") scene.excuses.set(name, "restoredDuringOffer");
+      if (writer === "a partial restore" || writer === "a review")
+        scene.excuses.set(name, "restoredDuringOffer");
       if (writer === "defaults") scene.excuses.set(name, "defaultDuringOffer");
     }
     return [];
