@@ -7,7 +7,7 @@ import { pass, passToRun } from "./time.ts";
 
 const stepsMax = 10;
 
-/** The user keeps what is preselected, adds what is really lost, leaves "Written again" alone, and dismisses the offer. */
+/** The user keeps what is preselected, adds what is really lost, skips "Written again", and dismisses the offer. */
 async function reviewLostWrites(scene: Scene, snapshotId: string): Promise<void> {
   const {
     groups,
