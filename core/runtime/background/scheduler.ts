@@ -66,6 +66,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     searchLosses: losses.search.catchUp,
     restoringDatacenters,
     everyMs: options.liveChecksEveryMs,
+    wentBackAt: services.outages.wentBackAt,
     restoresFromOffers: services.outages.restoresFromOffers,
     writtenAt: (dc, since) => services.ownWrites.writtenAt(dc, since, new Date(services.clock.nowMs())),
   });

@@ -32,6 +32,8 @@ export function createSecondLooks(deps: {
   /** When Snapkeep last wrote something back there, since then. */
   writtenAt: (dc: Datacenter, since: Date) => Promise<Date | null>;
   restoresFromOffers: (since: Date) => Promise<readonly (Datacenter & { appliedAt: Date | null })[]>;
+  /** When Snapkeep last found that the datacenter had gone back in time. */
+  wentBackAt: (dc: Datacenter) => Promise<Date | null>;
   everyMs?: number | undefined;
   clock: SeenClock;
   log: Logger;
@@ -71,6 +73,8 @@ export function createSecondLooks(deps: {
     }
     if (isOpen && !loss.isSeenTwice) await takeSecondLook(loss);
     if (loss.missingInId !== null) await takeUnlessSince(loss, loss.endedAt ?? loss.largeUntil);
+    // Going back may have returned some of its records. Only a snapshot shows that the offered one is then of an accident.
+    if (isOpen && loss.missingInId !== null) await takeUnlessSince(loss, await deps.wentBackAt(loss));
     // If a user has restored the records before any snapshot, nobody knows yet whether tokens went with them.
     const mayHideTokens = loss.missingInId === null && (loss.counts.acl ?? 0) > 0;
     if (isOpen || mayHideTokens) await takeUnlessSince(loss, await deps.writtenAt(loss, loss.startedAt));

@@ -167,6 +167,11 @@ export function createOutages(deps: Deps) {
       (await store.withFindings(dc)).some(
         ({ snapshotId, proof }) => proof?.showsAccident && [snapshotId, proof.snapshotId].includes(offeredId),
       ),
+    /** The time of the latest proof whose offer is still open. */
+    async wentBackAt(dc: Datacenter): Promise<Date | null> {
+      const times = (await store.list(dc)).flatMap(({ proof }) => (proof ? Date.parse(proof.foundAt) : []));
+      return times.length === 0 ? null : new Date(Math.max(...times));
+    },
     restoresFromOffers: (since: Date) => restoresFromOffers(deps, since),
     withFindings: store.withFindings,
     async dismiss(dc: Datacenter, snapshotId: string, tx: Tx): Promise<void> {
