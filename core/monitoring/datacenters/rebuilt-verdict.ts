@@ -30,13 +30,26 @@ export function rebuiltVerdict(all: Situation): RuleResult | null {
       ],
       actions: [restore, replaceToken],
     };
+  // Without new IDs, these can also be the old servers with an older disk, whose keys were then deleted.
+  const { label, subject, source } =
+    health.newServersSince === undefined
+      ? {
+          label: "Maybe new servers",
+          subject: "may have new servers, and is",
+          source: `Its raft index has fallen, but the ${snapshot} has the earlier data.`,
+        }
+      : {
+          label: "New servers",
+          subject: "has new servers that are",
+          source: `The ${snapshot} has the data of the old servers.`,
+        };
   return {
     tone: "bad",
-    label: "New servers",
-    headline: say(`${name} has new servers that are missing ${rebuild.lacking.words}`),
+    label,
+    headline: say(`${name} ${subject} missing ${rebuild.lacking.words}`),
     statements: all.newerStale?.isComplete
       ? [newerStaleText(all)]
-      : [mustChoose ? reason : `The ${snapshot} has the data of the old servers.`, newerStaleText(all)],
+      : [mustChoose ? reason : source, newerStaleText(all)],
     actions: [
       { kind: "restoreAll", label: restoreOntoLabel, snapshotId },
       intendedAction(rebuild.lacking.loss),

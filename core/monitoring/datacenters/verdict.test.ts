@@ -236,6 +236,11 @@ it.each<[string, Situation, boolean]>([
   if (isOffered) expect([tone, JSON.stringify(actions[0])]).toEqual(["bad", expect.stringContaining("s-1")]);
 });
 
+it("only says that the servers are new if their IDs are", () => {
+  expect(verdictOf(live({ large }, replaced)).headline).toContain("has new servers");
+  expect(verdictOf(wentBack(12, 0)).headline).toContain("may have new servers");
+});
+
 const offered = (id: string) => ({ id, takenAt: at("03:00"), countsText: "" });
 
 it.each([
