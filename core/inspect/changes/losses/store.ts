@@ -32,6 +32,11 @@ const markedWithAcls = {
   ...marked,
   OR: ["acl-policy", "acl-role"].map((kind) => ({ partsJson: { contains: `"${kind}"` } })),
 };
+const sentAndOpenAt = (at: Date) => ({
+  alertedAt: { not: null },
+  snapshotAt: { lt: at },
+  endedAt: { gt: at },
+});
 const openAndCritical = { endedAt: null, level: "critical" } as const;
 
 const within = ({ clusterId, datacenter, reach = null }: LossFilter) => ({
@@ -204,9 +209,16 @@ export function createLossStore(db: Database) {
         },
       }),
 
-    /** Open losses, marked ones whose records the latest snapshot still has, and those of a restore that was rolled back. */
-    async followed(dc: Datacenter, rolledBack: string | null = null): Promise<Followed[]> {
-      const reopened = rolledBack === null ? [] : [{ restoredBy: rolledBack, markedBy: null }];
+    /**
+     * Open losses, marked ones whose records the latest snapshot still has, and those that a full restore may have reopened.
+     * @param rolledBack the ID of the restore that it has rolled back
+     * @param takenAt the time of its snapshot
+     */
+    async followed(dc: Datacenter, rolledBack?: string | null, takenAt?: Date): Promise<Followed[]> {
+      const reopened = [
+        ...(rolledBack ? [{ restoredBy: rolledBack, markedBy: null }] : []),
+        ...(takenAt ? [{ ...sentAndOpenAt(takenAt), markedBy: null }] : []),
+      ];
       const where = { ...within(dc), OR: [{ endedAt: null }, { ...marked, missingInId: null }, ...reopened] };
       return (await prisma.loss.findMany({ where, orderBy: newestFirst })).map(toFollowed);
     },

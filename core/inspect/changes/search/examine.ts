@@ -6,8 +6,8 @@ import type { Observation } from "./observation.ts";
 /** Updates the stored losses of a datacenter by one observation. @returns the open ones */
 export async function examine(observation: Observation, deps: AddLossesDeps): Promise<Followed[]> {
   const { store } = deps;
-  const { snapshot, restore } = observation;
-  const stored = await store.followed(observation, restore?.returnOf ?? null);
+  const { snapshot, restore, base } = observation;
+  const stored = await store.followed(observation, restore?.returnOf, restore ? base?.takenAt : undefined);
   const followed: Followed[] = [];
   for (const loss of stored) followed.push(await follow(loss, observation));
   // The usual counts depend on which losses have ended.

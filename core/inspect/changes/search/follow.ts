@@ -7,16 +7,16 @@ import { isFull, isLargeOwnFall, type Lost } from "../rule/counts.ts";
 import { withLevels } from "../rule/level.ts";
 import { absentWithin, findAbsent } from "./find-absent.ts";
 import type { Observation } from "./observation.ts";
+import { findRemovedAgain } from "./removed-again.ts";
 
 /** Takes the records that are back out of a loss, and ends it with the last one. It never gets other records here. */
 export async function follow(stored: Followed, observation: Observation): Promise<Followed> {
-  const { snapshot, seenAt, restore } = observation;
+  const { snapshot, seenAt } = observation;
   // A snapshot takes time, so it can be older than what the live check has seen.
   if (snapshot !== null && stored.isSeenTwice && stored.missingInId === null && seenAt < stored.seenAt)
     return stored;
-  const isRolledBack =
-    stored.markedBy === null && stored.restoredBy !== null && stored.restoredBy === restore?.returnOf;
-  const loss = isRolledBack ? await reopen(stored, observation) : stored;
+  const loss = await afterRestore(stored, observation);
+  if (loss.endedAt !== null && loss.markedBy === null) return stored;
   const before = loss.missing ?? (await findExactly(loss, observation));
   if (before === null || (sizeOf(before) === 0 && loss.parts.length === 0))
     return followCounts(loss, observation);
@@ -110,11 +110,20 @@ function noteRestore(
   return { ...loss, restoredBy: restore.id, missing: { ...loss.missing, beforeRestore: together([before]) } };
 }
 
-/** A rollback is no deploy that will write the records again, so it needs no second look. */
-async function reopen(loss: Followed, observation: Observation): Promise<Followed> {
+/** A rollback, or a full restore of a snapshot from the time of a loss, takes away the records that had come back. */
+async function afterRestore(loss: Followed, observation: Observation): Promise<Followed> {
+  const { markedBy, restoredBy, missing } = loss;
+  if (markedBy === null && restoredBy !== null && restoredBy === observation.restore?.returnOf)
+    return reopen(loss, missing?.beforeRestore ?? null, observation);
+  const removed = await findRemovedAgain(loss, observation);
+  if (removed === null) return loss;
+  return reopen(loss, { ...missing, ...together([missing ?? together([]), removed]) }, observation);
+}
+
+/** A restore is no deploy that will write the records again, so it needs no second look. */
+async function reopen(loss: Followed, missing: Missing | null, observation: Observation): Promise<Followed> {
   const { at, seenAt, counts } = observation;
   const lostCounts = loss.lostCounts.map((lost) => ({ ...lost, left: counts[lost.name] ?? lost.left }));
-  const missing = loss.missing?.beforeRestore ?? null;
   const open = { ...loss, lostCounts, missing, endedAt: null, restoredBy: null, grewAt: at, seenAt };
   const next = withLevels(resize(await withParts(open, observation), observation), at);
   return { ...next, isSeenTwice: true, alertedAt: isNotice(next.currentLevel) ? loss.alertedAt : at };

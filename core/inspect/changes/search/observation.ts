@@ -31,6 +31,8 @@ export type Observation = Datacenter & {
    * its index can't be read. Then only the counts show a loss.
    */
   base: (OpenSnapshot & { counts: RecordCounts }) | null;
+  /** The ID of the snapshot before. */
+  previousId: string | null;
   /** What Snapkeep has done since the snapshot before. */
   restore: OwnRestore | null;
   deleted: OwnDeletions | null;

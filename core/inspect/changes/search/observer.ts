@@ -51,6 +51,7 @@ export function createObserver(deps: ObserverDeps, stopping: AbortSignal) {
       primary: await primaryOf(dc),
       at,
       base: base && index && { ...base, index, counts: (await usualCounts.countsOf(base.id)) ?? {} },
+      previousId: last?.id ?? null,
       restore,
       // An unreadable plan explains nothing, and must not stop the search.
       deleted: last && (await deps.deletedIn(dc, last.takenAt, at).catch(() => null)),

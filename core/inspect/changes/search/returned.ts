@@ -1,5 +1,7 @@
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { type IndexDeps, openIndex, snapshotInventory } from "../losses/inventory.ts";
 import { originalPartsOf, type StoredLoss } from "../losses/loss.ts";
+import type { Missing } from "../losses/missing.ts";
 import { lostRecordsIn } from "../losses/records-in.ts";
 import { absentWithin, findAbsent } from "./find-absent.ts";
 
@@ -8,10 +10,22 @@ export type LossOutline = Pick<
   "snapshotId" | "missingInId" | "parts" | "originalParts" | "lostCounts"
 >;
 
-/**
- * Whether one snapshot lacks records of a loss that a later one has again. It reads them from the indexes, because a loss
- * forgets the names of the records that are back. false if an index can't be read.
- */
+/** The records of a loss that a snapshot lacks. They come from the indexes, because a loss forgets those that are back. */
+export async function findLostIn(
+  loss: LossOutline,
+  complete: ContentsIndex,
+  lacking: ContentsIndex,
+  watchedFolders: readonly string[],
+): Promise<Missing> {
+  const absent = await findAbsent(complete, {
+    inventory: snapshotInventory(lacking),
+    primary: null,
+    deleted: null,
+  });
+  return absentWithin(absent, { ...loss, parts: originalPartsOf(loss) }, watchedFolders);
+}
+
+/** Whether one snapshot lacks records of a loss that a later one has again. false if an index can't be read. */
 export async function hasReturnedRecords(
   deps: IndexDeps,
   loss: LossOutline,
@@ -21,11 +35,6 @@ export async function hasReturnedRecords(
   const complete = loss.snapshotId === null ? null : await openIndex(deps, loss.snapshotId);
   const [lacking, later] = [await openIndex(deps, lackingId), await openIndex(deps, laterId)];
   if (complete === null || lacking === null || later === null) return false;
-  const absent = await findAbsent(complete, {
-    inventory: snapshotInventory(lacking),
-    primary: null,
-    deleted: null,
-  });
-  const lost = await absentWithin(absent, { ...loss, parts: originalPartsOf(loss) }, []);
+  const lost = await findLostIn(loss, complete, lacking, []);
   return (await lostRecordsIn(snapshotInventory(later), lost)).length > 0;
 }
