@@ -23,6 +23,9 @@ it.each<[string, string, Limit[]]>([
   ["the next loss doesn't bring the old values back", "oldFile hour follow drop", []],
   ["retention keeps the snapshot of an offer that has expired", "oldFile day:9", ["ignoredOffer"]],
   ["the main button takes the snapshot that an alert waits for", "rebuild follow oldDisk fixByFile:8", []],
+  ["a full restore puts the keys that it removes back into their loss", "drop:4 hour rebuild defaults", []],
+  ["an older disk doesn't get a folder deleted that was lost with a token", "revoke:6 drop:3 oldDisk", []],
+  ["a full restore's preview shows the config entry that it reverts", "oldDisk configure:7! wipe", []],
 ])("%s: %s", async (_, story, limits) => {
   const { trace, ...ending } = await playStory(consul, parseStory(story));
   expect(ending, trace).toEqual({ faults: [], limits });

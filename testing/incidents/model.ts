@@ -32,16 +32,16 @@ export class Model {
   }
 
   /** A snapshot only shows that a deletion was meant if no accident came in between. */
-  addSnapshot(id: string, records: Records): void {
+  addSnapshot(id: string, records: Records, isUpload: boolean): void {
     this.snapshots.set(id, records);
     for (const [name, writes] of this.#writes)
       for (const { value, accidentsBefore, snapshotIds } of writes)
         if (value === records.get(name) && (value !== undefined || accidentsBefore === this.accidents))
           snapshotIds.push(id);
-    this.observe(records);
+    if (!isUpload) this.observe(records);
     const lacksRecords = this.damageIn(records).some(({ kind }) => kind === "missing");
     this.#marksOfSnapshots.set(id, { lacksRecords, hasGoneBack: this.#hasGoneBack });
-    if (!lacksRecords) this.#hasGoneBack = false;
+    if (!isUpload && !lacksRecords) this.#hasGoneBack = false;
   }
 
   /** Notices old data and servers that started empty. Hotfixes can cover all old values before the next snapshot. */

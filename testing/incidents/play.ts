@@ -21,8 +21,10 @@ async function playEvent(scene: Scene, event: StoryEvent): Promise<void> {
   const before = scene.live;
   const changed = (await scene.change(name, happen)).filter((record) => scene.model.isSaved(record, before));
   scene.model.observe(scene.live);
+  // If Snapkeep never saw a record return, its second deletion is nothing new.
+  const visible = changed.filter((record) => scene.live.has(record) || scene.checkedNames.has(record));
   // Users know of their own undo.
-  if (canHarm(name) && name !== "undo") scene.untold.set(name, changed);
+  if (canHarm(name) && name !== "undo") scene.untold.set(name, visible);
   if (!isHasty && !isOrdinary(name)) await passMinutes(scene);
 }
 

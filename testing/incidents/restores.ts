@@ -1,6 +1,6 @@
 // The user reads every warning, and knows the right values. No restore may make a record older without a warning.
 import { withoutTokens } from "#app/_client/without-tokens.ts";
-import { preflightNames } from "#core/restore/full/contract.ts";
+import { type Impact, preflightNames } from "#core/restore/full/contract.ts";
 import type { Selection } from "#core/restore/partial/contract.ts";
 import { waitFor } from "../wait-for.ts";
 import { accessorOf, nameIn, type Records, tokens, typeOf } from "./records.ts";
@@ -98,17 +98,35 @@ export async function restoreLoss(scene: Scene, snapshotId: string, selections: 
   scene.undos = undos;
 }
 
+/** The preview only counts the config entries that revert, and links to the comparison with their names. */
+async function readRevertedEntries({ snapkeep }: Scene, impact: Impact | null): Promise<string[]> {
+  if (!impact?.groups.some(({ group, reverts }) => group === "config" && reverts > 0)) return [];
+  const id = impact.comparisonId;
+  await untilEnded(() => snapkeep.execute("comparisons.get", { id }));
+  const { rows } = await snapkeep.execute("comparisons.differences", {
+    id,
+    kind: "config-entry",
+    changes: "changed",
+  });
+  return rows.map(nameIn);
+}
+
 export async function restoreEverything(scene: Scene, snapshotId: string): Promise<void> {
   const { execute } = scene.snapkeep;
   const { id: preflightId } = await execute("restores.startPreflight", { ...dc1, snapshotId });
   const { lines, impact } = await untilEnded(() => execute("restores.preflight", { id: preflightId }));
   const warnings = lines.filter(({ result, isExpected }) => result !== "pass" && !isExpected);
   scene.log(`    preflight: ${warnings.map(({ title }) => title).join(", ")}`);
-  await press(scene, "a full restore", [warnings, impact?.keys], async () => {
-    const input = { ...dc1, ...confirmation, snapshotId, preflightId, accepted: [...preflightNames] };
-    const { id } = await readRestore(scene, (await execute("restores.start", input)).id);
-    scene.undos = [() => rollBack(scene, id)];
-  });
+  await press(
+    scene,
+    "a full restore",
+    [warnings, impact?.keys, await readRevertedEntries(scene, impact)],
+    async () => {
+      const input = { ...dc1, ...confirmation, snapshotId, preflightId, accepted: [...preflightNames] };
+      const { id } = await readRestore(scene, (await execute("restores.start", input)).id);
+      scene.undos = [() => rollBack(scene, id)];
+    },
+  );
 }
 
 /** The writes that only its own safety snapshot has are discarded on purpose. */

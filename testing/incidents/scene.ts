@@ -92,10 +92,10 @@ export async function openScene(consul: StoryConsul) {
       const rows = await waitFor("the snapshots", () =>
         listRows().then((all) => (all.some(isUnderWay) ? null : all)),
       );
-      for (const { id, state, byName } of rows.reverse()) {
+      for (const { id, state, byName, mode } of rows.reverse()) {
         if (state !== "verified" || model.snapshots.has(id)) continue;
         const records = recordsIn(gunzipSync(readFileSync(archivePath(id))).toString("latin1"));
-        model.addSnapshot(id, records);
+        model.addSnapshot(id, records, mode === "file");
         scene.log(`    ${scene.labelOf(id)} by ${byName}: ${records.size} records`);
       }
     },
