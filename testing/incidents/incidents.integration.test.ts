@@ -26,6 +26,11 @@ it.each<[string, string, Limit[]]>([
   ["a full restore puts the keys that it removes back into their loss", "drop:4 hour rebuild defaults", []],
   ["an older disk doesn't get a folder deleted that was lost with a token", "revoke:6 drop:3 oldDisk", []],
   ["a full restore's preview shows the config entry that it reverts", "oldDisk configure:7! wipe", []],
+  [
+    "an old file's values don't look newer than a hotfix on new servers",
+    "rebuild hotfix:9 fixByImport oldFile",
+    [],
+  ],
 ])("%s: %s", async (_, story, limits) => {
   const { trace, ...ending } = await playStory(consul, parseStory(story));
   expect(ending, trace).toEqual({ faults: [], limits });

@@ -163,3 +163,11 @@ it("the snapshot of an accident has nothing preselected, because its writes can 
     false,
   ]);
 });
+
+it("a file from before the index fell brings back old values, and only later writes are hotfixes", async () => {
+  const old = [idle, idle, idle, key("a", 1), key("b", 1)];
+  const [snapshot, live] = [replay([key("a", 2), key("b", 2)]), replay([...old, key("b", 3)])];
+  const abandoned = await toHistory(replay(old));
+  const { fateOf } = await findLostWrites(await toHistory(snapshot), await toHistory(live), null, abandoned);
+  expect(differencesOf(snapshot, live).map(({ line }) => fateOf(line))).toEqual(["unsure", "rewritten"]);
+});

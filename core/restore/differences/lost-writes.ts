@@ -16,17 +16,23 @@ import type { Fate } from "./contract.ts";
 import type { Focus } from "./focus.ts";
 import { restorableKindOf } from "./left-out.ts";
 
-/** @param survivorIndex the highest raft index of the servers that came back from an outage, if all are known */
+/**
+ * @param survivorIndex the highest raft index of the servers that came back from an outage, if all are known
+ * @param abandoned what the datacenter had before its index fell, if that was before the snapshot. A file from that time
+ *   brings back old values with higher indexes than the snapshot's, and those are no hotfixes.
+ */
 export async function findLostWrites(
   snapshot: History,
   live: History,
   survivorIndex: number | null,
+  abandoned: History | null = null,
 ): Promise<Focus> {
   const { highestFork } = await compareHistories(snapshot, live);
   // A survivor that is ahead of the snapshot has later writes, which must stay.
   const fork = Math.min(survivorIndex ?? 0, snapshot.raftIndex);
   const hasFork = survivorIndex !== null && fork <= highestFork;
   const [low, high] = hasFork ? [fork, fork] : [0, highestFork];
+  const highestOld = Math.max(high, abandoned ? (await compareHistories(abandoned, live)).highestFork : 0);
   const wasCreatedLater = await findCreatedAfter(high, [snapshot, live]);
 
   /** `newer`: the snapshot has nothing that the datacenter has missed. */
@@ -46,7 +52,7 @@ export async function findLostWrites(
     }
     if (after.modifyIndex <= low) return after.modifyIndex < before.modifyIndex ? "lost" : "unsure";
     if (before.modifyIndex <= low) return "newer";
-    return after.modifyIndex > high ? "rewritten" : "unsure";
+    return after.modifyIndex > highestOld ? "rewritten" : "unsure";
   }
   // Without a fork, nothing is meant: a manual restore is usually deliberate.
   const isMeant = (line: DifferenceLine): boolean =>

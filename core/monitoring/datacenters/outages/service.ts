@@ -12,6 +12,7 @@ import { troubleOf } from "#core/platform/clusters/names.ts";
 import { type Quorum, survivorsOf } from "../quorum.ts";
 import { readQuorum } from "../read-quorum.ts";
 import type { Situation } from "../situation.ts";
+import { findAbandoned } from "./abandoned.ts";
 import type { AccidentDeps } from "./accidents.ts";
 import { heldByOutages, offersOf, restoresFromOffers } from "./offers.ts";
 import { possibleCauses, proofText } from "./proofs.ts";
@@ -162,6 +163,7 @@ export function createOutages(deps: Deps) {
     /** The raft index from which a datacenter went on instead of continuing an offered snapshot, if that is known. */
     forkOf: async (dc: Datacenter, offeredId: string): Promise<number | null> =>
       (await store.list(dc)).findLast(({ snapshotId }) => snapshotId === offeredId)?.forkIndex ?? null,
+    abandonedBefore: (dc: Datacenter, snapshotId: string) => findAbandoned(deps, dc, snapshotId),
     /** Whether a snapshot that is or was offered shows an accident. */
     showsAccident: async (dc: Datacenter, offeredId: string): Promise<boolean> =>
       (await store.withFindings(dc)).some(

@@ -1,0 +1,20 @@
+import type { History } from "#core/engine/archive/changes/index.ts";
+import { type IndexDeps, openIndex } from "#core/inspect/changes/index.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
+import type { OutageStore } from "./store.ts";
+
+/** What a datacenter had before the last fall of its raft index up to this snapshot. null: it never fell, or that is unreadable. */
+export async function findAbandoned(
+  deps: IndexDeps & { store: OutageStore },
+  dc: Datacenter,
+  snapshotId: string,
+): Promise<History | null> {
+  const snapshot = await deps.store.restorable(dc, snapshotId);
+  if (snapshot === null) return null;
+  const fall = (await deps.store.withFindings(dc))
+    .flatMap(({ proof }) => proof ?? [])
+    .find(({ raftIndex, laterIndex, foundAt }) => laterIndex < raftIndex && foundAt <= snapshot.takenAt);
+  if (fall === undefined) return null;
+  const index = await openIndex(deps, fall.snapshotId);
+  return index && { index, raftIndex: fall.raftIndex };
+}
