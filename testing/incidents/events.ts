@@ -112,9 +112,11 @@ export const events: Record<EventName, (scene: Scene, choice: number) => Promise
     if (scene.damage().length > 0)
       await scene.consul.restore(choice < 6 ? bestArchive(scene) : scene.nightFiles.at(-1));
   },
-  /** The team writes the missing records again from its repository. */
+  /** The team writes the missing records again from its repository. That ends the loss, even if defaults remain. */
   async fixByImport(scene) {
     for (const name of missingNames(scene)) await scene.consul.set(name, scene.model.lastWrite(name)?.value);
+    for (const { name, kind } of scene.damage())
+      if (kind === "default") scene.excuses.set(name, "endedByNames");
   },
 
   async follow(scene) {

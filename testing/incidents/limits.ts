@@ -12,6 +12,7 @@ export const limits = {
   ignoredWarning: ["changes", "The status reports the loss for three days"],
   fewKeysLeft: ["changes", "If only a few records are still missing, the loss becomes less severe"],
   earlyDefault: ["changes", "rewrites with its default before Snapkeep sees the deletion"],
+  endedByNames: ["alerts", "an application that writes its defaults, their values may be wrong"],
   rolledBack: ["restores", "discards all writes since the restore"],
 } as const;
 
