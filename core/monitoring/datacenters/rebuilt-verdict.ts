@@ -32,7 +32,7 @@ export function rebuiltVerdict(all: Situation): RuleResult | null {
     };
   // Without new IDs, these can also be the old servers with an older disk, whose keys were then deleted.
   const { label, subject, source } =
-    health.newServersSince === undefined
+    (health.newServersSince ?? "") <= (rebuild.lacking.loss.snapshot?.takenAt ?? takenAt)
       ? {
           label: "Maybe new servers",
           subject: "may have new servers, and is",

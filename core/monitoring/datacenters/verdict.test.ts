@@ -239,6 +239,8 @@ it.each<[string, Situation, boolean]>([
 it("only says that the servers are new if their IDs are", () => {
   expect(verdictOf(live({ large }, replaced)).headline).toContain("has new servers");
   expect(verdictOf(wentBack(12, 0)).headline).toContain("may have new servers");
+  const replacedEarlier = withHealth({ newServersSince: at("01:00") }, wentBack(12, 0));
+  expect(verdictOf(replacedEarlier).headline).toContain("may have new servers");
 });
 
 const offered = (id: string) => ({ id, takenAt: at("03:00"), countsText: "" });
