@@ -9,11 +9,13 @@ export async function findAbandoned(
   dc: Datacenter,
   snapshotId: string,
 ): Promise<History | null> {
-  const snapshot = await deps.store.restorable(dc, snapshotId);
-  if (snapshot === null) return null;
+  const snapshot = await deps.store.taken(dc, snapshotId);
+  if (snapshot === undefined) return null;
   const fall = (await deps.store.withFindings(dc))
     .flatMap(({ proof }) => proof ?? [])
-    .find(({ raftIndex, laterIndex, foundAt }) => laterIndex < raftIndex && foundAt <= snapshot.takenAt);
+    .find(
+      ({ raftIndex, laterIndex, foundAt }) => laterIndex < raftIndex && new Date(foundAt) <= snapshot.takenAt,
+    );
   if (fall === undefined) return null;
   const index = await openIndex(deps, fall.snapshotId);
   return index && { index, raftIndex: fall.raftIndex };
