@@ -30,10 +30,10 @@ export async function hasReturnedRecords(
   deps: IndexDeps,
   loss: LossOutline,
   lackingId: string,
-  laterId: string,
+  later: ContentsIndex | null,
 ): Promise<boolean> {
   const complete = loss.snapshotId === null ? null : await openIndex(deps, loss.snapshotId);
-  const [lacking, later] = [await openIndex(deps, lackingId), await openIndex(deps, laterId)];
+  const lacking = await openIndex(deps, lackingId);
   if (complete === null || lacking === null || later === null) return false;
   const lost = await findLostIn(loss, complete, lacking, []);
   return (await lostRecordsIn(snapshotInventory(later), lost)).length > 0;

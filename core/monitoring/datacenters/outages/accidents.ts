@@ -1,5 +1,11 @@
 // A snapshot shows an accident if it is a wreck, or if going back has returned records of a loss that it shows.
-import { hasReturnedRecords, type IndexDeps, type LossOutline } from "#core/inspect/changes/index.ts";
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import {
+  hasReturnedRecords,
+  type IndexDeps,
+  type LossOutline,
+  openIndex,
+} from "#core/inspect/changes/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { compareSnapshots } from "./compare-snapshots.ts";
 import type { TakenSnapshot } from "./history-store.ts";
@@ -13,6 +19,35 @@ export type AccidentDeps = IndexDeps &
   };
 type LaterSnapshot = TakenSnapshot & { isWreck: boolean };
 
+/** The snapshot from before the latest loss that this one shows, and whose records have returned in the later data. */
+async function findBeforeLoss(
+  deps: AccidentDeps,
+  dc: Datacenter,
+  snapshot: TakenSnapshot,
+  later: ContentsIndex | null,
+): Promise<TakenSnapshot | undefined> {
+  let latest: TakenSnapshot | undefined;
+  for (const loss of await deps.lossesSince(snapshot.takenAt, dc)) {
+    const before = await deps.store.taken(dc, loss.snapshotId ?? "");
+    if (before === undefined || before.seenMs >= snapshot.seenMs || before.seenMs <= (latest?.seenMs ?? 0))
+      continue;
+    if (await hasReturnedRecords(deps, loss, snapshot.id, later)) latest = before;
+  }
+  return latest;
+}
+
+/** An outage or the leader's index can lead to an offer of the latest snapshot. Until the next one, only live data can tell. */
+export async function showsAccidentNow(
+  deps: AccidentDeps,
+  dc: Datacenter,
+  snapshotId: string,
+  live: ContentsIndex,
+  seenMs: number,
+): Promise<boolean> {
+  const latest = await deps.store.endedBefore(dc, seenMs);
+  return latest?.id === snapshotId && (await findBeforeLoss(deps, dc, latest, live)) !== undefined;
+}
+
 /** @returns the ID of the snapshot from before the latest accident that this one shows. null: it shows none. */
 export async function findBeforeAccident(
   deps: AccidentDeps,
@@ -20,13 +55,7 @@ export async function findBeforeAccident(
   snapshot: TakenSnapshot,
   later: LaterSnapshot,
 ): Promise<string | null> {
-  let latest: TakenSnapshot | undefined;
-  for (const loss of await deps.lossesSince(snapshot.takenAt, dc)) {
-    const before = await deps.store.taken(dc, loss.snapshotId ?? "");
-    if (before === undefined || before.seenMs >= snapshot.seenMs || before.seenMs <= (latest?.seenMs ?? 0))
-      continue;
-    if (await hasReturnedRecords(deps, loss, snapshot.id, later.id)) latest = before;
-  }
+  const latest = await findBeforeLoss(deps, dc, snapshot, await openIndex(deps, later.id));
   if (latest !== undefined) return latest.id;
   const [counts, laterCounts] = [
     (await deps.countsOf(snapshot.id)) ?? {},

@@ -1,3 +1,4 @@
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { conflict } from "#core/kernel/errors.ts";
@@ -13,7 +14,7 @@ import { type Quorum, survivorsOf } from "../quorum.ts";
 import { readQuorum } from "../read-quorum.ts";
 import type { Situation } from "../situation.ts";
 import { findAbandoned } from "./abandoned.ts";
-import type { AccidentDeps } from "./accidents.ts";
+import { type AccidentDeps, showsAccidentNow } from "./accidents.ts";
 import { heldByOutages, offersOf, restoresFromOffers } from "./offers.ts";
 import { possibleCauses, proofText } from "./proofs.ts";
 import { isOpen, type Outage } from "./store.ts";
@@ -165,10 +166,11 @@ export function createOutages(deps: Deps) {
       (await store.list(dc)).findLast(({ snapshotId }) => snapshotId === offeredId)?.forkIndex ?? null,
     abandonedBefore: (dc: Datacenter, snapshotId: string) => findAbandoned(deps, dc, snapshotId),
     /** Whether a snapshot that is or was offered shows an accident. */
-    showsAccident: async (dc: Datacenter, offeredId: string): Promise<boolean> =>
+    showsAccident: async (dc: Datacenter, offeredId: string, live?: ContentsIndex): Promise<boolean> =>
       (await store.withFindings(dc)).some(
         ({ snapshotId, proof }) => proof?.showsAccident && [snapshotId, proof.snapshotId].includes(offeredId),
-      ),
+      ) ||
+      (live !== undefined && showsAccidentNow(deps, dc, offeredId, live, clock.seenMs())),
     /** The time of the latest proof whose offer is still open. */
     async wentBackAt(dc: Datacenter): Promise<Date | null> {
       const times = (await store.list(dc)).flatMap(({ proof }) => (proof ? Date.parse(proof.foundAt) : []));
