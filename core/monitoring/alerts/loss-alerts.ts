@@ -92,7 +92,14 @@ function lastingWords(loss: ShownLoss): string {
   return `${why}, but the datacenter is still missing ${missingWords(loss)}. ${holdWords(loss)}`;
 }
 
-function holdWords({ snapshotAt, isRestorable, earlierSnapshot, level, grewAt }: ShownLoss): string {
+function holdWords({
+  snapshotAt,
+  isRestorable,
+  earlierSnapshot,
+  level,
+  grewAt,
+  missingInAt,
+}: ShownLoss): string {
   if (earlierSnapshot !== undefined)
     return `${noSnapshotText} The earlier ${utc(earlierSnapshot.takenAt)} snapshot has some or all of them, but its values may be older.`;
   if (snapshotAt === null || !isRestorable) return noSnapshotText;
@@ -100,7 +107,10 @@ function holdWords({ snapshotAt, isRestorable, earlierSnapshot, level, grewAt }:
     level === "critical"
       ? "the records are back or you mark the loss as intended"
       : utc(new Date(grewAt.getTime() + lossKeptMs).toISOString());
-  return `The ${utc(snapshotAt.toISOString())} snapshot is the last one with these records. Snapkeep keeps it until ${until}.`;
+  // If a restore has reopened the loss, its safety snapshot has the records, too.
+  const which =
+    missingInAt !== null && grewAt > missingInAt ? "from before the deletion" : "with these records";
+  return `The ${utc(snapshotAt.toISOString())} snapshot is the last one ${which}. Snapkeep keeps it until ${until}.`;
 }
 
 function detailOf(loss: ShownLoss): string {

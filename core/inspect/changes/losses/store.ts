@@ -32,8 +32,8 @@ const markedWithAcls = {
   ...marked,
   OR: ["acl-policy", "acl-role"].map((kind) => ({ partsJson: { contains: `"${kind}"` } })),
 };
-const sentAndOpenAt = (at: Date) => ({
-  alertedAt: { not: null },
+const seriousAndOpenAt = (at: Date) => ({
+  level: { in: lossLevels.slice(rankOf("warning")) },
   snapshotAt: { lt: at },
   endedAt: { gt: at },
 });
@@ -217,7 +217,7 @@ export function createLossStore(db: Database) {
     async followed(dc: Datacenter, rolledBack?: string | null, takenAt?: Date): Promise<Followed[]> {
       const reopened = [
         ...(rolledBack ? [{ restoredBy: rolledBack, markedBy: null }] : []),
-        ...(takenAt ? [{ ...sentAndOpenAt(takenAt), markedBy: null }] : []),
+        ...(takenAt ? [{ ...seriousAndOpenAt(takenAt), markedBy: null }] : []),
       ];
       const where = { ...within(dc), OR: [{ endedAt: null }, { ...marked, missingInId: null }, ...reopened] };
       return (await prisma.loss.findMany({ where, orderBy: newestFirst })).map(toFollowed);

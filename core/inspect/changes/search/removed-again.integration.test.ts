@@ -34,7 +34,7 @@ async function restoreAll(snapshotId: string): Promise<void> {
 it.each([
   [3, []],
   [18, [{ type: "alarm.raised" }]],
-  [20, [{ type: "alarm.raised" }]],
+  [20, [{ type: "alarm.raised", detail: expect.stringContaining("last one from before the deletion") }]],
 ])(
   "a loss has all its 20 keys again when a full restore removes the %i that were back",
   async (count, sent) => {
@@ -53,6 +53,16 @@ it.each([
     expect(await counts()).toEqual([]);
   },
 );
+
+it("a loss that ended before its alert is sent after the restore", async () => {
+  const usual = await channel("usual");
+  await remove(folder);
+  const lackingId = await take();
+  await fill(folder, 20);
+  await restoreAll(lackingId);
+  expect(await counts()).toEqual([20]);
+  expect(await usual()).toMatchObject([{ type: "alarm.raised", severity: "warning" }]);
+});
 
 it("a loss doesn't get the keys that were added since", async () => {
   const { lackingId } = await loseFolder();
