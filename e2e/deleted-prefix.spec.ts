@@ -71,6 +71,11 @@ test("the delete dialog says that a loss needs a snapshot, and then the earlier 
 }) => {
   await take(page, { datacenter: "dc1", note: "earlier with the team" });
   await take(page, { datacenter: "dc1", note: "last with the team" });
+  const teamKeys = await callConsul<{ Key: string; Value: string }[]>(
+    world.dc1,
+    "GET",
+    "/v1/kv/teams/?recurse",
+  );
   await callConsul(world.dc1, "DELETE", "/v1/kv/teams/?recurse");
   await take(page, { datacenter: "dc1", note: "without the team" });
   const dialog = page.getByRole("dialog");
@@ -91,4 +96,11 @@ test("the delete dialog says that a loss needs a snapshot, and then the earlier 
   await expect(dialog).toBeHidden();
   await askToDelete("earlier with the team");
   await expectGoodLooks(page, "the delete dialog with a needed snapshot");
+
+  // Later tests share this datacenter, and its page looks different while a loss is open.
+  for (const { Key, Value } of teamKeys)
+    await callConsul(world.dc1, "PUT", "/v1/txn", [{ KV: { Verb: "set", Key, Value } }]);
+  await take(page, { datacenter: "dc1", note: "the team is back" });
+  await page.goto(dc1Page);
+  await expect(partsOf(page).headline).not.toContainText("teams/");
 });
