@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import {
+  call,
   check,
   checkTwice,
-  consul,
   first,
   prepareLossFixture,
   remove,
@@ -18,14 +18,7 @@ it("the list of lost writes doesn't delete a returned folder, even before a snap
   await remove("payments/limits/");
   const snapshotId = (await checkTwice()).losses[0]?.missingIn?.snapshotId ?? "";
   await check();
-  const { httpAddress, token = "" } = consul.target();
-  const body = readFileSync(snapkeep.archivePath(first));
-  const response = await fetch(`${httpAddress}/v1/snapshot`, {
-    method: "PUT",
-    headers: { "X-Consul-Token": token },
-    body,
-  });
-  expect(response.status).toBe(200);
+  await call("PUT", "snapshot", readFileSync(snapkeep.archivePath(first)));
 
   const { id } = await snapkeep.execute("comparisons.start", {
     a: { snapshotId },

@@ -73,7 +73,7 @@ export function createSecondLooks(deps: {
     }
     if (isOpen && !loss.isSeenTwice) await takeSecondLook(loss);
     if (loss.missingInId !== null) await takeUnlessSince(loss, loss.endedAt ?? loss.largeUntil);
-    // Going back may have returned some of its records. Only a snapshot shows that the offered one is then of an accident.
+    // Going back may have returned some of its records. The complete snapshot is only offered once a new one shows that.
     if (isOpen && loss.missingInId !== null) await takeUnlessSince(loss, await deps.wentBackAt(loss));
     // If a user has restored the records before any snapshot, nobody knows yet whether tokens went with them.
     const mayHideTokens = loss.missingInId === null && (loss.counts.acl ?? 0) > 0;
