@@ -32,7 +32,7 @@ const idOf = (page: Page): string => new URL(page.url()).pathname.split("/").at(
 const partialRestoreOf = (page: Page): Promise<PartialRestore> =>
   stored<PartialRestore>(page, `/api/v1/recoveries/${idOf(page)}`);
 
-/** Opens a folder in the KV browser, selects it, and waits for the plan. */
+/** Opens a folder in the KV browser, and waits for the plan. */
 async function planFolder(page: Page, snapshotId: string, folder: string): Promise<void> {
   await page.goto(`/snapshots/${snapshotId}`);
   await page
@@ -40,9 +40,6 @@ async function planFolder(page: Page, snapshotId: string, folder: string): Promi
     .first()
     .click();
   await page.getByRole("button", { name: `Restore ${folder}…` }).click();
-  const tray = page.getByRole("region", { name: "Partial restore" });
-  await expect(tray.getByRole("list", { name: "Selected keys and records" })).toContainText(`${folder}…`);
-  await tray.getByRole("button", { name: "Review changes" }).click();
   await page.waitForURL(/\/recoveries\/./);
 }
 
@@ -146,12 +143,15 @@ test("a record of a kind that can come back is chosen in its table, beside a key
   const table = page.getByRole("table", { name: "ACL policies" });
   await table.getByRole("row", { name: policy }).click();
   const record = page.getByRole("complementary", { name: "Record" });
-  await record.getByRole("button", { name: /^Restore .*…$/ }).click();
+  await expect(record.getByRole("button", { name: /^Restore .*…$/ })).toBeEnabled();
+  await record.getByRole("button", { name: `Select ${policy}` }).click();
   const tray = page.getByRole("region", { name: "Partial restore" });
   await expect(tray.getByRole("listitem")).toHaveCount(1);
   await openSnapshotTab(page, "Keys");
   await page.getByRole("searchbox", { name: "Find a key or folder" }).fill("shop/config/*");
-  await page.getByRole("button", { name: "Restore shop/config/…" }).click();
+  await page.getByRole("button", { name: "Select shop/config/" }).click();
+  await expect(page.getByRole("button", { name: "Restore shop/config/…" })).toHaveCount(0);
+  await expect(tray.getByRole("list", { name: "Selected keys and records" })).toContainText("shop/config/…");
   await expect(tray.getByRole("listitem")).toHaveCount(2);
   await tray.getByRole("button", { name: "Review changes" }).click();
   await page.waitForURL(/\/recoveries\/./);

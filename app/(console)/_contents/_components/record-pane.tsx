@@ -10,7 +10,7 @@ import { formatBytes } from "#app/_ui/text/format.ts";
 import { KeyName, keyWords } from "#app/_ui/values/key-name.tsx";
 import { RevealedBar, RevealForm } from "#app/_ui/values/reveal-form.tsx";
 import { useReveal } from "#app/_ui/values/reveal-form-timer.ts";
-import { isRestorable, PartialRestoreButton, recordChoice } from "#app/(console)/recoveries/index.ts";
+import { isRestorable, RestoreButtons, recordChoice } from "#app/(console)/recoveries/index.ts";
 import type { RecordRow } from "#core/inspect/contents/contract.ts";
 import { revealRecord } from "../actions.ts";
 import { FieldTree } from "./field-tree.tsx";
@@ -38,7 +38,7 @@ export function RecordPane({ id, kind, identity, row, missing, onClose }: Props)
         </span>
         {row !== undefined && isRestorable(kind, identity) && (
           <Suspense>
-            <PartialRestoreButton
+            <RestoreButtons
               id={id}
               choice={{ chosen: recordChoice(kind, identity, nameOf(row)) }}
               label={keyWords(nameOf(row), 80)}

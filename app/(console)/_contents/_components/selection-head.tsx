@@ -7,7 +7,7 @@ import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { LazyControl } from "#app/_ui/layout/lazy.tsx";
 import panes from "#app/_ui/layout/two-panes.module.css";
 import { KeyName, keyWords } from "#app/_ui/values/key-name.tsx";
-import { type Choice, PartialRestoreButton } from "#app/(console)/recoveries/index.ts";
+import { type Choice, RestoreButtons } from "#app/(console)/recoveries/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { folderCharsMax } from "#core/inspect/contents/names.ts";
 import css from "./keys.module.css";
@@ -50,7 +50,7 @@ export function SelectionHead({
       )}
       {children}
       <LazyControl>
-        <PartialRestoreButton id={id} choice={choice} label={keyWords(text, 80)} isMain />
+        <RestoreButtons id={id} choice={choice} label={keyWords(text, 80)} isMain />
       </LazyControl>
     </>
   );

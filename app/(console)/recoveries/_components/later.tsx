@@ -6,3 +6,6 @@ import { lazy } from "react";
 export const PartialRestoreButton = lazy(() =>
   import("./partial-restore-button.tsx").then((module) => ({ default: module.PartialRestoreButton })),
 );
+export const RestoreButtons = lazy(() =>
+  import("./restore-buttons.tsx").then((module) => ({ default: module.RestoreButtons })),
+);

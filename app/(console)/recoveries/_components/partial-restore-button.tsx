@@ -12,12 +12,10 @@ type Props = {
   choice: Choice;
   /** The selected item, for screen readers. */
   label: string;
-  /** Whether it is the main button of its page. */
-  isMain?: boolean;
 };
 
 /** Adds an item to the selection for a partial restore. */
-export function PartialRestoreButton({ id, choice, label, isMain = false }: Props) {
+export function PartialRestoreButton({ id, choice, label }: Props) {
   const chosen = "chosen" in choice ? choice.chosen : null;
   const reason = "reason" in choice ? choice.reason : null;
   const selection = useChosen(id);
@@ -29,8 +27,7 @@ export function PartialRestoreButton({ id, choice, label, isMain = false }: Prop
       permission="restore.run"
       {...(scope === undefined ? {} : { scopes: [scope] })}
       reason={isOn ? "Already selected" : (reason ?? isFull)}
-      size={isMain ? "sm" : "xs"}
-      variant={isMain ? "primary" : "default"}
+      size="xs"
       leftSection={<IconArrowBackUp size={14} aria-hidden />}
       aria-label={`Restore ${label}…`}
       onClick={() => chosen !== null && choose(id, chosen)}

@@ -2,10 +2,8 @@
 
 import { Button } from "@mantine/core";
 import { IconX } from "@tabler/icons-react";
-import { useRouter } from "next/navigation";
 import { useState } from "react";
 import { whyNotRestorable } from "#app/_client/snapshot-facts.ts";
-import { useAction } from "#app/_client/use-action.ts";
 import { choiceOf, type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { OwnToken } from "#app/_ui/controls/own-token.tsx";
@@ -15,7 +13,7 @@ import { keyWords } from "#app/_ui/values/key-name.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { PlanInput } from "#core/restore/partial/contract.ts";
 import { type Chosen, clearChosen, unchoose } from "../_lib/chosen-store.ts";
-import { planPartialRestore } from "../actions.ts";
+import { useCreatePlan } from "../_lib/use-create-plan.ts";
 import classes from "./tray.module.css";
 
 type Props = {
@@ -29,7 +27,7 @@ type Props = {
 export function PartialRestoreTray({ row, chosen, suggested }: Props) {
   const [target, setTarget] = useState(suggested ?? choiceOf(row));
   const [token, setToken] = useState("");
-  const plan = usePlan(row.id);
+  const plan = useCreatePlan(row.id);
   const reason = whyNotRestorable(row);
   return (
     <Panel className={classes.tray} aria-label="Partial restore">
@@ -96,12 +94,4 @@ function toPlanInput(
 ): PlanInput {
   const selections = chosen.map(({ selection }) => selection);
   return { snapshotId, clusterId, datacenter, selections, ...(token === "" ? {} : { token }) };
-}
-
-function usePlan(snapshotId: string) {
-  const router = useRouter();
-  return useAction(planPartialRestore, ({ id }) => {
-    clearChosen(snapshotId);
-    router.push(`/recoveries/${id}`);
-  });
 }
