@@ -65,6 +65,22 @@ describe("search results", () => {
     const keys = [{ ...folder, missing, isMissingWhole: false }];
     expect(findsOf("gateway", [], { keys, snapshots: [] }, createTimes("UTC", now))[0]?.hint).toBe(hint);
   });
+  it("have one result for each key", () => {
+    const listLabels = (typed: string, ...texts: string[]): string[] => {
+      const keys = texts.map((text, index) => ({ ...folder, text, keyId: `k-${index}` }));
+      return findsOf(typed, [dc("dc1")], { keys }).map(({ label }) => label);
+    };
+    expect(listLabels("web/flags", "web/flags", "web/flags.old")).toEqual([
+      "web/flags in dc1",
+      "web/flags.old in dc1",
+    ]);
+    expect(listLabels("dc1 web/flags", "web/flags/")).toEqual(["web/flags/ in dc1"]);
+    expect(listLabels("b/fla", "web/flags", "web/flags")).toEqual(["web/flags in dc1"]);
+    // A prefix of several keys and a pattern have histories of their own.
+    expect(listLabels("web/f", "web/flags", "web/fonts")).toContain("History of web/f in dc1");
+    expect(listLabels("web/*", "web/flags")).toContain("History of web/* in dc1");
+    expect(listLabels("shop/", "web/flags")).toContain("History of shop/ in dc1");
+  });
   it("link to any datacenter of a fleet, and to a key search in it", () => {
     const fleet = ["site-30", "site-31", "site-32", "site-33", "site-34", "site-3"].map(dc);
     const hrefs = (typed: string) => findsOf(typed, fleet).map(({ href }) => href);

@@ -70,8 +70,10 @@ export function findsOf(
     .filter((dc) => may("snapshot.take", dc))
     .slice(0, perKind)
     .map((dc) => takeFind(dc, actions));
+  const keyFinds = keys.map((key) => keyFind(key, times));
   const held = [
-    ...keys.map((key) => keyFind(key, times)),
+    // A folder and a key can have the same name, and so can keys in several namespaces. They share one history.
+    ...keyFinds.filter(({ href }, index) => keyFinds.findIndex((find) => find.href === href) === index),
     ...snapshots,
     ...(snapshots.length > 0 ? [allSnapshots(words)] : []),
   ];
@@ -87,7 +89,9 @@ export function findsOf(
   ];
   // The manual's examples have folders, too.
   const docs = /\/$|\*/.test(words) ? [] : sections.slice(0, perKind).map(sectionFind);
-  const guesses = [...others.slice(0, perKind), ...docs, historyFind(keySearchOf(words, datacenters))];
+  const search = keySearchOf(words, datacenters);
+  const history = isAnsweredBy(keys, search.q) ? [] : [historyFind(search)];
+  const guesses = [...others.slice(0, perKind), ...docs, ...history];
   return [
     ...(/[/*]/.test(words) ? [...held, ...named] : [...named, ...held]),
     ...takes,
@@ -156,6 +160,16 @@ export function keySearchOf(words: string, datacenters: readonly DatacenterHealt
   const name = among.flatMap(namesOf).find(leads);
   if (name === undefined) return { q: words, among: datacenters, isNarrowed: false };
   return { q: words.slice(name.length).trim(), among, isNarrowed: true };
+}
+
+/**
+ * Whether the history of the typed text would repeat a result: the text is a result's name, or only one name contains
+ * it. The results can still be those of an earlier text.
+ */
+function isAnsweredBy(keys: readonly FoundKey[], typedName: string): boolean {
+  const names = new Set(keys.map(({ text }) => text));
+  if (names.has(typedName) || names.has(`${typedName}/`)) return true;
+  return names.size === 1 && keys.every(({ text }) => text.includes(typedName));
 }
 
 /** With several datacenters, the overview asks which one is meant. */
