@@ -5,7 +5,10 @@ import { plannedKeysMax } from "#core/restore/partial/names.ts";
 import type { DatacenterAction, Phrase } from "./contract.ts";
 import { named, say } from "./phrase.ts";
 
-/** `payments/routes/ and 1 ACL policy` if the whole folder is gone, otherwise `12 keys in payments/`. */
+/**
+ * `payments/routes/ and 1 ACL policy` if the whole folder is gone, otherwise `12 keys in payments/`. Only keys without a
+ * common folder are `mostly in` one.
+ */
 export function lossPhrase({ parts, folder }: NonNullable<Loss["original"]>): Phrase {
   const keys = parts.filter(({ kind }) => kind === "kv");
   const others = parts.filter(({ kind }) => kind !== "kv").map((part) => lossWords([part]));
@@ -13,7 +16,7 @@ export function lossPhrase({ parts, folder }: NonNullable<Loss["original"]>): Ph
   if (largest === undefined) return say(lossWords(parts));
   const name = largest.place?.text ?? "";
   const otherKeys = keys.slice(1).reduce((sum, { count }) => sum + count, 0);
-  if (name === "" || otherKeys >= largest.count)
+  if (name === "" || otherKeys >= largest.count || (folder && otherKeys > 0))
     return say(lossWords(keys), folder ? say(" in ", named(folder)) : "", restWords(others));
   if (otherKeys > 0) return say(`${lossWords(parts)} (mostly in `, named(name), ")");
   return say(

@@ -138,7 +138,14 @@ it("offers the plan of a loss, and after it a full restore if nodes are lost", (
     "Restore 30 keys…",
     "Restore everything…",
   ]);
-  expect(of(keys, { ...keys, count: 2 }).headline).toBe("dc1 lost 32 keys (mostly in payments/routes/)");
+  const describeLoss = (commonFolder: string | null, ...parts: MissingPart[]): string =>
+    verdictOf(live({ losses: [{ ...lossOf(...parts), folder: commonFolder }] })).headline;
+  const fewKeys = { ...keys, count: 2 };
+  expect(describeLoss(null, keys, fewKeys)).toBe("dc1 lost 32 keys (mostly in payments/routes/)");
+  expect(describeLoss("payments/", keys, fewKeys)).toBe("dc1 lost 32 keys in payments/");
+  expect(describeLoss("payments/", keys, fewKeys, policy)).toBe(
+    "dc1 lost 32 keys in payments/ and 1 ACL policy",
+  );
   expect(of({ ...keys, of: 40 }).headline).toBe("dc1 lost 30 keys in payments/routes/");
 });
 
