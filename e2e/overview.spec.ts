@@ -13,6 +13,7 @@ test("each card has its datacenter's snapshot, and the overview asks for no extr
     const card = cardOf(page, label);
     await expect(card.getByRole("button", { name: "More actions" })).toBeEnabled();
     await expect(card.getByRole("definition")).toHaveText([/ago$/, "0 ms", /\w/]);
+    await expect(card.locator("header")).not.toContainText(/snapshot is from .* ago/);
     await expect(
       page.getByRole("table", { name: "Latest snapshots" }).locator(`[data-row-id="${id}"]`),
     ).toContainText(label);

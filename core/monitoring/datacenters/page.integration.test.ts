@@ -80,6 +80,9 @@ describe("the page of a datacenter", () => {
     expect((await snapkeep().execute("datacenters.cards", {})).datacenters).toMatchObject([
       { verdict: { kind: "gap", actions: [{ kind: "take" }] }, week: { latest: { id: fixture.snapshotId } } },
     ]);
+    const [card] = (await snapkeep().execute("datacenters.cards", {})).datacenters ?? [];
+    expect(card?.verdict.sentence).toMatch(/^The latest good snapshot is from .* UTC \(RPO/);
+    expect((await look()).verdict.sentence).toContain(" ago (RPO");
   });
 
   it("is green once no gap counts", async () => {

@@ -63,8 +63,6 @@ export function createDatacenterService(deps: Deps) {
   const situations = createSituations(deps);
   const builds = createServerBuilds(deps);
   const [timeline, keyTimeline, pick] = [createTimeline(deps), createKeyTimeline(deps), createPick(deps)];
-  const get = async (viewer: Rights | null, dc: Datacenter) =>
-    pageOf(await situations.of(viewer, dc), builds.of(dc));
 
   return {
     list: async (viewer: Rights | null, limit?: number) => fleetOf(await situations.all(viewer), limit),
@@ -74,7 +72,8 @@ export function createDatacenterService(deps: Deps) {
       const kinds = new Map(all.map((situation) => [keyOf(situation.health), verdictOf(situation).kind]));
       return (dc) => kinds.get(keyOf(dc)) ?? "unknown";
     },
-    get,
+    get: async (viewer: Rights | null, dc: Datacenter) =>
+      pageOf(await situations.of(viewer, dc), builds.of(dc)),
     /** Speeds up the live check, and asks the servers if there is no leader. */
     async check(viewer: Rights | null, dc: Datacenter): Promise<DatacenterPage> {
       await situations.askServers(dc);
@@ -95,7 +94,8 @@ export function createDatacenterService(deps: Deps) {
       if (visible.length > cardsMax) return { datacenters: null };
       const cards: DatacenterCard[] = [];
       for (const { clusterId, datacenter } of visible) {
-        const page = await get(viewer, { clusterId, datacenter });
+        const dc = { clusterId, datacenter };
+        const page = pageOf({ ...(await situations.of(viewer, dc)), isOnCard: true }, builds.of(dc));
         cards.push({ ...page, week: await readWeek(deps.store, page.health, deps.clock.nowMs(), timeZone) });
       }
       return { datacenters: cards };

@@ -34,6 +34,8 @@ export type Situation = {
   nextOffer?: OutageOffer | undefined;
   /** The leader came back from an outage with a lower raft index than the latest snapshot has. */
   isBackBelow?: boolean;
+  /** A card has the latest snapshot's age in a field that ticks, so its sentence leaves the age out. */
+  isOnCard?: boolean;
   nowMs: number;
 };
 

@@ -47,7 +47,8 @@ function ageText(all: Situation): string {
   const takenAt = all.lastGood?.takenAt ?? "";
   const ageMs = all.nowMs - Date.parse(takenAt);
   const age = ageMs < minuteMs ? "less than a minute" : ageWords(ageMs);
-  return `The latest good snapshot is from ${time(takenAt, all)}, ${age} ago (RPO: ${objectiveWords(all.health.objectiveMinutes)}).`;
+  const ago = all.isOnCard ? "" : `, ${age} ago`;
+  return `The latest good snapshot is from ${time(takenAt, all)}${ago} (RPO: ${objectiveWords(all.health.objectiveMinutes)}).`;
 }
 
 const unreachable: Rule = (all) => {
