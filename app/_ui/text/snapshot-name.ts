@@ -1,6 +1,6 @@
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import { isTakenForLoss, type SnapshotSource } from "#core/backup/snapshots/names.ts";
+import { isTakenForLoss, lossCheckLabel, type SnapshotSource } from "#core/backup/snapshots/names.ts";
 import type { Times } from "./times.ts";
 
 type Origin = Pick<SnapshotRow, "clusterName" | "datacenter"> & { clusterId?: string | null };
@@ -32,5 +32,5 @@ export const sourceWords: Record<SnapshotSource, string> = {
 
 export function sourceOf(row: Pick<SnapshotRow, "source" | "byName" | "isFoundCopy">): string {
   if (row.isFoundCopy) return "Found copy";
-  return isTakenForLoss(row) ? "Loss detection" : sourceWords[row.source];
+  return isTakenForLoss(row) ? lossCheckLabel : sourceWords[row.source];
 }

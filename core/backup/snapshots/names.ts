@@ -40,6 +40,8 @@ export type SnapshotSource = (typeof snapshotSources)[number];
 
 /** The caller of the snapshots that loss detection takes. Their rows and audit entries store it, so it never changes. */
 export const lossCheckName = "removal check";
+/** What pages show for that stored name. */
+export const lossCheckLabel = "Loss detection";
 export const isTakenForLoss = ({ source, byName }: { source: string; byName: string }): boolean =>
   source === "schedule" && byName === lossCheckName;
 

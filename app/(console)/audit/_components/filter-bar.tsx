@@ -6,6 +6,7 @@ import { type ChipOption, FilterChip, ToggleChip } from "#app/_ui/controls/chip.
 import bar from "#app/_ui/controls/filter-bar.module.css";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { states } from "#app/_ui/status/states.ts";
+import { formatActor } from "#app/_ui/text/actor-name.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
 import type { AuditPage } from "#core/platform/audit/contract.ts";
@@ -102,5 +103,5 @@ function useOptions(page: AuditPage | undefined): Record<"clusters" | "actors" |
   };
 }
 
-const toOption = (value: string): ChipOption => ({ value, label: value });
+const toOption = (value: string): ChipOption => ({ value, label: formatActor(value) });
 const sorted = (names: readonly string[]): string[] => [...new Set(names)].sort(compareNames);

@@ -3,6 +3,7 @@ import type { SqlDialect } from "#core/engine/db/index.ts";
 import { findDownloadName } from "#core/kernel/download-name.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import { keptStates, type listInput, type Measure, type SnapshotSort } from "../contract.ts";
+import { lossCheckLabel, lossCheckName } from "../names.ts";
 import type { Cursor, Position } from "./page-cursor.ts";
 
 /** A piece of SQL with its values. */
@@ -68,6 +69,8 @@ function textSql(dialect: SqlDialect, q: string): Sql {
       ? []
       : [sql(`"takenAt" >= ? AND "takenAt" < ? AND "fileName" = ?`, ...file.takenIn, file.fileName)]),
     sql(`${dialect.joined(...searched)} ${dialect.like} ?`, `%${q}%`),
+    // Users search for the name that the list shows.
+    ...(q.toLowerCase() === lossCheckLabel.toLowerCase() ? [sql(`"byName" = ?`, lossCheckName)] : []),
     sql(`"id" ${dialect.like} ?`, `${q}%`),
     ...(/^[0-9a-f]+$/i.test(checksum) ? [sql(`"archiveSha256" ${dialect.like} ?`, `${checksum}%`)] : []),
     ...(/^\d{1,15}$/.test(digits) ? [sql(`"raftIndex" = ?`, Number(digits))] : []),

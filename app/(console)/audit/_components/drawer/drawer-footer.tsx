@@ -3,6 +3,7 @@
 import { Button } from "@mantine/core";
 import { type Icon, IconCheck, IconCopy, IconLink } from "@tabler/icons-react";
 import { useCopy } from "#app/_ui/controls/copy-button.tsx";
+import { formatActor } from "#app/_ui/text/actor-name.ts";
 import type { AuditEntryDetail } from "#core/platform/audit/contract.ts";
 import { noFilters } from "../../_lib/filters.ts";
 import type { AuditUrl } from "../use-audit-url.ts";
@@ -20,7 +21,7 @@ export function DrawerFooter({ detail, onFilter }: Props) {
         variant="ghost"
         onClick={() => onFilter({ ...noFilters, actor: detail.actorName, entry: null })}
       >
-        <span className={css.by}>Entries by {detail.actorName}</span>
+        <span className={css.by}>Entries by {formatActor(detail.actorName, detail.actorKind)}</span>
       </Button>
     </footer>
   );

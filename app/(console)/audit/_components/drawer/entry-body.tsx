@@ -7,6 +7,7 @@ import { type Fact, Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
+import { formatActor } from "#app/_ui/text/actor-name.ts";
 import { inSentence } from "#app/_ui/text/format.ts";
 import { Ago, useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
@@ -55,7 +56,7 @@ function Headline({ detail }: { detail: AuditEntryDetail }) {
   return (
     <div className={css.sentence}>
       <span className={css.avatar} aria-hidden>
-        {initialsOf(detail.actorName)}
+        {initialsOf(formatActor(detail.actorName, detail.actorKind))}
       </span>
       <div className="grow">
         <div className={css.words}>

@@ -9,6 +9,7 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote, errorText } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
+import { formatActor } from "#app/_ui/text/actor-name.ts";
 import { Time, useTimes } from "#app/_ui/text/time.tsx";
 import { everywhere } from "#core/kernel/scope.ts";
 import type { ActivityEvent } from "#core/platform/audit/contract.ts";
@@ -100,7 +101,7 @@ function Event({ event, id }: { event: ActivityEvent; id: string }) {
       <span className={classes.words}>
         <b className={loud ? `med c-${tone}` : `med ${classes.done}`}>{words}</b>
         {about !== null && ` ${about}`}
-        {beforeActor[event.outcome]} {event.actorName}
+        {beforeActor[event.outcome]} {formatActor(event.actorName, event.actorKind)}
         {event.approval !== undefined &&
           ` (requested by ${event.approval.requestedBy}, approved by ${event.approval.approvedBy})`}
         {address !== null && address !== "local" && ` from ${address}`}

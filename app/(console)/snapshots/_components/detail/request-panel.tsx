@@ -7,7 +7,7 @@ import { formatDuration } from "#app/_ui/text/format.ts";
 import { sourceOf } from "#app/_ui/text/snapshot-name.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { isTakenForLoss } from "#core/backup/snapshots/names.ts";
+import { isTakenForLoss, lossCheckLabel } from "#core/backup/snapshots/names.ts";
 import { originalFileName } from "../../_lib/original-file-name.ts";
 import classes from "./detail.module.css";
 
@@ -51,7 +51,7 @@ export function RequestPanel({ row }: { row: SnapshotDetail }) {
     <Panel>
       <PanelHeader
         title={row.mode === "file" ? sourceOf(row) : "Request"}
-        sub={`by ${isTakenForLoss(row) ? "loss detection" : row.byName}`}
+        sub={`by ${isTakenForLoss(row) ? lossCheckLabel : row.byName}`}
       />
       <Facts className={classes.facts} facts={facts} />
     </Panel>

@@ -1,0 +1,5 @@
+import { lossCheckLabel, lossCheckName } from "#core/backup/snapshots/names.ts";
+
+/** The name of whoever acted. An API token keeps its own name, even if a part of Snapkeep has the same one. */
+export const formatActor = (name: string, kind: string = "system"): string =>
+  kind === "system" && name === lossCheckName ? lossCheckLabel : name;
