@@ -1,7 +1,8 @@
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
+import { describeLeader } from "#core/platform/clusters/names.ts";
 import { StateText } from "../status/state-text.tsx";
 
-/** `leader 10.0.3.11:8300`, or the reason why there is none. */
+/** `leader consul-1`, or the reason why there is none. */
 export function LeaderText({ one }: { one: DatacenterHealth }) {
   switch (one.state) {
     case "ok":
@@ -11,7 +12,10 @@ export function LeaderText({ one }: { one: DatacenterHealth }) {
           state="ok"
           word={
             <>
-              leader <span className="mono from-768">{one.leader ?? "known"}</span>
+              leader{" "}
+              <span className="mono from-768" title={one.leader ?? undefined}>
+                {describeLeader(one) ?? "known"}
+              </span>
             </>
           }
         />

@@ -3,7 +3,7 @@ import { isEnterprise } from "#core/kernel/consul-version.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { countOf, formatCount, someOf } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
-import { serverName } from "#core/platform/clusters/names.ts";
+import { describeLeader } from "#core/platform/clusters/names.ts";
 import type { LiveState } from "./contract.ts";
 import { lossPhrase } from "./loss-words.ts";
 import { sentences, textOf } from "./phrase.ts";
@@ -109,7 +109,7 @@ function healthText(health: DatacenterHealth): string {
   const { leader, servers = [], serversHealthy, serversTotal, lastContactMs, consulVersion } = health;
   const unhealthy = servers.filter(({ isHealthy }) => !isHealthy).map(({ name }) => name);
   const parts = [
-    leader !== null && `Leader ${serverName(health, leader)}`,
+    leader !== null && `Leader ${describeLeader(health)}`,
     serversTotal !== null && `${serversHealthy ?? 0} of ${serversTotal} servers healthy`,
     unhealthy.length > 0 && `unhealthy: ${unhealthy.join(", ")}`,
     lastContactMs !== undefined && `staleness ${formatCount(lastContactMs)} ms`,

@@ -298,6 +298,8 @@ export const restoreDetail = restoreRow.extend({
   checkedAt: z.string().nullable(),
   /** The datacenter's health over time, for the chart. */
   samples: z.array(restoreSample),
+  /** The node name of the last sample's leader, if that server has also led the safety snapshot. */
+  leaderName: z.string().nullable().optional(),
   leaderChanges: z.number(),
   /** Times without a leader or a response during the monitoring. `until` is null for an outage that hasn't ended. */
   outages: z.array(z.object({ from: z.string(), until: z.string().nullable(), problem: z.string() })),

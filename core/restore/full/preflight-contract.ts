@@ -90,6 +90,8 @@ const targetHealth = datacenterHealth.pick({
 });
 /** The target's current state, read again with each request. */
 const targetFacts = targetHealth.extend({
+  /** The leader's node name, if the ACL token can list the servers. */
+  leaderName: z.string().optional(),
   /** Whether restores into it require approval. */
   needsApproval: z.boolean(),
   /** The size and duration of its last snapshot, as an estimate for the safety snapshot. null: there is none. */

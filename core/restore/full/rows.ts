@@ -118,6 +118,7 @@ export function toDetail(
     removed: removedOf(row),
     checkedAt: iso(row.checkedAt),
     samples,
+    leaderName: parts.safety?.leader === samples.at(-1)?.leader ? (parts.safety?.leaderName ?? null) : null,
     leaderChanges: leaderChanges(samples),
     outages: outagesOf(samples.filter(({ at }) => at >= (shown.finishedAt ?? ""))),
     watch: watchOf(row, samples),

@@ -146,7 +146,9 @@ function Live({ target }: { target: Preflight["target"] }) {
   if (target.leader === null) return <>{target.problem ?? "no leader"}</>;
   return (
     <>
-      leader <span className="mono">{target.leader}</span>
+      leader <span className="mono">{target.leaderName ?? target.leader}</span>
+      {/* Two clusters can have the same node names, so the address says where the restore goes. */}
+      {target.leaderName !== undefined && ` (${target.leader})`}
       {rest.length > 0 && `, ${rest.join(", ")}`}
     </>
   );

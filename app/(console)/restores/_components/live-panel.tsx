@@ -9,6 +9,7 @@ import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { formatNumber, unknownText } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
+import { describeLeader } from "#core/platform/clusters/names.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 
 /** The current state of the target, independent of the restore. */
@@ -41,7 +42,7 @@ export function LivePanel({ row }: { row: RestoreDetail }) {
             label: "Leader",
             value:
               health.state === "ok" ? (
-                <span className="mono">{health.leader}</span>
+                <span className="mono">{describeLeader(health)}</span>
               ) : (
                 <LeaderText one={health} />
               ),

@@ -54,7 +54,9 @@ function factsOf(row: RestoreDetail, first: RestoreSample, last: RestoreSample) 
     last.leader === null ? (
       <span className="c-bad">{last.problem ?? "No cluster leader"}</span>
     ) : (
-      <span className="mono">{last.leader}</span>
+      <span className="mono" title={last.leader}>
+        {row.leaderName ?? last.leader}
+      </span>
     );
   return [
     { label: "Leader", value: leader },

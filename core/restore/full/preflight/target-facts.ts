@@ -48,12 +48,14 @@ export function createTargetFacts(deps: TargetFactsDeps) {
         : await health.check(clusterId, datacenter);
     const last = await snapshots.lastOf(clusterId, datacenter);
     const { state, leader, problem, consulVersion, serversTotal, serversHealthy, raftIndex } = current;
+    const leaderName = current.servers?.find(({ isLeader }) => isLeader)?.name;
     return {
       clusterId,
       clusterName: name,
       datacenter,
       state,
       leader,
+      ...(leaderName !== undefined && { leaderName }),
       problem,
       consulVersion,
       serversTotal,

@@ -3,13 +3,14 @@ import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { countOf, formatCount, someOf } from "#core/kernel/words.ts";
 import { type DatacenterHealth, troubleOf } from "#core/platform/clusters/contract.ts";
+import { describeLeader } from "#core/platform/clusters/names.ts";
 import { block, type CheckResult, pass, warning } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 import { readTokenInUse } from "./token-lines.ts";
 
 /** Whether the target responds, has a leader, and has healthy servers. */
 export function healthLines(health: DatacenterHealth, label: string): CheckResult[] {
-  const { state, leader, problem, serversHealthy, serversTotal } = health;
+  const { state, problem, serversHealthy, serversTotal } = health;
   const trouble = troubleOf(health) ?? state;
   switch (trouble) {
     case "no_leader":
@@ -37,7 +38,7 @@ export function healthLines(health: DatacenterHealth, label: string): CheckResul
       ];
     case "ok":
       return [
-        pass("target", "The target is reachable and has a leader", `Leader: ${leader}`),
+        pass("target", "The target is reachable and has a leader", `Leader: ${describeLeader(health)}`),
         serversLine(serversHealthy, serversTotal),
       ];
     default:

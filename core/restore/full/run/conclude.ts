@@ -76,9 +76,9 @@ export function createConclusion(deps: RunDeps) {
     const work = steps.run("leader", `Waiting for a leader of ${row.datacenter}`, async (setText) => {
       for (;;) {
         const health = await readSample(row, secrets.tokenAfter, withoutChecks);
-        const { problem, leader, serversHealthy, serversTotal } = health;
+        const { problem, leader, leaderName, serversHealthy, serversTotal } = health;
         const servers = serversTotal === null ? "" : `, ${serversHealthy} of ${serversTotal} servers healthy`;
-        if (problem === null) return setText(`Leader: ${leader}${servers}`);
+        if (problem === null) return setText(`Leader: ${leaderName ?? leader}${servers}`);
         setText(problem);
         if (clock.monotonicMs() > untilMs) throw new Error(problem);
         await pause(500, signal);
@@ -185,7 +185,7 @@ export function createConclusion(deps: RunDeps) {
     count?: CheckCounter,
   ): Promise<RestoreSample> {
     const health = await readSample(row, token, count);
-    const { at, raftIndex, ...rest } = health;
+    const { at, raftIndex, leaderName: _, ...rest } = health;
     const index = raftIndex === null ? null : BigInt(raftIndex);
     await store
       .addSample({ restoreId: row.id, at: new Date(at), raftIndex: index, ...rest })

@@ -8,6 +8,9 @@ import type { CheckCounter } from "./check-counter.ts";
 
 const sampleEveryMs = 5_000;
 
+/** The leader's name is only for the steps and the log. The stored sample has its address. */
+export type NamedSample = RestoreSample & { leaderName?: string | undefined };
+
 /** Checks a datacenter's leader, servers and health checks. Unreadable values are null. */
 export async function sample(
   client: ConsulClient,
@@ -15,7 +18,7 @@ export async function sample(
   token: string | undefined,
   nowMs: number,
   count: CheckCounter = countChecks,
-): Promise<RestoreSample> {
+): Promise<NamedSample> {
   const at = new Date(nowMs).toISOString();
   const empty = {
     serversTotal: null,
@@ -38,6 +41,7 @@ export async function sample(
   return {
     at,
     leader,
+    leaderName: health?.Servers.find((server) => server.Address === leader)?.Name,
     serversTotal: health?.Servers.length ?? null,
     serversHealthy: health?.Servers.filter((server) => server.Healthy).length ?? null,
     checksTotal: checks?.total ?? null,
@@ -49,7 +53,7 @@ export async function sample(
 
 export type WatchOptions = {
   /** Checks the datacenter and saves the result. null ends the monitoring. */
-  look: () => Promise<RestoreSample | null>;
+  look: () => Promise<NamedSample | null>;
   /** An error of Snapkeep itself says nothing about the datacenter, and the next check may succeed. */
   onFailure: (error: unknown) => void;
   log: (text: string) => Promise<void>;
@@ -62,14 +66,14 @@ export type WatchOptions = {
  * Checks the datacenter every few seconds until the time is over or it is aborted. Logs every change.
  * @returns the last result, or null.
  */
-export async function watch(options: WatchOptions): Promise<RestoreSample | null> {
+export async function watch(options: WatchOptions): Promise<NamedSample | null> {
   const { clock, signal, onFailure } = options;
   const untilMs = clock.monotonicMs() + options.forMs;
-  let before: RestoreSample | null = null;
+  let before: NamedSample | null = null;
   let index: number | null = null;
   while (clock.monotonicMs() < untilMs && !signal.aborted) {
     try {
-      const now: RestoreSample | null = await options.look();
+      const now: NamedSample | null = await options.look();
       if (now === null) break;
       for (const line of [changeLine(before, now), indexLine(index, now)])
         if (line !== null) await options.log(line);
@@ -98,7 +102,7 @@ export function indexLine(before: number | null, now: RestoreSample): string | n
 }
 
 /** Describes the changes since the last check as a log line, or returns null. */
-export function changeLine(before: RestoreSample | null, now: RestoreSample): string | null {
+export function changeLine(before: RestoreSample | null, now: NamedSample): string | null {
   if (now.problem !== null) return before?.problem === now.problem ? null : now.problem;
   const isSame =
     before !== null &&
@@ -111,7 +115,7 @@ export function changeLine(before: RestoreSample | null, now: RestoreSample): st
 }
 
 /** Checks, servers and leader, or why none could be seen. */
-export function stateLine(now: RestoreSample): string {
+export function stateLine(now: NamedSample): string {
   if (now.problem !== null) return now.problem;
   const servers =
     now.serversTotal === null
@@ -121,5 +125,5 @@ export function stateLine(now: RestoreSample): string {
     now.checksTotal === null
       ? "service checks unknown"
       : `${now.checksPassing} of ${now.checksTotal} checks passing`;
-  return `${checks}, ${servers}, leader ${now.leader}`;
+  return `${checks}, ${servers}, leader ${now.leaderName ?? now.leader}`;
 }

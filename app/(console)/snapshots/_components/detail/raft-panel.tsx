@@ -30,14 +30,17 @@ export function RaftPanel({ row }: { row: SnapshotDetail }) {
           { label: "Raft snapshot", value: <span className="mono">{meta.id}</span> },
         ]}
       />
-      <Servers servers={meta.servers} leader={row.leader} />
+      <Servers servers={meta.servers} leader={row.leader} leaderName={row.leaderName} />
     </Panel>
   );
 }
 
-type ServersProps = { servers: NonNullable<SnapshotDetail["meta"]>["servers"]; leader: string | null };
+type ServersProps = { servers: NonNullable<SnapshotDetail["meta"]>["servers"] } & Pick<
+  SnapshotDetail,
+  "leader" | "leaderName"
+>;
 
-function Servers({ servers, leader }: ServersProps) {
+function Servers({ servers, leader, leaderName }: ServersProps) {
   return (
     <ul className={`lines ${classes.servers}`} aria-label="Raft servers">
       {servers.map(({ id, address, suffrage }) => (
@@ -46,7 +49,7 @@ function Servers({ servers, leader }: ServersProps) {
           {address === leader && (
             <Tag>
               <IconCrown size={12} aria-hidden />
-              leader
+              leader {leaderName}
             </Tag>
           )}
           <div className="mono t3">{id}</div>

@@ -17,6 +17,7 @@ import { Empty } from "#app/_ui/status/empty.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
+import { describeLeader } from "#core/platform/clusters/names.ts";
 import { consulCommand } from "../../_lib/commands.ts";
 import { openTake } from "../../_lib/take-store.ts";
 import { openUpload } from "../../_lib/upload-store.ts";
@@ -142,7 +143,7 @@ function connectionWords(one: DatacenterHealth): string {
   if (one.state !== "ok") return one.problem ?? `${one.clusterName} is unreachable`;
   const servers =
     one.serversTotal === null ? "" : `, ${one.serversHealthy ?? "?"} of ${one.serversTotal} servers healthy`;
-  return `${one.clusterName}, leader ${one.leader ?? "known"}${servers}`;
+  return `${one.clusterName}, leader ${describeLeader(one) ?? "known"}${servers}`;
 }
 
 function Step({
