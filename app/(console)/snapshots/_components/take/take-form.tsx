@@ -11,6 +11,7 @@ import { type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datac
 import { Optional } from "#app/_ui/controls/optional.tsx";
 import { OwnToken } from "#app/_ui/controls/own-token.tsx";
 import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
+import { Fold } from "#app/_ui/layout/fold.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { maxStaleMsDefault, noteCharsMax } from "#core/backup/snapshots/names.ts";
 import { closeTake, showTakeProgress, type TakeSeed } from "../../_lib/take-store.ts";
@@ -33,7 +34,7 @@ const staleOptions = [
   { value: "3600000", label: "1 h" },
 ];
 
-/** The options of a snapshot. Those that don't apply stay visible with the reason. */
+/** The options of a snapshot. The rare ones are collapsed, so that the form fits a laptop's screen. */
 export function TakeForm({ seed }: { seed: TakeSeed }) {
   const [target, setTarget] = useTarget(seed);
   const [options, setOptions] = useState<Options>({ ...usual, mode: seed.mode ?? "consistent" });
@@ -54,9 +55,12 @@ export function TakeForm({ seed }: { seed: TakeSeed }) {
       <div className={`stack ${classes.content}`}>
         <DatacenterSelect label="Datacenter" value={target} onChange={setTarget} />
         <ModeCards mode={options.mode} onMode={(mode) => change({ mode })} />
-        <OptionFields options={options} onChange={change} />
-        <OwnToken value={token} onChange={setToken} purpose="this snapshot" />
-        {target !== null && <TakeCommands target={target} stale={options.mode === "stale"} />}
+        <NoteFields options={options} onChange={change} />
+        <Fold look="section" title="Advanced" sub="maximum staleness, ACL token, command line">
+          <StalenessField options={options} onChange={change} />
+          <OwnToken value={token} onChange={setToken} purpose="this snapshot" />
+          {target !== null && <TakeCommands target={target} stale={options.mode === "stale"} />}
+        </Fold>
         {take.isError && <ErrorNote title="Could not start the snapshot." error={take.error} />}
       </div>
       <ModalFooter
@@ -80,18 +84,23 @@ export function TakeForm({ seed }: { seed: TakeSeed }) {
 
 type FieldsProps = { options: Options; onChange: (next: Partial<Options>) => void };
 
-function OptionFields({ options, onChange }: FieldsProps) {
+function StalenessField({ options, onChange }: FieldsProps) {
+  return (
+    <Select
+      label="Maximum staleness"
+      description={staleHint(options.mode)}
+      classNames={{ root: classes.staleness, wrapper: classes.staleField }}
+      data={staleOptions}
+      value={String(options.maxStaleMs)}
+      onChange={(value) => onChange({ maxStaleMs: Number(value ?? maxStaleMsDefault) })}
+      disabled={options.mode === "consistent"}
+    />
+  );
+}
+
+function NoteFields({ options, onChange }: FieldsProps) {
   return (
     <>
-      <Select
-        label="Maximum staleness"
-        description={staleHint(options.mode)}
-        classNames={{ root: classes.staleness, wrapper: classes.staleField }}
-        data={staleOptions}
-        value={String(options.maxStaleMs)}
-        onChange={(value) => onChange({ maxStaleMs: Number(value ?? maxStaleMsDefault) })}
-        disabled={options.mode === "consistent"}
-      />
       <TextInput
         label={
           <>
@@ -131,13 +140,12 @@ function ModeCards({ mode, onMode }: { mode: Mode; onMode: (mode: Mode) => void 
       onChange={(value) => onMode(value === "stale" ? "stale" : "consistent")}
       className={classes.modes}
     >
-      <div className="stack" style={{ gap: 8 }}>
+      <div className={classes.modeCards}>
         <ModeCard value="consistent" title="Consistent">
-          Taken from the leader after it confirms its leadership. Includes all committed writes. Fails if
-          there is no leader.
+          Includes all committed writes. Fails if there is no leader.
         </ModeCard>
         <ModeCard value="stale" title="Stale">
-          Taken from any server. Works without a leader. Recent writes may be missing.
+          Works without a leader. Recent writes may be missing.
         </ModeCard>
       </div>
     </Radio.Group>
