@@ -130,23 +130,21 @@ test("a schedule is set, refused where it makes no sense, changed and removed", 
   const schedules = async () =>
     (await stored<{ schedules: DrillSchedule[] }>(page, "/api/v1/drill-schedules")).schedules;
   await page.goto("/drills");
-  const panel = page.getByRole("region", { name: "Schedules", exact: true });
-  await expect(panel).toContainText("No scheduled drills.");
-  await panel.getByRole("link", { name: "Add schedule…" }).click();
+  await page.getByRole("link", { name: "Schedule drills…" }).click();
+  const row = page.getByRole("table", { name: "Schedules" }).getByRole("row", { name: /^dc1/ });
   const dialog = page.getByRole("dialog");
   const save = async () => {
     await dialog.getByRole("button", { name: "Save" }).click();
     await expect(dialog).toHaveCount(0);
-    await page.goto("/drills");
   };
   await chooseDatacenter(page, dialog, "dc1");
   await dialog.getByText("Daily", { exact: true }).click();
   await save();
-  await expect(panel.getByRole("listitem")).toContainText("At 04:00, every day");
+  const days = row.getByRole("link", { name: "Daily" });
+  await expect(days).toHaveAttribute("title", /^Daily at 04:00/);
   expect(await schedules()).toMatchObject([{ datacenter: "dc1", cron: "0 4 * * *", enabled: true }]);
 
-  await panel.getByRole("button", { name: "Actions for the schedule of dc1" }).click();
-  await page.getByRole("menuitem", { name: "Edit…" }).click();
+  await days.click();
   await dialog.getByText("Custom", { exact: true }).click();
   await dialog.getByLabel("Cron expression").fill("0 4 31 2 *");
   await dialog.getByRole("button", { name: "Save" }).click();
@@ -154,12 +152,15 @@ test("a schedule is set, refused where it makes no sense, changed and removed", 
   expect(await schedules()).toMatchObject([{ cron: "0 4 * * *" }]);
   await dialog.getByLabel("Cron expression").fill("30 5 * * 3");
   await save();
-  await expect(panel.getByRole("listitem")).toContainText("At 05:30, only on Wednesday");
+  await expect(row.getByRole("link", { name: "Wednesdays" })).toHaveAttribute(
+    "title",
+    /^Wednesdays at 05:30/,
+  );
 
-  await panel.getByRole("button", { name: "Actions for the schedule of dc1" }).click();
-  await page.getByRole("menuitem", { name: "Remove…" }).click();
+  await row.getByRole("button", { name: "Actions for dc1" }).click();
+  await page.getByRole("menuitem", { name: "Remove drill schedule…" }).click();
   await dialog.getByRole("button", { name: "Remove drill schedule for dc1" }).click();
-  await expect(panel).toContainText("No scheduled drills.");
+  await expect(row.getByRole("link", { name: "Schedule restore drills of dc1" })).toBeVisible();
   expect(await schedules()).toEqual([]);
 });
 

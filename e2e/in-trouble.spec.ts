@@ -172,11 +172,11 @@ test("among 37 datacenters, each of the four in trouble is found without scrolli
     await expect(page).toHaveURL("/datacenters/c-environment/site-35?key=only%2F");
 
     await page.goto("/schedules");
-    const forecast = page.getByRole("region", { name: "Expires next" });
+    const forecast = page.getByText("Loading the next deletions…");
     await expect(page.getByRole("row", { name: /^site-35/ })).toContainText("Off, keeps everything");
-    await expect(forecast).toContainText("Loading…");
+    await expect(forecast).toBeVisible();
     await forecast.scrollIntoViewIfNeeded();
-    await expect(forecast).toContainText("No snapshots are deleted automatically.");
+    await expect(page.getByText("No snapshots are deleted automatically.")).toBeVisible();
     expect(errors).toEqual([]);
   } finally {
     await page.close();

@@ -1,7 +1,7 @@
 import type { RetentionList } from "#core/backup/retention/contract.ts";
 import { usualRules } from "#core/backup/retention/names.ts";
 import type { ScheduleList } from "#core/backup/schedules/contract.ts";
-import { desktop, expectGoodLooks, phone } from "./support/accessible.ts";
+import { desktop, expectGoodLooks, laptop, phone } from "./support/accessible.ts";
 import { send, stored } from "./support/acts.ts";
 import { dc1Page, partsOf } from "./support/datacenter-page.ts";
 import { expect, test } from "./support/fixtures.ts";
@@ -26,10 +26,7 @@ test("a schedule is shown before it is saved, refused where it makes no sense, c
   await expect(list).toContainText("Daily at 04:30 Asia/Kolkata");
   expect(await schedules()).toMatchObject([{ datacenter: null, timeZone: "Asia/Kolkata", enabled: true }]);
 
-  await list
-    .getByRole("link", { name: /^Daily at|^Every 15/ })
-    .first()
-    .click();
+  await list.getByRole("link", { name: "Edit dc1" }).click();
   await page.getByText("Custom", { exact: true }).click();
   await page.getByLabel("Cron expression").fill("0 4 31 2 *");
   await expect(page.getByText("never runs").first()).toBeVisible();
@@ -39,10 +36,7 @@ test("a schedule is shown before it is saved, refused where it makes no sense, c
   await page.getByRole("button", { name: "Save" }).click();
   await expect(list).toContainText("Every 15 minutes");
 
-  await list
-    .getByRole("link", { name: /^Daily at|^Every 15/ })
-    .first()
-    .click();
+  await list.getByRole("link", { name: "Edit dc1" }).click();
   await page.getByRole("switch", { name: /^Delete old snapshots/ }).click();
   await expect(page.getByLabel("Time zone")).toHaveValue("Asia/Kolkata");
   await page.getByText("After one year without failed runs").click();
@@ -54,6 +48,11 @@ test("a schedule is shown before it is saved, refused where it makes no sense, c
   await expect(page.getByRole("dialog")).toHaveCount(0);
   const { retentions } = await stored<RetentionList>(page, "/api/v1/retention");
   expect(retentions).toMatchObject([{ datacenter: null, enabled: true, daily: 7, hourly: 96 }]);
+  await page.setViewportSize(laptop);
+  const row = list.getByRole("row", { name: /^dc1/ });
+  await expect(row).toContainText("Keeps 12 monthly +5 rules");
+  expect((await row.boundingBox())?.height, "a row has two lines").toBeLessThan(60);
+  await expect(page.getByRole("region", { name: "Runs with problems" })).toHaveCount(0);
 
   await page.getByRole("button", { name: "Actions for dc1" }).click();
   await page.getByRole("menuitem", { name: "Remove schedule…" }).click();
@@ -70,7 +69,7 @@ test("a schedule is shown before it is saved, refused where it makes no sense, c
 test("retention is set without a schedule, for snapshots that scripts take", async ({ page }) => {
   const rules = async () => (await stored<RetentionList>(page, "/api/v1/retention")).retentions;
   await page.goto("/schedules");
-  await page.getByRole("link", { name: "Set retention" }).click();
+  await page.getByRole("link", { name: "Off, keeps everything" }).first().click();
   await page.getByRole("switch", { name: /^Delete old snapshots/ }).click();
   await expect(page.getByText("in the same hour count as one")).toBeVisible();
   await expect(page.getByText("Saving won't delete anything.")).toBeVisible();
@@ -80,8 +79,7 @@ test("retention is set without a schedule, for snapshots that scripts take", asy
   await expect(page.getByRole("table", { name: "Schedules" })).toContainText("No schedule");
   expect(await rules()).toMatchObject([{ datacenter: "dc1", enabled: true, daily: 7 }]);
 
-  await page.getByRole("button", { name: "Actions for dc1" }).click();
-  await page.getByRole("menuitem", { name: "Edit…" }).click();
+  await page.getByRole("link", { name: "Edit dc1" }).click();
   await expect(page.getByLabel("Daily", { exact: true })).toHaveValue("7");
   await page.getByLabel("Weekly", { exact: true }).fill("8");
   // Meanwhile, a colleague changes another rule.

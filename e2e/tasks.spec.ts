@@ -76,9 +76,8 @@ test("a question about backups is answered within three clicks of the overview",
     await expect.poll(states, { timeout: 150_000 }).toEqual(["verified", "verified"]);
     await askSchedules();
     for (const name of ["dc1", "dc2"]) await expect(rowOf(name)).toContainText("Verified");
-    await expect(page.getByRole("region", { name: "Runs with problems" })).toContainText(
-      "Every run in the last 30 days produced a good snapshot.",
-    );
+    await expect(page.getByText("Every run in the last 30 days produced a good snapshot.")).toBeVisible();
+    await expect(page.getByRole("region", { name: /^Runs with problems|^Expires next/ })).toHaveCount(0);
   });
 
   await test.step("what does retention delete next?", async () => {

@@ -1,5 +1,6 @@
 export { DrillPanel } from "./_components/drill-panel.tsx";
 export { DrillProgress } from "./_components/drill-progress.tsx";
+export { RemoveDrillScheduleDialog } from "./_components/later.ts";
 export { DrillScheduleCell } from "./_components/schedule-cell.tsx";
 export { type Proof, useProof } from "./_lib/use-proof.ts";
 export { drillAbilityQuery, drillListQuery, drillQuery, drillSchedulesQuery, drillsOf } from "./queries.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { type Repeat, repeatOf, repeats, repeatWords, withRepeat } from "./repeats.ts";
+import { describeDays, type Repeat, repeatOf, repeats, repeatWords, withRepeat } from "./repeats.ts";
 
 it.each([
   ["*/15 * * * *", "quarter"],
@@ -33,6 +33,19 @@ it("presets have their own description, and other cron expressions use the serve
     "Sundays at 16:00",
     "On day 1",
   ]);
+});
+
+it.each([
+  ["0 */12 * * *", "Every 12 hours"],
+  ["5 */6 * * *", "Every 6 hours at :05"],
+  ["0 */5 * * *", "The server's text"],
+  ["0 */6 * * 1", "The server's text"],
+])("%j reads %j", (cron, text) => {
+  expect(repeatWords(cron, "The server's text")).toBe(text);
+});
+
+it("a schedule's days are one word", () => {
+  expect(["32 4 * * *", "0 16 * * 7", "0 4 1 * *"].map(describeDays)).toEqual(["Daily", "Sundays", "Custom"]);
 });
 
 it("a new time keeps the day, and a new day keeps the time", () => {

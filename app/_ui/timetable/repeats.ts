@@ -54,7 +54,7 @@ export function repeatWords(cron: string, otherwise: string): string {
   const [minute = "", hour = "", , , weekday = ""] = fieldsOf(cron).map((field) => field.padStart(2, "0"));
   switch (repeat) {
     case null:
-      return otherwise;
+      return describeHourSteps(cron) ?? otherwise;
     case "quarter":
       return "Every 15 minutes";
     case "hourly":
@@ -68,8 +68,22 @@ export function repeatWords(cron: string, otherwise: string): string {
   }
 }
 
+/** `Every 6 hours at :32`. A step that doesn't divide the day leaves a shorter gap at midnight, so it has no such text. */
+function describeHourSteps(cron: string): string | null {
+  const [, minute, hours] = /^(\d+) \*\/(2|3|4|6|8|12) \* \* \*$/.exec(fieldsOf(cron).join(" ")) ?? [];
+  if (minute === undefined) return null;
+  return `Every ${hours} hours${Number(minute) === 0 ? "" : ` at :${minute.padStart(2, "0")}`}`;
+}
+
 /** The same for a saved schedule. A time of day has the schedule's zone, which can differ from the page's. */
 export function scheduleWords(schedule: { cron: string; words: string; timeZone: string }): string {
   const words = repeatWords(schedule.cron, schedule.words);
   return /:\d/.test(words) ? `${words} ${schedule.timeZone}` : words;
+}
+
+/** Only the days of a schedule: `Daily`, `Mondays`. */
+export function describeDays(cron: string): string {
+  const repeat = repeatOf(cron);
+  if (repeat === "weekly") return weekdays[timeOf(cron).weekday] ?? repeats.weekly.label;
+  return repeat === "daily" ? repeats.daily.label : "Custom";
 }

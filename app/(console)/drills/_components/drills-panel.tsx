@@ -40,8 +40,8 @@ export function DrillsPanel(props: Props) {
       columns={columns}
       empty={
         <NothingYet title="No restore drills yet">
-          A drill proves that a snapshot can be restored. Open a snapshot and choose Run drill, or add a
-          schedule.
+          A drill proves that a snapshot can be restored. Open a snapshot and choose Run drill, or schedule
+          drills.
         </NothingYet>
       }
     />

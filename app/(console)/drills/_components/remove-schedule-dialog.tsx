@@ -7,7 +7,7 @@ import { removeDrillSchedule } from "../actions.ts";
 
 type Props = { schedule: DrillSchedule; opened: boolean; onClose: () => void };
 
-export function RemoveScheduleDialog({ schedule, ...common }: Props) {
+export function RemoveDrillScheduleDialog({ schedule, ...common }: Props) {
   return (
     <RemoveDialog
       what={`drill schedule for ${datacenterLabel(schedule)}`}

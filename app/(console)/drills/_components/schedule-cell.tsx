@@ -1,66 +1,60 @@
 "use client";
-import { useQuery } from "@tanstack/react-query";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { settingsHref } from "#app/_client/settings-url.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { Time } from "#app/_ui/text/time.tsx";
-import { scheduleWords } from "#app/_ui/timetable/repeats.ts";
+import { Ago, Until } from "#app/_ui/text/time.tsx";
+import { describeDays, scheduleWords } from "#app/_ui/timetable/repeats.ts";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import { drillState } from "../_lib/drill-words.ts";
-import { drillSchedulesQuery } from "../queries.ts";
 
-type Props = { dc: { clusterId: string; clusterName: string; datacenter: string } };
+type Props = {
+  dc: { clusterId: string; clusterName: string; datacenter: string };
+  schedule: DrillSchedule | null;
+};
 
-/** The drill schedule of a datacenter and the result of its last drill, with a link to change it. */
-export function DrillScheduleCell({ dc }: Props) {
-  const { data } = useQuery(drillSchedulesQuery);
-  const may = useCan("drill.run", dc);
-  const { clusterId, datacenter } = dc;
-  const saved =
-    data?.schedules.find(
-      (schedule) => schedule.clusterId === clusterId && schedule.datacenter === datacenter,
-    ) ?? null;
-  const words = saved === null ? "None" : scheduleWords(saved);
+/** The days of a datacenter's drills, with a link to change them, and the result of the last drill. */
+export function DrillScheduleCell({ dc, schedule }: Props) {
+  const canSchedule = useCan("drill.run", dc).allowed;
+  if (schedule === null)
+    return canSchedule ? (
+      <Link
+        className="link"
+        prefetch={false}
+        aria-label={`Schedule restore drills of ${datacenterLabel(dc)}`}
+        href={settingsHref("add", "drill", dc)}
+      >
+        Schedule…
+      </Link>
+    ) : (
+      <span className="t3">None</span>
+    );
   return (
     <>
-      {may.allowed ? (
-        <Link
-          className="link"
-          prefetch={false}
-          aria-label={saved === null ? `Schedule restore drills of ${datacenterLabel(dc)}` : undefined}
-          href={settingsHref(saved === null ? "add" : "edit", "drill", dc)}
-        >
-          {saved === null ? "Schedule…" : words}
-        </Link>
-      ) : (
-        <span className={saved === null ? "t3" : undefined}>{words}</span>
-      )}
-      <LastDrill schedule={saved} />
+      <Link prefetch={false} title={scheduleWords(schedule)} href={settingsHref("edit", "drill", dc)}>
+        {schedule.nextAt === null ? "Disabled" : describeDays(schedule.cron)}
+      </Link>
+      <LastDrill schedule={schedule} />
     </>
   );
 }
 
-function LastDrill({ schedule }: { schedule: DrillSchedule | null }) {
-  if (schedule === null) return <small>none scheduled</small>;
-  const { lastDrill, nextAt } = schedule;
-  if (lastDrill === null)
+function LastDrill({ schedule: { lastDrill, lastSlotAt, nextAt } }: { schedule: DrillSchedule }) {
+  if (lastDrill !== null) {
+    const { word, tone } = drillState(lastDrill.state);
     return (
-      <small>
-        {nextAt === null ? (
-          "disabled"
-        ) : (
-          <>
-            first run <Time at={nextAt} as="short" />
-          </>
-        )}
+      <small className={tone === "bad" || tone === "warn" ? `c-${tone}` : undefined}>
+        <Link href={`/drills/${lastDrill.id}`} prefetch={false}>
+          {word.toLowerCase()} <Ago at={lastDrill.startedAt} suffix=" ago" />
+        </Link>
       </small>
     );
-  const { word, tone } = drillState(lastDrill.state);
+  }
+  if (nextAt === null) return null;
+  if (lastSlotAt !== null) return <small>skipped: no verified snapshot</small>;
   return (
-    <small className={tone === "bad" ? "c-bad" : undefined}>
-      {nextAt === null && "disabled, "}
-      {word.toLowerCase()} <Time at={lastDrill.startedAt} as="short" />
+    <small>
+      starts <Until at={nextAt} />
     </small>
   );
 }

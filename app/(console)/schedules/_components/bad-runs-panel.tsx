@@ -1,9 +1,8 @@
 "use client";
-import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { Time, useTimes } from "#app/_ui/text/time.tsx";
@@ -18,36 +17,21 @@ const shownMost = 4;
 /** Runs of the last 30 days without a good snapshot, grouped by reason. */
 export function BadRunsPanel() {
   const { data } = useQuery(recentQuery);
-  if (data === undefined) return null;
+  if (data === undefined || data.count === 0) return null;
   const { count, badCount, bad } = data;
+  if (bad.length === 0)
+    return <p className={css.quiet}>Every run in the last 30 days produced a good snapshot.</p>;
   return (
     <Panel aria-label="Runs with problems">
       <PanelHeader
         title="Runs with problems"
-        sub={
-          count === 0
-            ? "no runs yet"
-            : `${formatNumber(badCount)} of ${countOf(count, "run")} in the last 30 days`
-        }
-        actions={
-          <Button size="xs" variant="ghost" component={Link} href="/schedules/runs">
-            All runs
-          </Button>
-        }
+        sub={`${formatNumber(badCount)} of ${countOf(count, "run")} in the last 30 days`}
       />
-      {bad.length === 0 ? (
-        <PanelBody className="t2">
-          {count === 0
-            ? "Failed, missed and stale runs are listed here."
-            : "Every run in the last 30 days produced a good snapshot."}
-        </PanelBody>
-      ) : (
-        <ul className={`lines ${css.list}`} aria-label="Runs without a good snapshot">
-          {bad.slice(0, shownMost).map((run) => (
-            <Line key={run.id} run={run} />
-          ))}
-        </ul>
-      )}
+      <ul className={`lines ${css.list}`} aria-label="Runs without a good snapshot">
+        {bad.slice(0, shownMost).map((run) => (
+          <Line key={run.id} run={run} />
+        ))}
+      </ul>
     </Panel>
   );
 }

@@ -12,9 +12,8 @@ import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import { Time, Until } from "#app/_ui/text/time.tsx";
 import { scheduleWords } from "#app/_ui/timetable/repeats.ts";
-import { DrillScheduleCell } from "#app/(console)/drills/index.ts";
+import { DrillScheduleCell, drillSchedulesQuery } from "#app/(console)/drills/index.ts";
 import type { Outlook, Retention } from "#core/backup/retention/contract.ts";
-import { keptWords } from "#core/backup/retention/names.ts";
 import type {
   RecentRuns,
   Schedule,
@@ -24,10 +23,12 @@ import type {
 import { keyOf } from "#core/kernel/scope.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { holdsFor } from "#core/platform/clusters/names.ts";
+import type { DrillSchedule } from "#core/restore/drills/contract.ts";
+import { summarizeRetention } from "../_lib/retention-summary.ts";
 import { runCells, runState, scheduledName } from "../_lib/run-words.ts";
 import { recentQuery, retentionsQuery, storedQuery } from "../queries.ts";
 import css from "./datacenters.module.css";
-import { ScheduleMenu } from "./schedule-menu.tsx";
+import { ScheduleActions } from "./schedule-actions.tsx";
 
 type RowProps = {
   dc: ScheduledDatacenter;
@@ -37,17 +38,24 @@ type RowProps = {
   stored: Outlook["places"] | undefined;
   retentions: readonly Retention[] | undefined;
 };
-/** `dc` is null if the schedule applies to no datacenter: none is known yet, or each has its own. */
-type Row = RowProps | { dc: null; schedule: Schedule };
+/**
+ * `dc` is null if the schedule applies to no datacenter: none is known yet, or each has its own. A drill schedule can
+ * outlast its datacenter, and then has a row of its own, so that it can be removed.
+ */
+type Row =
+  | (RowProps & { drill: DrillSchedule | null })
+  | { dc: null; schedule: Schedule; drill: null }
+  | { dc: null; schedule: null; drill: DrillSchedule };
 
-function nameOf({ dc, schedule }: Row): string {
+function nameOf({ dc, schedule, drill }: Row): string {
   if (dc !== null) return datacenterLabel(dc);
+  if (schedule === null) return datacenterLabel(drill);
   return schedule.datacenter === null
     ? `Other datacenters in ${schedule.clusterName}`
     : scheduledName(schedule);
 }
 
-const textOf = (row: Row): string => `${nameOf(row)} ${(row.dc ?? row.schedule).clusterName}`;
+const textOf = (row: Row): string => `${nameOf(row)} ${(row.dc ?? row.schedule ?? row.drill)?.clusterName}`;
 
 const ofDatacenter = (Cell: (props: RowProps) => ReactNode) => (row: Row) => row.dc && <Cell {...row} />;
 
@@ -72,7 +80,14 @@ const columns: readonly Column<Row>[] = [
   },
   { head: "Next run", cell: ofDatacenter(Next), sortBy: ({ dc }) => dc?.nextAt ?? null },
   { head: "Retention", cell: ofDatacenter(Kept) },
-  { head: "Restore drills", cell: ({ dc }) => dc && <DrillScheduleCell dc={dc} /> },
+  {
+    head: "Restore drills",
+    className: css.drills,
+    cell: ({ dc, drill }) => {
+      const target = dc ?? drill;
+      return target && <DrillScheduleCell dc={target} schedule={drill} />;
+    },
+  },
 ];
 
 const columnsBeforeFirstRun = columns.filter(({ head }) => head !== "Last 30 runs");
@@ -82,17 +97,22 @@ export function DatacentersPanel({ list: { schedules, places: datacenters } }: {
   const recentRuns = useQuery(recentQuery).data?.places;
   const stored = useQuery(storedQuery).data?.datacenters;
   const retentions = useQuery(retentionsQuery).data?.retentions;
+  const drills = useQuery(drillSchedulesQuery).data?.schedules ?? [];
   const rows: Row[] = [
     ...datacenters.map((dc) => ({
       dc,
       recent: recentRuns?.find((runs) => isAt(runs, dc)),
       stored,
       retentions,
+      drill: drills.find((drill) => isAt(drill, dc)) ?? null,
       schedule: schedules.find(({ id }) => id === dc.scheduleId) ?? null,
     })),
     ...schedules
       .filter(({ id }) => !datacenters.some(({ scheduleId }) => scheduleId === id))
-      .map((schedule) => ({ dc: null, schedule })),
+      .map((schedule) => ({ dc: null, schedule, drill: null })),
+    ...drills
+      .filter((drill) => !datacenters.some((dc) => isAt(drill, dc)))
+      .map((drill) => ({ dc: null, schedule: null, drill })),
   ];
   return (
     <Panel>
@@ -101,9 +121,9 @@ export function DatacentersPanel({ list: { schedules, places: datacenters } }: {
         density="tall"
         columns={datacenters.some(({ lastRun }) => lastRun !== null) ? columns : columnsBeforeFirstRun}
         rows={rows}
-        rowKey={({ dc, schedule }) => (dc === null ? schedule.id : keyOf(dc))}
+        rowKey={({ dc, schedule, drill }) => (dc === null ? ((schedule ?? drill)?.id ?? "") : keyOf(dc))}
         filter={{ label: "Filter datacenters", text: textOf }}
-        actions={(row) => <ScheduleMenu {...row} name={nameOf(row)} />}
+        actions={(row) => <ScheduleActions {...row} name={nameOf(row)} />}
       />
     </Panel>
   );
@@ -113,7 +133,11 @@ type Somewhere = { clusterId: string; datacenter: string };
 const isAt = (one: Somewhere, { clusterId, datacenter }: Somewhere): boolean =>
   one.clusterId === clusterId && one.datacenter === datacenter;
 
+/** A custom schedule's sentence can be very long. Its row then has the cron expression. */
+const scheduleCharsMax = 44;
+
 function Timing({ dc, schedule }: Row) {
+  if (schedule === null && dc === null) return <span className="t3">Not connected</span>;
   if (schedule === null) {
     return (
       <>
@@ -127,18 +151,12 @@ function Timing({ dc, schedule }: Row) {
     );
   }
   const scope = schedule.datacenter === null ? "cluster schedule" : "datacenter schedule";
+  const words = scheduleWords(schedule);
   return (
     <>
-      <Link
-        href={
-          dc === null
-            ? `${settingsHref("edit", "schedule")}&id=${schedule.id}`
-            : settingsHref("edit", "schedule", dc)
-        }
-        prefetch={false}
-      >
-        {scheduleWords(schedule)}
-      </Link>
+      <span title={words}>
+        {words.length > scheduleCharsMax ? `${schedule.cron} ${schedule.timeZone}` : words}
+      </span>
       <small>{dc === null ? "not used by any datacenter" : scope}</small>
     </>
   );
@@ -183,8 +201,8 @@ function Latest({ dc, recent }: RowProps) {
           {state}
         </Link>
       )}
-      <small className={isBad ? `c-${tone}` : undefined}>
-        {lastRun.state === "verified" ? size : (lastRun.text ?? word.toLowerCase())}
+      <small className={isBad ? `c-${tone}` : undefined} title={lastRun.text ?? undefined}>
+        {lastRun.state === "verified" ? size : word.toLowerCase()}
       </small>
     </>
   );
@@ -210,11 +228,13 @@ function Next({ dc: { nextAt }, schedule }: RowProps) {
 function Kept({ dc, stored, retentions }: RowProps) {
   if (retentions === undefined) return null;
   const rules = holdsFor(retentions, dc);
+  const summary = rules?.enabled ? summarizeRetention(rules) : null;
   const kept = stored?.find((one) => isAt(one, dc));
   return (
     <>
-      <Link href={settingsHref("edit", "retention", dc)} prefetch={false}>
-        {rules?.enabled ? ruleText(rules) : "Off, keeps everything"}
+      <Link href={settingsHref("edit", "retention", dc)} prefetch={false} title={summary?.allRules}>
+        {summary?.longestRule ?? "Off, keeps everything"}
+        {summary?.otherRules && <span className="t3"> {summary.otherRules}</span>}
       </Link>
       {kept !== undefined && kept.kept > 0 && (
         <small>
@@ -223,11 +243,4 @@ function Kept({ dc, stored, retentions }: RowProps) {
       )}
     </>
   );
-}
-
-function ruleText(rules: Retention): string {
-  const byAge = rules.leastDays > 0 ? [`all for ${countOf(rules.leastDays, "day")}`] : [];
-  // A line must not break between a number and its period.
-  const parts = [...byAge, ...keptWords(rules)].map((part) => part.replaceAll(" ", "\u00a0"));
-  return `Keeps ${parts.join(", ")}`;
 }

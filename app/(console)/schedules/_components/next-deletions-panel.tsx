@@ -4,11 +4,10 @@ import { IconPin } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useRef, useState } from "react";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { settingsHref } from "#app/_client/settings-url.ts";
 import { useSeen } from "#app/_client/use-seen.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { Time, Until, useTimes } from "#app/_ui/text/time.tsx";
@@ -23,49 +22,43 @@ type Going = Outlook["rows"][number];
 /** The next snapshots that retention deletes, with the reason and a button to keep them. */
 export function NextDeletionsPanel({ isInView }: { isInView: boolean }) {
   const [isAll, setAll] = useState(false);
-  const panel = useRef<HTMLElement>(null);
-  const { data, error } = useQuery({ ...outlookQuery(isAll), enabled: useSeen(panel) || isInView });
+  const placeholder = useRef<HTMLParagraphElement>(null);
+  const { data, error } = useQuery({ ...outlookQuery(isAll), enabled: useSeen(placeholder) || isInView });
   if (data === undefined)
     return (
-      <Panel ref={panel} aria-label="Expires next">
-        <PanelHeader title="Expires next" />
-        <PanelBody className="t2">
-          {error === null ? "Loading…" : `Could not load the next deletions. ${error.message}`}
-        </PanelBody>
-      </Panel>
+      <p ref={placeholder} className={css.quiet}>
+        {error === null
+          ? "Loading the next deletions…"
+          : `Could not load the next deletions. ${error.message}`}
+      </p>
     );
   const { rows, count, places: datacenters } = data;
-  const isOn = datacenters.some((dc) => dc.isOn);
+  if (rows.length === 0)
+    return (
+      <p className={css.quiet}>
+        {datacenters.some((dc) => dc.isOn)
+          ? "No snapshots expire in the next 24 hours."
+          : "No snapshots are deleted automatically."}
+      </p>
+    );
   return (
-    <Panel ref={panel} aria-label="Expires next">
+    <Panel aria-label="Expires next">
       <PanelHeader
         title="Expires next"
-        {...(count === 0 ? {} : { sub: `${countOf(count, "snapshot")} in the next 24 hours` })}
+        sub={`${countOf(count, "snapshot")} in the next 24 hours`}
         actions={
-          !isOn ? (
-            <GuardedButton permission="schedule.manage" size="xs" href={settingsHref("edit", "retention")}>
-              Set retention
-            </GuardedButton>
-          ) : (
-            (isAll || rows.length < count) && (
-              <Button size="xs" variant="ghost" onClick={() => setAll(!isAll)}>
-                {isAll ? "Show less" : "Show all"}
-              </Button>
-            )
+          (isAll || rows.length < count) && (
+            <Button size="xs" variant="ghost" onClick={() => setAll(!isAll)}>
+              {isAll ? "Show less" : "Show all"}
+            </Button>
           )
         }
       />
-      {rows.length === 0 ? (
-        <PanelBody className="t2">
-          {isOn ? "No snapshots expire in the next 24 hours." : "No snapshots are deleted automatically."}
-        </PanelBody>
-      ) : (
-        <ul className={`lines ${css.list}`} aria-label="Snapshots that expire next">
-          {rows.map((row) => (
-            <Line key={row.snapshotId} row={row} />
-          ))}
-        </ul>
-      )}
+      <ul className={`lines ${css.list}`} aria-label="Snapshots that expire next">
+        {rows.map((row) => (
+          <Line key={row.snapshotId} row={row} />
+        ))}
+      </ul>
     </Panel>
   );
 }

@@ -1,9 +1,11 @@
 "use client";
+import { Button } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
 import { settingsHref } from "#app/_client/settings-url.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { Link } from "#app/_ui/controls/link.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
@@ -28,14 +30,19 @@ export function SchedulesView() {
       <PageHead
         title="Schedules"
         actions={
-          <GuardedButton
-            permission="schedule.manage"
-            variant="primary"
-            leftSection={<IconPlus size={16} aria-hidden />}
-            href={settingsHref("add", "schedule")}
-          >
-            Add schedule
-          </GuardedButton>
+          <>
+            <Button component={Link} href="/schedules/runs">
+              All runs
+            </Button>
+            <GuardedButton
+              permission="schedule.manage"
+              variant="primary"
+              leftSection={<IconPlus size={16} aria-hidden />}
+              href={settingsHref("add", "schedule")}
+            >
+              Add schedule
+            </GuardedButton>
+          </>
         }
       />
       <PendingApprovals />

@@ -1,21 +1,26 @@
 "use client";
+import { Button } from "@mantine/core";
 import { lazy } from "react";
 import { settingsHref } from "#app/_client/settings-url.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
+import { Link } from "#app/_ui/controls/link.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
+import { RemoveDrillScheduleDialog } from "#app/(console)/drills/index.ts";
 import type { Schedule } from "#core/backup/schedules/contract.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
+import type { DrillSchedule } from "#core/restore/drills/contract.ts";
+import css from "./datacenters.module.css";
 
 const RemoveScheduleDialog = lazy(() =>
   import("./remove-schedule-dialog.tsx").then((module) => ({ default: module.RemoveScheduleDialog })),
 );
 
-type Props = { name: string; dc: Datacenter | null; schedule: Schedule | null };
+type Props = { name: string; dc: Datacenter | null; schedule: Schedule | null; drill: DrillSchedule | null };
 
-/** The menu of a row of the schedules. */
-export function ScheduleMenu({ name, dc, schedule }: Props) {
+/** The Edit button and the menu of a row of the schedules. */
+export function ScheduleActions({ name, dc, schedule, drill }: Props) {
   const may = useCan("schedule.manage", schedule ?? undefined);
   const removing = useDialog<Schedule>();
   const remove = (saved: Schedule) => ({
@@ -24,26 +29,52 @@ export function ScheduleMenu({ name, dc, schedule }: Props) {
     disabledReason: may.allowed ? saved.fixed : may.reason,
     onSelect: () => removing.open(saved),
   });
+  const mayRemoveDrill = useCan("drill.run", drill ?? undefined);
+  const removingDrill = useDialog<DrillSchedule>();
+  const removeDrill = (saved: DrillSchedule) => ({
+    label: "Remove drill schedule…",
+    danger: true,
+    disabledReason: mayRemoveDrill.allowed ? null : mayRemoveDrill.reason,
+    onSelect: () => removingDrill.open(saved),
+  });
   return (
-    <>
+    <div className={css.actions}>
+      <Button
+        size="xs"
+        component={Link}
+        prefetch={false}
+        href={buildEditHref({ dc, schedule, drill })}
+        aria-label={`Edit ${name}`}
+      >
+        Edit
+      </Button>
       <ActionMenu
         label={`Actions for ${name}`}
         actions={[
           ...(dc === null ? [] : linksOf(dc, schedule)),
           ...(schedule === null ? [] : [remove(schedule)]),
+          ...(drill === null ? [] : [removeDrill(drill)]),
         ]}
       />
       <DialogSlot dialog={removing}>
         {(common, shown) => <RemoveScheduleDialog schedule={shown} {...common} />}
       </DialogSlot>
-    </>
+      <DialogSlot dialog={removingDrill}>
+        {(common, shown) => <RemoveDrillScheduleDialog schedule={shown} {...common} />}
+      </DialogSlot>
+    </div>
   );
+}
+
+function buildEditHref({ dc, schedule, drill }: Omit<Props, "name">): string {
+  if (dc !== null) return settingsHref("edit", "schedule", dc);
+  if (schedule !== null) return `${settingsHref("edit", "schedule")}&id=${schedule.id}`;
+  return settingsHref("edit", "drill", drill ?? undefined);
 }
 
 function linksOf(dc: Datacenter, schedule: Schedule | null) {
   const query = new URLSearchParams({ clusterId: dc.clusterId, datacenter: dc.datacenter });
   return [
-    { label: "Edit…", href: settingsHref("edit", "schedule", dc) },
     ...(schedule?.datacenter === null
       ? [{ label: "Add datacenter schedule…", href: settingsHref("add", "schedule", dc) }]
       : []),

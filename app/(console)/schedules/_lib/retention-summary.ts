@@ -1,0 +1,22 @@
+import type { Retention } from "#core/backup/retention/contract.ts";
+import { keptWords, type RuleName } from "#core/backup/retention/names.ts";
+import { countOf } from "#core/kernel/words.ts";
+
+type Summary = {
+  /** The rule with the longest period: `Keeps 12 monthly`. */
+  longestRule: string;
+  /** `+5 rules`, or null if there are no others. */
+  otherRules: string | null;
+  allRules: string;
+};
+
+/** Retention rules in one short line, and in full. */
+export function summarizeRetention(rules: Pick<Retention, RuleName | "leastDays">): Summary {
+  const byAge = rules.leastDays > 0 ? [`all for ${countOf(rules.leastDays, "day")}`] : [];
+  const parts = [...byAge, ...keptWords(rules)];
+  return {
+    longestRule: `Keeps ${parts.at(-1) ?? "the latest"}`,
+    otherRules: parts.length > 1 ? `+${countOf(parts.length - 1, "rule")}` : null,
+    allRules: `Keeps ${parts.join(", ") || "the latest"}`,
+  };
+}
