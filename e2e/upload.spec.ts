@@ -61,6 +61,12 @@ test("an unlabelled upload shows its file name, and is compared with the datacen
 
   await page.goto(href ?? "");
   await expect(page.getByRole("region", { name: "Summary" })).toContainText("nightly.snap");
+  // Without a datacenter of its own, a folder's restore asks for the target.
+  await page.getByRole("treeitem", { name: /^unlabelled\// }).click();
+  await page.getByRole("button", { name: "Restore unlabelled/…" }).click();
+  await expect(page.getByRole("button", { name: "Review changes" })).toHaveAccessibleDescription(
+    "Choose a datacenter",
+  );
   await page.goto(`${href}/restore`);
   await page.getByRole("link", { name: "Compare with now" }).click();
   await page.getByRole("button", { name: "Live datacenter" }).click();

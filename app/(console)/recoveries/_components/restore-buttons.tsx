@@ -57,7 +57,7 @@ export function RestoreButtons({ id, choice, label, isMain = false }: Props) {
   // A plan of this item alone would drop what is already selected.
   const hasSelection = selection.length > 0;
   return (
-    <>
+    <div className="row" style={{ flex: "none" }}>
       {(hasSelection || target !== undefined) && (
         <GuardedButton
           {...sharedProps}
@@ -82,7 +82,7 @@ export function RestoreButtons({ id, choice, label, isMain = false }: Props) {
           Restore…
         </GuardedButton>
       )}
-    </>
+    </div>
   );
 }
 
