@@ -11,8 +11,6 @@ import { drillPhaseWords, drillState } from "../_lib/drill-words.ts";
 
 type Props = { page: DrillPage; cursor: string | null; onCursor: (cursor: string | null) => void };
 
-const triggerWords = { manual: "Manual", schedule: "Schedule" } as const;
-
 const columns: readonly Column<DrillRow>[] = [
   { head: "State", phone: "value", cell: (row) => <State row={row} /> },
   startColumn("Started", (row) => ({
@@ -28,8 +26,11 @@ const columns: readonly Column<DrillRow>[] = [
     cell: ({ durationMs }) => (durationMs === null ? null : formatDuration(durationMs)),
   },
   { head: "Consul", cell: versionOf },
-  { head: "Trigger", className: "t2", cell: ({ trigger }) => triggerWords[trigger] },
-  { head: "By", className: "t2", cell: ({ byName }) => byName },
+  {
+    head: "By",
+    className: "t2",
+    cell: ({ trigger, byName }) => (trigger === "schedule" ? "Schedule" : byName),
+  },
 ];
 
 export function DrillsPanel(props: Props) {

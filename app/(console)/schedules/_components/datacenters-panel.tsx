@@ -10,8 +10,8 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
-import { Time, Until } from "#app/_ui/text/time.tsx";
-import { scheduleWords } from "#app/_ui/timetable/repeats.ts";
+import { Ago, Time, Until } from "#app/_ui/text/time.tsx";
+import { repeatWords, scheduleWords } from "#app/_ui/timetable/repeats.ts";
 import { DrillScheduleCell, drillSchedulesQuery } from "#app/(console)/drills/index.ts";
 import type { Outlook, Retention } from "#core/backup/retention/contract.ts";
 import type {
@@ -133,8 +133,8 @@ type Somewhere = { clusterId: string; datacenter: string };
 const isAt = (one: Somewhere, { clusterId, datacenter }: Somewhere): boolean =>
   one.clusterId === clusterId && one.datacenter === datacenter;
 
-/** A custom schedule's sentence can be very long. Its row then has the cron expression. */
-const scheduleCharsMax = 44;
+/** With a longer text, the time zone moves to the second line, and a custom schedule shows its cron expression. */
+const scheduleCharsMax = 30;
 
 function Timing({ dc, schedule }: Row) {
   if (schedule === null && dc === null) return <span className="t3">Not connected</span>;
@@ -150,14 +150,14 @@ function Timing({ dc, schedule }: Row) {
       </>
     );
   }
-  const scope = schedule.datacenter === null ? "cluster schedule" : "datacenter schedule";
+  const scope = schedule.datacenter === null ? "cluster" : "datacenter";
   const words = scheduleWords(schedule);
+  const isLong = words.length > scheduleCharsMax;
+  const detail = isLong ? `${schedule.timeZone}, ${scope}` : `${scope} schedule`;
   return (
     <>
-      <span title={words}>
-        {words.length > scheduleCharsMax ? `${schedule.cron} ${schedule.timeZone}` : words}
-      </span>
-      <small>{dc === null ? "not used by any datacenter" : scope}</small>
+      <span title={words}>{isLong ? repeatWords(schedule.cron, schedule.cron) : words}</span>
+      <small>{dc === null ? "not used by any datacenter" : detail}</small>
     </>
   );
 }
@@ -234,11 +234,16 @@ function Kept({ dc, stored, retentions }: RowProps) {
     <>
       <Link href={settingsHref("edit", "retention", dc)} prefetch={false} title={summary?.allRules}>
         {summary?.longestRule ?? "Off, keeps everything"}
-        {summary?.otherRules && <span className="t3"> {summary.otherRules}</span>}
+        {summary?.otherRules && (
+          <>
+            {" "}
+            <span className="t3 nowrap">{summary.otherRules}</span>
+          </>
+        )}
       </Link>
       {kept !== undefined && kept.kept > 0 && (
         <small>
-          {formatBytes(kept.keptBytes)} since <Time at={kept.oldestAt} as="day" />
+          {formatBytes(kept.keptBytes)}, oldest <Ago at={kept.oldestAt} suffix=" ago" />
         </small>
       )}
     </>
