@@ -2,6 +2,9 @@ import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { describeLeader } from "#core/platform/clusters/names.ts";
 import { StateText } from "../status/state-text.tsx";
 
+/** A node name can be a whole host name, which must leave room for the datacenter's name. */
+const nameStyle = { display: "inline-block", maxWidth: "min(26ch, 25vw)", verticalAlign: "bottom" } as const;
+
 /** `leader consul-1`, or the reason why there is none. */
 export function LeaderText({ one }: { one: DatacenterHealth }) {
   switch (one.state) {
@@ -13,7 +16,7 @@ export function LeaderText({ one }: { one: DatacenterHealth }) {
           word={
             <>
               leader{" "}
-              <span className="mono from-768" title={one.leader ?? undefined}>
+              <span className="mono trunc" style={nameStyle} title={one.leader ?? undefined}>
                 {describeLeader(one) ?? "known"}
               </span>
             </>

@@ -354,6 +354,9 @@ describe("monitoring after a restore", () => {
       return now.watch === "steady" && now.samples.length > 1 ? now : null;
     });
     expect(seen).toMatchObject({ phase: "watching", leaderChanges: 0 });
+    const safety = await fixture.snapkeep().execute("snapshots.get", { id: seen.safetySnapshot?.id ?? "" });
+    expect(safety.leaderName).toEqual(expect.any(String));
+    expect(seen.leaderName).toBe(safety.leaderName);
     // A sample is saved before its line, and a newer Consul first reports its server as unhealthy.
     const log = async () => (await fixture.read(id)).log.map(({ text }) => text).join("\n");
     await expect

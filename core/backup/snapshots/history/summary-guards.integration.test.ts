@@ -30,6 +30,13 @@ it.each(["lastAttempts", "lastVerified"] as const)(
   },
 );
 
+it("finds the snapshots of the removal check by the name that pages show", async () => {
+  const { snapshots, addSnapshots } = withRetention(await newFixture());
+  await addSnapshots({ "s-check": { source: "schedule", byName: "removal check" }, "s-other": {} });
+  const { rows } = await snapshots.page(listInput.parse({ q: "loss Detection" }), null);
+  expect(rows).toMatchObject([{ id: "s-check", byName: "removal check" }]);
+});
+
 it.each<[string, number, Reach]>([
   ["everything", 2, null],
   ["their datacenter", 2, [dc1]],

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { RestoreSample } from "../contract.ts";
-import { changeLine, indexLine } from "./watch.ts";
+import { changeLine, indexLine, stateLine } from "./watch.ts";
 
 const seen = (change: Partial<RestoreSample> = {}): RestoreSample => ({
   at: "2026-07-23T03:18:20.000Z",
@@ -21,6 +21,10 @@ describe("monitoring after a restore", () => {
     expect(indexLine(1_284_404, seen())).toBeNull();
     expect(indexLine(null, seen())).toBeNull();
     expect(indexLine(1_284_466, seen({ raftIndex: null }))).toBeNull();
+  });
+
+  it("names the leader if its name is known", () => {
+    expect(stateLine({ ...seen(), leaderName: "consul-1" })).toMatch(/, leader consul-1$/);
   });
 
   it("reports changes, but not a growing index", () => {
