@@ -64,7 +64,8 @@ export async function email(
   const first = await attempt(config, message, { targets, signal, greeting });
   if (first.isSent) return first.refusedText;
   if (greeting === null || !first.mayRefuseGreeting) throw first.failure;
-  // As a rule against spam, some servers refuse a client that greets with one of their own domains.
+  // As a rule against spam, some servers refuse a client that greets with one of their own domains, or with a name
+  // that they can't resolve.
   const second = await attempt(config, message, { targets, signal, greeting: null });
   if (second.isSent) return second.refusedText;
   throw withFirstRefusal(second.failure, first.failure, greeting);

@@ -71,10 +71,24 @@ it.each<Step>(["EHLO", "EHLO, and hangs up", "MAIL", "RCPT"])(
   },
 );
 
+it.each<Step>(["MAIL", "RCPT"])(
+  "a server that refuses an unknown name at %s with 450, as Postfix does, gets the mail with the other greeting",
+  async (step) => {
+    const outcome = await sendThrough({ [domain]: [step, 450] });
+    expect(outcome).toEqual({ result: "sent", greetings: [domain, loopback] });
+  },
+);
+
+it("a server that defers every mail gets only two attempts", async () => {
+  const outcome = await sendThrough({ [domain]: ["RCPT", 450], [loopback]: ["RCPT", 450] });
+  expect(outcome).toEqual({ result: expect.stringContaining("450 Refused"), greetings: [domain, loopback] });
+});
+
 it.each<[Step, number]>([
   ["AUTH", 535],
   ["AUTH", 534],
-  ["RCPT", 450],
+  ["AUTH", 454],
+  ["data", 451],
   ["data", 554],
 ])("a refusal at %s with %i gets no second attempt", async (step, code) => {
   const outcome = await sendThrough({ [domain]: [step, code] });

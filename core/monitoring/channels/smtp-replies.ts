@@ -20,16 +20,15 @@ export function recordSmtpReplies() {
     error: ignore,
     fatal: ignore,
   };
-  // Commands are sent in groups, so later refusals can be mere consequences of the first.
-  const firstRefusal = (): number => codes.slice(1).find((code) => code >= 400) ?? 0;
   return {
     transportOptions: { transactionLog: true, logger },
     /**
-     * Postfix only refuses a greeting once it knows the recipients, so a 5xx between the server's first reply and the
-     * mail's data can mean it. A refused sign-in never counts, because a second attempt could lock the account.
+     * Postfix only refuses a greeting once it knows the recipients, and an unknown name with 450. So any refusal between
+     * the server's first reply and the mail's data can mean it. A refused sign-in never counts, because a second attempt
+     * could lock the account.
      */
     mayRefuseGreeting: (fault: { code?: string }): boolean =>
-      firstRefusal() >= 500 &&
+      codes.slice(1).some((code) => code >= 400) &&
       !codes.includes(startOfData) &&
       !codes.includes(wrongPassword) &&
       fault.code !== "EAUTH",
