@@ -2,11 +2,13 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { evidence } from "#core/monitoring/evidence/contract.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { clusterId, newDataFolder, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
 
 const [hourly, daily] = ["30 * * * *", "0 0 * * *"];
 let consul: SingleServer;
+let proxy: FaultProxy;
 let snapkeep: TestRuntime;
 let hours = 0;
 const midnightMs = Math.ceil(Date.now() / dayMs) * dayMs;
@@ -17,14 +19,14 @@ const clock = {
 
 /** No schedule runs, so that each test decides which snapshots there are. */
 const start = (dataFolder: string) =>
-  startRuntime({ consulAddress: consul.server.httpAddress, dataFolder, clock, scheduleEveryMs: dayMs });
+  startRuntime({ consulAddress: proxy.address, dataFolder, clock, scheduleEveryMs: dayMs });
 const schedule = (cron: string, datacenter: string | null = null) =>
   snapkeep.execute("schedules.save", { clusterId, datacenter, cron });
 const update = (settings: object) =>
   snapkeep.execute("clusters.update", {
     id: clusterId,
     name: "prod",
-    addresses: [consul.server.httpAddress],
+    addresses: [proxy.address],
     ...settings,
   });
 
@@ -38,6 +40,7 @@ async function standing(): Promise<string> {
 
 beforeAll(async () => {
   consul = await startConsulServer({ dev: true });
+  proxy = await startFaultProxy({ target: consul.server.httpAddress });
 });
 beforeEach(async () => {
   hours = 0;
@@ -49,7 +52,10 @@ beforeEach(async () => {
   hours = 20;
 });
 afterEach(() => snapkeep.remove());
-afterAll(() => consul?.stop());
+afterAll(async () => {
+  await proxy?.stop();
+  await consul?.stop();
+});
 
 it("a shorter objective applies with the next snapshot, and a longer one at once", async () => {
   const { id } = await schedule(hourly, "dc1");
@@ -133,4 +139,32 @@ it("an upgrade during the wait for a first run doesn't judge the past by that wa
   expect(evidence.parse(JSON.parse(content)).datacenters).toMatchObject([
     { objectiveAssumedUntil: `${day}T20:00:00.000Z`, objectives: [{ minutes: 120 }, { minutes: 1_500 }] },
   ]);
+});
+
+it("a preflight that waits for Consul doesn't record the RPO from before a change", async () => {
+  const setObjective = async (objectiveMinutes: number) => {
+    await update({ objectiveFollows: false, objectiveMinutes });
+    await snapkeep.execute("clusters.health", {});
+  };
+  await setObjective(1_500);
+  const { id: snapshotId } = await snapkeep.take();
+  const held = await proxy.hold("answer", { path: "/v1/operator/autopilot/health" });
+  const { id } = await snapkeep.execute("restores.startPreflight", {
+    clusterId,
+    datacenter: "dc1",
+    snapshotId,
+  });
+  await held.reached;
+  hours = 21;
+  await setObjective(60);
+  hours = 22;
+  held.release();
+  await expect
+    .poll(async () => (await snapkeep.execute("restores.preflight", { id })).state)
+    .not.toBe("running");
+  hours = 23;
+  const day = new Date(midnightMs).toISOString().slice(0, 10);
+  const { content } = await snapkeep.execute("evidence.report", { from: day, to: day, format: "json" });
+  const [dc] = evidence.parse(JSON.parse(content)).datacenters;
+  expect(dc?.objectives.map(({ minutes }) => minutes)).toEqual([1_500, 60]);
 });

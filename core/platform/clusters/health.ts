@@ -52,10 +52,11 @@ export function createHealthMonitor(deps: HealthDeps) {
       if (lastRoundMs() === 0) await Promise.race([refresh(), sleep(firstLookMs, undefined, { ref: false })]);
       else if (known.all().length === 0) await refresh();
       else if (ageMs > freshMs) rounds.refreshInBackground();
+      const lastReadings = await withLargeLosses(known.all());
       // A round that started before a cluster was removed or renamed still has its old data.
       const current = await clusters.list();
       const names = new Map(current.map(({ id, name }) => [id, name]));
-      const datacenters = (await withLargeLosses(known.all()))
+      const datacenters = lastReadings
         .flatMap((one) => {
           const clusterName = names.get(one.clusterId);
           return clusterName === undefined ? [] : [{ ...one, clusterName }];
@@ -83,7 +84,8 @@ export function createHealthMonitor(deps: HealthDeps) {
         ...found,
       });
       const noted = await withLargeLosses([known.get(keyOf({ clusterId, datacenter })) as KnownDatacenter]);
-      const [checked] = await deps.withObjectives(noted, [cluster]);
+      // The RPO can change while Consul is slow to respond, and the outdated one would be recorded as a change back.
+      const [checked] = await deps.withObjectives(noted, [await clusters.get(clusterId)]);
       return checked as DatacenterHealth;
     },
 
