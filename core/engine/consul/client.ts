@@ -18,6 +18,8 @@ import { fromAnswer } from "./errors.ts";
 import type { ConsulAnswer } from "./gateway-answers.ts";
 import { freshnessOf, headerOf, pairsOf } from "./headers.ts";
 import { jsonItems } from "./json-items.ts";
+import { isLostStream, repeatAfterLostStream } from "./lost-stream.ts";
+import { onlyReads } from "./only-reads.ts";
 import { type Patience, waitOutRateLimit } from "./rate-limit.ts";
 import { type Answer, createSender, toFailure } from "./sender.ts";
 import { type AskAddress, readRaftStatus, restartedText, statusTimeoutMs } from "./server-status.ts";
@@ -73,7 +75,8 @@ export function createConsulClient(
     ask: (address: ConsulAddress) => Promise<T>,
     isPoor: (answer: T) => boolean = () => false,
   ): Promise<T> {
-    return waitOutRateLimit(() => readFromFirst(addresses, { ask, isPoor, knowsLeader }), waiting);
+    const askTwice = (address: ConsulAddress): Promise<T> => repeatAfterLostStream(() => ask(address));
+    return waitOutRateLimit(() => readFromFirst(addresses, { ask: askTwice, isPoor, knowsLeader }), waiting);
   }
 
   function failAtAll(failure: unknown): never {
@@ -190,7 +193,7 @@ export function createConsulClient(
 
     /**
      * Sends a change, or a request with a body, to a single server. It goes to the datacenter's first address, and
-     * never a second time once it may have arrived.
+     * never a second time once it may have arrived. Only a request that just reads is repeated after a lost stream.
      * @returns every response of Consul, including refusals: only the caller knows what a 409 means.
      * @throws AppError if there was no response (`consul_unreachable` and similar). The change may have happened then,
      * unless the connection was never made.
@@ -206,7 +209,7 @@ export function createConsulClient(
           AbortSignal.timeout(timeoutMs),
           ...(request.signal === undefined ? [] : [request.signal]),
         ]);
-        try {
+        const send = async (): Promise<{ status: number; text: string }> => {
           const answer = await sender.send(address, path, {
             method: request.method,
             token: request.token,
@@ -220,6 +223,12 @@ export function createConsulClient(
           if (status < 500) addressOrder.answered(datacenter, address.text);
           const text = await readText(answer.body, request.bytesMax ?? jsonBytesMax);
           return { status, text: status === 200 ? text : sender.clean(text, request.token) };
+        };
+        try {
+          const response = await send();
+          const isRepeated =
+            response.status === 500 && isLostStream(response.text) && onlyReads(path, request);
+          return isRepeated ? await send() : response;
         } catch (error) {
           lastFailure = toFailure(error, signal, address.text);
           if (!isNeverConnected(error)) throw lastFailure;

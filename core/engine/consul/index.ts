@@ -37,6 +37,7 @@ export { readJsonTexts } from "./json-texts.ts";
 export { type CheckCounts, countChecks, readAgentNodes, readChecksIndex, readList } from "./lists.ts";
 export { type GossipMember, readGossipMembers } from "./members.ts";
 export { isBeforeWork } from "./no-work.ts";
+export { onlyReads } from "./only-reads.ts";
 export {
   firstTokenHelp,
   type Primary,
