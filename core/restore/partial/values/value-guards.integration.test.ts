@@ -119,6 +119,14 @@ it.each<[string, string, () => unknown]>([
   ["the user only views the source", "forbidden", () => restorerIn.pop()],
   ["the user only views the target", "forbidden", () => restorerIn.shift()],
   ["the user only views the datacenter that wrote the file", "forbidden", mislabel],
+  [
+    "the user only views the source, and restores in the datacenter that wrote the file",
+    "forbidden",
+    () => {
+      restorerIn = [dc1, writer];
+      return mislabel();
+    },
+  ],
   ["the snapshot was deleted", "not_found", () => fixture.prisma.snapshot.deleteMany()],
   ["they have expired, but are still on the disk", "not_found", () => fixture.setTime(30 * dayMs)],
   ["the plan isn't ready", "not_found", () => changePlan({ state: "planning" })],
