@@ -123,6 +123,24 @@ test("a pattern finds keys, and is part of the URL", async ({ page }) => {
   await expect(page.getByText("0 keys", { exact: true })).toBeVisible();
 });
 
+test("a text that starts no key is found inside names, and isn't offered as a prefix", async ({ page }) => {
+  await page.goto(`/snapshots/${id}`);
+  const search = page.getByRole("searchbox", { name: "Find a key or folder" });
+  const matches = page.getByRole("tree", { name: "Matching keys" }).getByRole("treeitem");
+  const detail = page.getByRole("region", { name: "Value", exact: true });
+  await search.fill("checkout/con");
+  await expect(detail).toContainText("All keys with this prefix");
+  await search.fill("provider_key");
+  await expect(page.getByText("No key starts with this text. It is inside 1 key")).toBeVisible();
+  await expect(matches).toHaveText([/checkout\/config\/payment_provider_key/]);
+  await expect(detail).toContainText("Select a key or folder.");
+  await matches.click();
+  await expect(detail.getByRole("heading")).toHaveText("checkout/config/payment_provider_key");
+  await search.fill("in-no-name");
+  await expect(page.getByText("No key has this text in its name.")).toBeVisible();
+  await expect(detail.getByRole("button")).toHaveCount(0);
+});
+
 test("a folder with many keys loads while scrolling", async ({ page }) => {
   await page.goto(`/snapshots/${id}?prefix=${keyId("many/")}`);
   await expect(page.getByRole("treeitem", { name: /^0000/ })).toBeVisible();

@@ -1,4 +1,5 @@
 "use client";
+import { useInfiniteQuery } from "@tanstack/react-query";
 import { lazy, type ReactNode, useEffect, useRef, useState } from "react";
 import { PatternField } from "#app/_ui/controls/pattern-field.tsx";
 import { LazyContent, LazyControl } from "#app/_ui/layout/lazy.tsx";
@@ -10,6 +11,7 @@ import { prefixOfPattern } from "#app/(console)/recoveries/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { KeyEntry } from "#core/inspect/contents/contract.ts";
 import { countOf } from "#core/kernel/words.ts";
+import { keySearchQuery } from "../queries.ts";
 import { IndexingNote } from "./indexing-note.tsx";
 import { ancestorsOf, opensOf } from "./key-path.ts";
 import { KeyTree } from "./key-tree.tsx";
@@ -44,13 +46,18 @@ export function KeyBrowser({ row, url }: { row: SnapshotDetail; url: ContentsUrl
   const selected = tree.rows.find((one) => one.id === selectedId);
   const child = selected?.type === "child" ? selected.child : null;
   const prefix = url.pattern === "" ? null : prefixOfPattern(url.pattern);
+  const prefixSearch = useInfiniteQuery({
+    ...keySearchQuery({ id, pattern: url.pattern }),
+    enabled: prefix !== null,
+  });
+  const prefixKeys = prefix === null ? undefined : prefixSearch.data?.pages[0]?.rows;
 
   function selection(): ReactNode {
     if (keyId !== null) {
       const entry = child?.entry ?? (searched?.keyId === keyId ? searched : null);
       return <KeyPane key={keyId} row={row} keyId={keyId} entry={entry} url={url} />;
     }
-    if (prefix !== null)
+    if (prefix !== null && prefixKeys?.length)
       return <FolderPane row={row} path={{ text: prefix, isUtf8: true }} size="All keys with this prefix" />;
     if (child !== null && url.pattern === "")
       return <FolderPane row={row} path={child.path} size={sizeWords(child)} />;
@@ -79,6 +86,7 @@ export function KeyBrowser({ row, url }: { row: SnapshotDetail; url: ContentsUrl
               key={url.pattern}
               id={id}
               pattern={url.pattern}
+              isInsideNames={prefixKeys?.length === 0}
               keys={tree.totals?.keys ?? null}
               selected={selectedId}
               onSelect={(found) => {

@@ -8,6 +8,7 @@ import type { KeyEntry } from "#core/inspect/contents/contract.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { keySearchQuery } from "../queries.ts";
 import { IndexingNote } from "./indexing-note.tsx";
+import { toInsidePattern } from "./inside-pattern.ts";
 import { KeyTree } from "./key-tree.tsx";
 import css from "./keys.module.css";
 import { toFlatRows } from "./tree-rows.ts";
@@ -15,6 +16,8 @@ import { toFlatRows } from "./tree-rows.ts";
 type Props = {
   id: string;
   pattern: string;
+  /** No key starts with the pattern, so it is searched inside the names. */
+  isInsideNames: boolean;
   /** The number of keys in the whole snapshot. */
   keys: number | null;
   selected: string | null;
@@ -24,8 +27,10 @@ type Props = {
 const noMore = () => undefined;
 
 /** The results for a prefix or a pattern, as a flat list of whole keys. */
-export function KeySearch({ id, pattern, keys, selected, onSelect }: Props) {
-  const query = useInfiniteQuery(keySearchQuery({ id, pattern }));
+export function KeySearch({ id, pattern, isInsideNames, keys, selected, onSelect }: Props) {
+  const query = useInfiniteQuery(
+    keySearchQuery({ id, pattern: isInsideNames ? toInsidePattern(pattern) : pattern }),
+  );
   const { fetchNextPage, hasNextPage, isFetchingNextPage, isFetchNextPageError } = query;
   const pages = query.data?.pages ?? [];
   const entries = pages.flatMap((page) => page.rows);
@@ -57,6 +62,7 @@ export function KeySearch({ id, pattern, keys, selected, onSelect }: Props) {
   return (
     <>
       <p role="status" className={css.found}>
+        {isInsideNames && entries.length > 0 && "No key starts with this text. It is inside "}
         {foundWords(entries.length, hasNextPage)}
         {paused &&
           `, still searching: ${formatNumber(scanned)}${keys === null ? "" : ` of ${formatNumber(keys)}`} keys scanned`}
@@ -75,7 +81,8 @@ export function KeySearch({ id, pattern, keys, selected, onSelect }: Props) {
         <div className={css.message}>
           {!hasNextPage && (
             <p className="t3">
-              No keys match. <span className="mono">*</span> matches any characters,{" "}
+              {isInsideNames ? "No key has this text in its name." : "No keys match."} The search is
+              case-sensitive. <span className="mono">*</span> matches any characters,{" "}
               <span className="mono">?</span> matches one character.
             </p>
           )}
