@@ -24,6 +24,7 @@ const writes: Record<string, readonly (string | null)[]> = {
   "gateway/größe + 1": ["same", "same", "same\r\n"],
   "gateway/password": ["first-secret", "second-secret", "third-secret"],
   "gateway/long": ["\0\u0001", `${half}blue${half}`, `${half}pink${half}`],
+  "gateway/overwritten": ["2000", "2250", "2500"],
   "gateway/removed": ["old", "last value", null],
 };
 
@@ -33,7 +34,9 @@ let page: Page;
 let errors: string[];
 const snapshotIds: string[] = [];
 
-const versions = (on = page): Locator => on.getByRole("listbox", { name: "Versions" }).getByRole("option");
+const options = (on = page): Locator => on.getByRole("listbox", { name: "Versions" }).getByRole("option");
+const now = (on = page): Locator => options(on).first();
+const versions = (on = page): Locator => options(on).filter({ hasNotText: /^Now/ });
 const selected = (on = page): Locator => on.getByRole("region", { name: "Selected version" });
 const open = (key: string, on = page) => on.goto(`${dc1Page}?${new URLSearchParams({ key })}`);
 
@@ -75,7 +78,8 @@ test("only the selected version and the one before are read, and both reads are 
   await search.fill(" gateway/by-mouse.yaml ");
   await page.keyboard.press("Enter");
   await expect(versions()).toHaveText([/Latest/, /B$/, /Oldest/]);
-  await tabTo(versions().first());
+  await tabTo(now());
+  await page.keyboard.press("ArrowDown");
   await page.keyboard.press("ArrowDown");
   await expect(selected()).toHaveText("Select a version to see its value.");
   expect(await auditedSnapshots("snapshot.values")).toEqual(new Set());
@@ -106,11 +110,31 @@ test("a rewrite, a line end, 512 KiB on one line and a binary value each get a r
 
 test("a deleted key leads to its last value", async () => {
   await open("gateway/removed");
-  await expect(versions().first()).toHaveText(/Now\s+Deleted/);
-  await versions().nth(1).click();
+  await expect(now()).toHaveText(/Now\s+Deleted/);
+  await versions().first().click();
   await expect(selected().getByRole("button")).toHaveText(["Show the version before"]);
   await selected().getByRole("button").click();
   await expect(selected()).toContainText("last value");
+});
+
+test("the history starts with what Consul has now, and marks that version", async () => {
+  const key = "gateway/overwritten";
+  await open(key);
+  await expect(options()).toHaveText([/Now\s+Unchanged/, /Latest\s+In Consul/, /\d\s+4\sB$/, /Oldest/]);
+  await writeKey(consul.target(), key, "never-in-a-snapshot");
+  await open(key);
+  await expect(now()).toHaveText(/Now\s+Changed/);
+  await expect(versions().filter({ hasText: "In Consul" })).toHaveCount(0);
+  await now().click();
+  await expect(selected()).toContainText(/The key has changed.*No listed version has the same value/);
+  expect(await page.content()).not.toContain("never-in-a-snapshot");
+  await expectGoodLooks(page, "an overwritten key", [laptop, phone]);
+  await page.getByRole("button", { name: "Show the last saved value" }).click();
+  await expect(selected()).toContainText("2500");
+
+  await page.setViewportSize(laptop);
+  await writeKey(consul.target(), key, "2000");
+  await expect(options()).toHaveText([/Now\s+Changed/, /Latest\s+4/, /\d\s+4\sB$/, /Oldest\s+In Consul/]);
 });
 
 test("a secret is redacted until it is revealed, and again in the next version", async () => {
@@ -132,6 +156,7 @@ test("a viewer sees the versions, but no value", async ({ browser }) => {
   const viewer = await (await browser.newContext({ baseURL: snapkeep.baseUrl, storageState })).newPage();
   const refusals = watchConsole(viewer);
   await open("gateway/by-mouse.yaml", viewer);
+  await expect(now(viewer)).toHaveText(/Now\s+Unchanged/);
   await versions(viewer).nth(1).click();
   await expect(selected(viewer)).toContainText("to view values.");
   await expect(viewer.getByRole("button", { name: "Restore this version…" })).toBeDisabled();
@@ -151,7 +176,8 @@ for (const device of ["mouse", "keyboard"]) {
     await page.getByRole("combobox", { name: "Search" }).fill(`by-${device}`);
     await step(page.getByRole("option", { name: `${key} in dc1` }), () => page.keyboard.press("Enter"));
     await step(versions().nth(1), async () => {
-      await tabTo(versions().first());
+      await tabTo(now());
+      await page.keyboard.press("ArrowDown");
       await page.keyboard.press("ArrowDown");
       await page.keyboard.press("Enter");
     });
@@ -193,4 +219,17 @@ test("a value has no diff if the archive before is damaged, or would have to be 
   expect(requests.filter((url) => url.includes("/value?"))).toEqual([
     expect.stringContaining(`${snapshotIds[2]}`),
   ]);
+});
+
+test("without an answer from Consul, the history opens, and says that Snapkeep can't tell", async () => {
+  await consul.server.pause();
+  try {
+    await open("gateway/overwritten");
+    await expect(versions().first()).toContainText("Latest");
+    await expect(now()).toHaveText(/Now\s+Snapkeep can't tell/);
+    await now().click();
+    await expect(selected()).toContainText("Snapkeep can't tell whether the key has changed");
+  } finally {
+    consul.server.resume();
+  }
 });

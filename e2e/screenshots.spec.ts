@@ -121,7 +121,11 @@ async function restoreFolder(page: Page, demo: Demo): Promise<void> {
 
 async function showEarlierValue(page: Page): Promise<void> {
   await page.goto(`${dc1Page}?key=checkout/config.yaml`);
-  await page.getByRole("listbox", { name: "Versions" }).getByRole("option").nth(1).click();
+  await page
+    .getByRole("listbox", { name: "Versions" })
+    .getByRole("option")
+    .filter({ hasText: "Latest" })
+    .click();
   await expect(page.getByRole("region", { name: "Selected version" }).locator("mark").first()).toBeVisible();
   await expect(page.getByRole("button", { name: "Restore this version…" })).toBeEnabled();
   await shoot(page, "key-history");

@@ -82,6 +82,7 @@ export function inputsFor(world: ClusterWorld, userId = "u-nobody"): Inputs {
     "datacenters.neededSnapshots": { snapshotId },
     "datacenters.dismissOffer": { ...dc, snapshotId },
     "datacenters.timeline": dc,
+    "datacenters.liveKey": { ...dc, key: "app/name" },
     "datacenters.pick": { ...dc, snapshotId },
     "schedules.verdict": {},
     "clusters.servers": dc,

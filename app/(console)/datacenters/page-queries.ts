@@ -6,11 +6,18 @@ import { requestZone } from "#app/_server/request.ts";
 import { silencesQuery } from "#app/(console)/alerts/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { pickedIdOf } from "./_lib/picked-id.ts";
-import { pickQuery, timelineQuery } from "./queries.ts";
+import { liveKeyQuery, pickQuery, timelineQuery } from "./queries.ts";
 
 /** Everything that the page of a datacenter shows. */
 export async function datacenterQueries(dc: Datacenter, url: DatacenterUrl) {
   const [page, timeline] = [datacenterPageQuery(dc), timelineQuery(dc, url, await requestZone())];
   const id = pickedIdOf(url, ...(await Promise.all([prefetched(page), prefetchedPage(timeline)])));
   return [page, timeline, silencesQuery, ...(id === null ? [] : [pickQuery(dc, id, url)])];
+}
+
+/** The first row of a key's history. The other queries don't wait for it, because Consul can be slow. */
+export async function listLiveKeyQueries(dc: Datacenter, url: DatacenterUrl) {
+  if (url.key === "") return [];
+  const timeline = await prefetchedPage(timelineQuery(dc, url, await requestZone()));
+  return timeline?.key?.versions === undefined ? [] : [liveKeyQuery(dc, url.key)];
 }

@@ -1,10 +1,10 @@
 import { infiniteQueryOptions, keepPreviousData } from "@tanstack/react-query";
-import { apiListQuery, apiPagesQuery, apiPath } from "#app/_client/api-query.ts";
+import { apiListQuery, apiPagesQuery, apiPath, apiQuery } from "#app/_client/api-query.ts";
 import { pollInterval } from "#app/_client/changes.ts";
 import { type DatacenterUrl, periods } from "#app/_client/datacenter-url.ts";
 import { datacenterPath } from "#app/_client/verdict-queries.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import type { CardList, PickedSnapshot, Timeline } from "#core/monitoring/datacenters/contract.ts";
+import type { CardList, LiveKey, PickedSnapshot, Timeline } from "#core/monitoring/datacenters/contract.ts";
 
 /** @param cursor of a folded row, for its snapshots */
 export const timelineQuery = (
@@ -25,6 +25,12 @@ export const timelineQuery = (
     refetchInterval: () => pollInterval(5_000),
     placeholderData: keepPreviousData,
   });
+
+/** Snapkeep doesn't hear of a write to Consul, so this asks again even while the server reports changes. */
+export const liveKeyQuery = (dc: Datacenter, key: string) => ({
+  ...apiQuery<LiveKey>("verdicts", `${datacenterPath(dc)}/live-key`, { input: { key }, every: () => 15_000 }),
+  staleTime: 10_000,
+});
 
 export const cardsQuery = (timeZone: string) =>
   apiListQuery<CardList>("verdicts", "/verdicts/cards", { input: { timeZone } });

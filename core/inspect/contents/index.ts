@@ -1,3 +1,4 @@
+export { readValue } from "./archive-contents.ts";
 export { toFieldDifference } from "./field-difference.ts";
 export { comparedSnapshotsMax, missingWithinMs } from "./key-history.ts";
 export { createContentsOperations, judgeValues } from "./operations.ts";

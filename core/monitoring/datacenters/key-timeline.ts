@@ -31,7 +31,7 @@ function spanWords(from: string, to: string, nowMs: number): string {
 
 const withinOf = ({ kind, keyId }: KeyHistory): string => toWithin([{ keyId, isFolder: kind === "folder" }]);
 
-const rowIdOf = ({ change, snapshotId }: HistoryStep): string => `${change}:${snapshotId}`;
+export const rowIdOf = ({ change, snapshotId }: HistoryStep): string => `${change}:${snapshotId}`;
 
 function stepRow(step: HistoryStep, history: KeyHistory, nowMs: number): TimelineRow {
   const { kind, keyId } = history;
@@ -89,7 +89,7 @@ function heldText(
     : `It was last seen in the ${utcShort(last.takenAt, nowMs)} snapshot${keys}.`;
 }
 
-function versionsOf(history: KeyHistory, existsNow: boolean | null, nowMs: number): KeyVersions | undefined {
+function versionsOf(history: KeyHistory, nowMs: number): KeyVersions | undefined {
   const { kind, keyId, steps, last, searchedUntil } = history;
   if (kind !== "key" || steps.some(({ keys }) => keys > 1)) return undefined;
   return {
@@ -101,8 +101,6 @@ function versionsOf(history: KeyHistory, existsNow: boolean | null, nowMs: numbe
     }),
     note: sentences(
       `From snapshots up to ${utcShort(searchedUntil, nowMs)}. Later writes aren't listed.`,
-      existsNow === null ? "Snapkeep doesn't know whether the key exists now." : "",
-      existsNow && steps[0]?.change === "removed" ? "The key exists again now." : "",
       historyLimitsText(history, nowMs),
     ),
   };
@@ -146,7 +144,7 @@ export function createKeyTimeline({ contents, changes, losses, clock }: Deps) {
         snapshotId,
         focus: { within: withinOf(history) },
         similar: similar?.rows.map(({ text }) => text) ?? [],
-        versions: versionsOf(history, existsNow, nowMs),
+        versions: versionsOf(history, nowMs),
       },
     };
   };

@@ -16,6 +16,8 @@ import type { ClusterService, HealthMonitor } from "#core/platform/clusters/inde
 import {
   cardList,
   datacenterPage,
+  liveKey,
+  liveKeyInput,
   neededSnapshots,
   neededSnapshotsInput,
   pickedSnapshot,
@@ -97,6 +99,14 @@ function pageOperations({ datacenters, outages, clusters }: Deps) {
       output: timeline,
       ...one,
       run: ({ caller }, input) => datacenters.timeline(viewerOf(caller), input),
+    }),
+    "datacenters.liveKey": operation({
+      api: [`GET ${path}/live-key`, "Compare a key in Consul with its versions, without returning a value"],
+      uses: "contents",
+      input: liveKeyInput,
+      output: liveKey,
+      ...one,
+      run: (_, input) => datacenters.liveKey(input),
     }),
     "datacenters.neededSnapshots": operation({
       api: ["GET /needed-snapshots", "List which of the given snapshots an open loss or an offer needs"],

@@ -14,6 +14,7 @@ import type {
 } from "./contract.ts";
 import { fleetOf } from "./fleet.ts";
 import { createKeyTimeline } from "./key-timeline.ts";
+import { createLiveKey } from "./live-key.ts";
 import { offeredSnapshotOf } from "./loss-words.ts";
 import { cardsMax } from "./names.ts";
 import { createNeededSnapshots } from "./needed-snapshots.ts";
@@ -35,6 +36,7 @@ type Deps = SituationDeps &
   Parameters<typeof createNeededSnapshots>[0] &
   Parameters<typeof createTimeline>[0] &
   Parameters<typeof createKeyTimeline>[0] &
+  Parameters<typeof createLiveKey>[0] &
   Parameters<typeof createPick>[0] & { losses: Pick<Losses, "watch">; store: WeekStore };
 
 function rowOf(situation: FullSituation): DatacenterRow {
@@ -87,6 +89,7 @@ export function createDatacenterService(deps: Deps) {
       if (key !== "") return keyTimeline(input, key);
       return timeline(input, await situations.suggested(input), (await situations.labels(viewer))(input));
     },
+    liveKey: createLiveKey(deps),
     neededSnapshots: createNeededSnapshots(deps),
     /** In one answer, because a request for each card after every change would soon reach the rate limit. */
     async cards(viewer: Rights | null, timeZone?: string): Promise<CardList> {

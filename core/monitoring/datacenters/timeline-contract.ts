@@ -92,6 +92,21 @@ const keyVersions = z.object({
 });
 export type KeyVersions = z.infer<typeof keyVersions>;
 
+export const liveKeyInput = datacenterRef.extend({ key: z.string().min(1).max(2_000) });
+
+/** How a key in Consul compares with its versions. It never has the value. */
+export const liveKey = z.object({
+  /**
+   * `unchanged`, `changed`: its value and flags, compared with the newest version. `added`: it exists, but the latest
+   * snapshot doesn't have it. `missing`: it doesn't exist. `unknown`: Snapkeep can't tell.
+   */
+  state: z.enum(["unchanged", "changed", "added", "missing", "unknown"]),
+  /** The newest version that is known to have the same value and flags, by its `id` in the timeline. */
+  versionId: z.string().nullable(),
+  text: z.string(),
+});
+export type LiveKey = z.infer<typeof liveKey>;
+
 export const timeline = z.object({
   /** Newest first. */
   rows: z.array(timelineRow),

@@ -1,4 +1,5 @@
 export { isLock } from "./keys/locks.ts";
+export { type KeyReading, readKeys } from "./keys/read-keys.ts";
 export { createPartialRestoreOperations } from "./operations.ts";
 export { removedByUndo } from "./outcome/removed-by-undo.ts";
 export { deletedItems } from "./plan-files/deleted-items.ts";

@@ -49,6 +49,7 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
         <WrittenAt value={list.dataUpdatedAt}>
           <KeyVersions
             dc={dc}
+            name={url.key}
             versions={found.versions}
             existsNow={found.existsNow}
             isOutdated={list.isPlaceholderData}

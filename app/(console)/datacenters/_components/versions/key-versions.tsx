@@ -10,6 +10,7 @@ import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { markUtc } from "#app/_ui/text/server-times.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { KeyVersions as Versions } from "#core/monitoring/datacenters/contract.ts";
+import { useLiveKey } from "./use-live-key.ts";
 import { VersionList } from "./version-list.tsx";
 import { toVersionRows } from "./version-rows.ts";
 import css from "./versions.module.css";
@@ -20,6 +21,7 @@ const SelectedVersion = lazy(() =>
 
 type Props = {
   dc: Datacenter;
+  name: string;
   versions: Versions;
   existsNow: boolean | null;
   /** The versions are still those of the previous search. */
@@ -33,6 +35,7 @@ type Props = {
 /** The history of a key. No version is selected by default, because reading a value is audited. */
 export function KeyVersions({
   dc,
+  name,
   versions,
   existsNow,
   isOutdated,
@@ -41,7 +44,8 @@ export function KeyVersions({
   onSelect,
   onClear,
 }: Props) {
-  const rows = isOutdated ? [] : toVersionRows(versions.rows, existsNow);
+  const live = useLiveKey(dc, name, { isEnabled: !isOutdated, existsNow });
+  const rows = isOutdated ? [] : toVersionRows(versions.rows, live);
   // An ID is `change:snapshot`, and the change can become another one if the snapshot before is damaged or deleted.
   const selected = rows.find(({ id }) => id.split(":").at(-1) === selectedId?.split(":").at(-1));
   return (
@@ -69,6 +73,7 @@ export function KeyVersions({
                 dc={dc}
                 keyId={versions.keyId}
                 row={selected}
+                live={live}
                 onSelect={onSelect}
               />
             </LazyControl>

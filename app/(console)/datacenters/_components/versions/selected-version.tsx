@@ -9,18 +9,36 @@ import { PaneBack } from "#app/_ui/layout/pane-back.tsx";
 import panes from "#app/_ui/layout/two-panes.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { RemoteArchiveNote } from "#app/_ui/status/remote-archive-note.tsx";
+import { LocalTimes } from "#app/_ui/text/local-times.tsx";
+import { markUtc } from "#app/_ui/text/server-times.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import type { KeyVersion } from "#core/monitoring/datacenters/contract.ts";
+import type { KeyVersion, LiveKey } from "#core/monitoring/datacenters/contract.ts";
 import { usePlan } from "../../_lib/use-plan.ts";
 import type { VersionRow } from "./version-rows.ts";
 import { VersionValue } from "./version-value.tsx";
+import css from "./versions.module.css";
 
-type Props = { dc: Datacenter; keyId: string; row: VersionRow; onSelect: (id: string | null) => void };
+type Props = {
+  dc: Datacenter;
+  keyId: string;
+  row: VersionRow;
+  live: LiveKey | null;
+  onSelect: (id: string | null) => void;
+};
+
+const liveTitles: Record<LiveKey["state"] | "checking", string> = {
+  checking: "Checking the key in Consul…",
+  unchanged: "The key is unchanged",
+  changed: "The key has changed",
+  added: "The key exists again",
+  missing: "The key doesn't exist now",
+  unknown: "Snapkeep can't tell whether the key has changed",
+};
 
 /** The time, the value and the plan all come from one snapshot, so the button restores what the page shows. */
-export function SelectedVersion({ dc, keyId, row: { version, earlierId }, onSelect }: Props) {
+export function SelectedVersion({ dc, keyId, row: { version, earlierId }, live, onSelect }: Props) {
   const times = useTimes();
   const plan = usePlan();
   const back = <PaneBack label="Back to the versions" onClick={() => onSelect(null)} />;
@@ -30,14 +48,23 @@ export function SelectedVersion({ dc, keyId, row: { version, earlierId }, onSele
         <header className={panes.head}>
           {back}
           <h2 className={panes.title}>
-            {version === null ? "The key doesn't exist now" : `Deleted ${spanWords(version, times)}`}
+            {version === null
+              ? liveTitles[live?.state ?? "checking"]
+              : `Deleted ${spanWords(version, times)}`}
           </h2>
         </header>
-        {earlierId !== null && (
-          <p className={panes.hint}>
-            <Button onClick={() => onSelect(earlierId)}>Show the version before</Button>
-          </p>
-        )}
+        <div className={`${panes.hint} ${css.hint}`}>
+          {version === null && live !== null && (
+            <p>
+              <LocalTimes text={markUtc(live.text)} />
+            </p>
+          )}
+          {earlierId !== null && (
+            <Button onClick={() => onSelect(earlierId)}>
+              {version === null ? "Show the last saved value" : "Show the version before"}
+            </Button>
+          )}
+        </div>
       </>
     );
   }

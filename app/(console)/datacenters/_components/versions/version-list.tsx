@@ -26,7 +26,7 @@ export function VersionList({ rows, selected, onSelect }: Props) {
         <span>Versions ({times.city})</span> <span>Size</span>
       </p>
       <div className={css.rows} role="listbox" aria-label="Versions">
-        {rows.map(({ id, version, label }) => (
+        {rows.map(({ id, version, label, tone, isLive }) => (
           <button
             key={id}
             ref={id === selected?.id ? showSelected : null}
@@ -38,10 +38,10 @@ export function VersionList({ rows, selected, onSelect }: Props) {
             onClick={() => onSelect(id)}
             onKeyDown={moveFocus}
           >
-            {label === "Deleted" ? (
+            {tone === "deleted" ? (
               <IconMinus size={14} className={css.deleted} aria-hidden />
             ) : (
-              <span className={css.point} />
+              <span className={css.point} data-tone={tone} />
             )}
             <span className={css.day}>{version === null ? "Now" : dayOf(version.takenAt)}</span>{" "}
             {version !== null && (
@@ -49,10 +49,10 @@ export function VersionList({ rows, selected, onSelect }: Props) {
                 {timeOf(version.takenAt)}
               </time>
             )}{" "}
-            <span className={`${css.label} ${label === "Deleted" ? "c-warn med" : "t3"}`}>
-              {version?.isLatest ? <Tag>Latest</Tag> : label}
+            <span className={`${css.label} ${tone === "plain" ? "t3" : "c-warn med"}`}>
+              {version?.isLatest ? <Tag>Latest</Tag> : label} {isLive && <Tag>In Consul</Tag>}
             </span>{" "}
-            {version !== null && label !== "Deleted" && (
+            {version !== null && tone !== "deleted" && (
               <span className="t3 fs12 tn nowrap">{formatBytes(version.valueBytes)}</span>
             )}
           </button>

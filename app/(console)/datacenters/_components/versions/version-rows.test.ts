@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { KeyVersion } from "#core/monitoring/datacenters/contract.ts";
+import type { KeyVersion, LiveKey } from "#core/monitoring/datacenters/contract.ts";
 import { toVersionRows } from "./version-rows.ts";
 
 const versions = (["removed", "added", "removed", "changed", "added"] as const).map(
@@ -14,8 +14,16 @@ const versions = (["removed", "added", "removed", "changed", "added"] as const).
   }),
 );
 
+const toLive = (state: LiveKey["state"], versionId: string | null = null): LiveKey => ({
+  state,
+  versionId,
+  text: "",
+});
+
 it("each deletion leads to the last value before it", () => {
-  expect(toVersionRows(versions, false).map(({ id, label, earlierId }) => [id, label, earlierId])).toEqual([
+  expect(
+    toVersionRows(versions, toLive("missing")).map(({ id, label, earlierId }) => [id, label, earlierId]),
+  ).toEqual([
     ["now", "Deleted", "v1"],
     ["v0", "Deleted", "v1"],
     ["v1", "Added again", "v3"],
@@ -25,6 +33,16 @@ it("each deletion leads to the last value before it", () => {
   ]);
 });
 
-it.each([true, null])("a key isn't called deleted now if existsNow is %s", (existsNow) => {
-  expect(toVersionRows(versions, existsNow)[0]?.id).toBe("v0");
+it.each([
+  [null, "Checking…"],
+  [toLive("unknown"), "Snapkeep can't tell"],
+])("without an answer, a key is called neither deleted nor unchanged: %j", (live, label) => {
+  const rows = toVersionRows(versions, live);
+  expect(rows[0]).toMatchObject({ id: "now", label });
+  expect(rows.filter(({ isLive }) => isLive)).toEqual([]);
+});
+
+it("only the version that Consul has is marked", () => {
+  const rows = toVersionRows(versions, toLive("added", "v3"));
+  expect(rows.filter(({ isLive }) => isLive).map(({ id }) => id)).toEqual(["v3"]);
 });

@@ -1,23 +1,37 @@
-import type { KeyVersion } from "#core/monitoring/datacenters/contract.ts";
+import type { KeyVersion, LiveKey } from "#core/monitoring/datacenters/contract.ts";
 
 export type VersionRow = {
   id: string;
-  /** null for the row that says that the key is missing now. */
+  /** null for the first row, which says what Consul has now. */
   version: KeyVersion | null;
-  label: "Deleted" | "Added" | "Added again" | "Oldest" | "";
+  label: string;
+  tone: "plain" | "changed" | "deleted";
+  /** Whether Consul has this version now. */
+  isLive: boolean;
   /** The last version before this row that has a value. */
   earlierId: string | null;
 };
 
-/** The rows of a key's history, newest first. @param existsNow null: unknown */
-export function toVersionRows(versions: readonly KeyVersion[], existsNow: boolean | null): VersionRow[] {
+const liveLooks: Record<LiveKey["state"] | "checking", Pick<VersionRow, "label" | "tone">> = {
+  checking: { label: "Checking…", tone: "plain" },
+  unchanged: { label: "Unchanged", tone: "plain" },
+  changed: { label: "Changed", tone: "changed" },
+  added: { label: "Added again", tone: "changed" },
+  missing: { label: "Deleted", tone: "deleted" },
+  unknown: { label: "Snapkeep can't tell", tone: "plain" },
+};
+
+/** The rows of a key's history: now, and then its versions, newest first. @param live null until it is known. */
+export function toVersionRows(versions: readonly KeyVersion[], live: LiveKey | null): VersionRow[] {
   const firstWithValue = (from: number): string | null =>
     versions.slice(from).find(({ change }) => change !== "removed")?.id ?? null;
   const rows = versions.map((version, at): VersionRow => {
+    const { id, change } = version;
     const added = at === versions.length - 1 ? "Added" : "Added again";
-    const labels = { first: "Oldest", added, changed: "", removed: "Deleted" } as const;
-    return { id: version.id, version, label: labels[version.change], earlierId: firstWithValue(at + 1) };
+    const label = { first: "Oldest", added, changed: "", removed: "Deleted" }[change];
+    const tone = change === "removed" ? "deleted" : "plain";
+    return { id, version, label, tone, isLive: id === live?.versionId, earlierId: firstWithValue(at + 1) };
   });
-  if (existsNow !== false) return rows;
-  return [{ id: "now", version: null, label: "Deleted", earlierId: firstWithValue(0) }, ...rows];
+  const look = liveLooks[live?.state ?? "checking"];
+  return [{ id: "now", version: null, ...look, isLive: false, earlierId: firstWithValue(0) }, ...rows];
 }
