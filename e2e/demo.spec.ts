@@ -45,14 +45,33 @@ async function restoreWithTwoClicks(page: Page, demo: Demo): Promise<void> {
   await tryItOf(page).getByRole("button", { name: "Restore it…" }).click();
   await page.getByRole("button", { name: "Restore 30 keys in dc1" }).click();
   await expect(page.getByRole("heading", { name: "30 keys restored in dc1" })).toBeVisible();
-  await expect(tryItOf(page)).toContainText("2 of 5");
+  await expect(tryItOf(page)).toContainText("2 of 6");
   await page.getByRole("link", { name: "Back to dc1" }).click();
   await expect(partsOf(page).headline).toHaveText("dc1 is protected");
   await expectStatuses(page, { dc1: "protected", dc2: "protected" });
   await expect.poll(demo.output).toMatch(/Resolved: dc1 .* 30 keys/);
 }
 
+async function restoreOverwrittenValue(page: Page): Promise<void> {
+  const rows = page.getByRole("listbox", { name: "Versions" }).getByRole("option");
+  const selected = page.getByRole("region", { name: "Selected version" });
+  const openHistory = () => tryItOf(page).getByRole("link", { name: "checkout/config.yaml" }).click();
+  await openHistory();
+  await rows.filter({ hasText: /Latest\s+In Consul/ }).click();
+  await expect(selected.locator("mark")).toHaveText([/^\d{4}$/, "2"]);
+  await rows.nth(2).click();
+  await selected.getByRole("button", { name: "Restore this version…" }).click();
+  await expect(page.getByRole("region", { name: "Plan" }).locator("mark")).toHaveText(["2", /^\d{4}$/]);
+  await page.getByLabel("Reason").fill("the deploy's timeout was wrong");
+  await page.getByRole("button", { name: "Restore 1 key in dc1" }).click();
+  await expect(page.getByRole("heading", { name: "1 key restored in dc1" })).toBeVisible();
+  await openHistory();
+  await expect(rows.first()).toHaveText(/Now\s+Changed/);
+  await expect(rows.nth(2)).toContainText("In Consul");
+}
+
 async function followLinks(page: Page): Promise<void> {
+  await tryItOf(page).getByRole("button", { name: "Next step" }).click();
   for (const [name, text] of [
     ["history", "from a follower"],
     ["drills", "Passed"],
@@ -68,6 +87,8 @@ async function expectOnlyAllowedLinks(page: Page, demo: Demo): Promise<void> {
   await page.evaluate(() => localStorage.clear());
   await page.goto("about:blank");
   await demo.signIn(page, "developer");
+  await expect(tryItOf(page)).toContainText("Sign in as admin to see the line");
+  await tryItOf(page).getByRole("button", { name: "Next step" }).click();
   await expect(tryItOf(page).getByRole("link")).toHaveText(["history", "drills"]);
   await commandOf(page, "curl -o");
   await expect(tryItOf(page).getByRole("link")).toHaveCount(0);
@@ -124,6 +145,7 @@ test("the demo opens with a lost folder, two clicks restore it, and each step to
     expect(cookies.filter((name) => name.includes("session"))).toEqual(["snapkeep-demo.session_token"]);
     await expectStory(page);
     await restoreWithTwoClicks(page, demo);
+    await restoreOverwrittenValue(page);
     await followLinks(page);
     await deleteAndRestore(page, demo);
     await saveAndUpload(page, demo);

@@ -1,7 +1,8 @@
 import { minuteMs } from "#core/kernel/durations.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { Caller, UserCaller } from "#core/kernel/operation.ts";
-import { deleteFolder, routesFolder, searchFolder } from "./applications.ts";
+import type { ConsulTarget } from "#testing/consul-http.ts";
+import { deleteFolder, overwriteTimeout, routesFolder, searchFolder } from "./applications.ts";
 import { takeSnapshot } from "./safeguards.ts";
 import { dc1, newRequest, type Stage, until } from "./stage.ts";
 import type { Team } from "./team.ts";
@@ -9,12 +10,14 @@ import type { Team } from "./team.ts";
 /** Snapkeep alerts two minutes after it has noticed a loss, so the last accident needs this much time. */
 export const lastAccidentMs = 5 * minuteMs;
 
-/** The pipeline takes a snapshot, its deploy deletes a folder, and the alert follows. @returns that snapshot's ID. */
-async function badDeploy(stage: Stage, team: Team, atMs: number, deploy: { note: string; folder: string }) {
+type Deploy = { note: string; doDamage: (consul: ConsulTarget) => Promise<unknown> };
+
+/** The pipeline takes a snapshot, its deploy does the damage, and the alert follows. @returns that snapshot's ID. */
+async function badDeploy(stage: Stage, team: Team, atMs: number, deploy: Deploy) {
   const { runtime, jumpTo } = stage;
   const snapshotId = await takeSnapshot(stage, await team.pipeline(), { ...dc1, note: deploy.note });
   jumpTo(atMs + 2 * minuteMs);
-  await deleteFolder(stage.consul.dc1, deploy.folder);
+  await deploy.doDamage(stage.consul.dc1);
   await runtime.checkLive();
   jumpTo(stage.nowMs() + 2 * minuteMs);
   await followUp(stage);
@@ -31,7 +34,10 @@ async function followUp({ runtime }: Stage): Promise<void> {
 /** A developer may not read the lost API key. The engineer on call reads it, restores the folder and keeps the archive. */
 export async function loseAndRestoreSearch(stage: Stage, team: Team, atMs: number): Promise<void> {
   const { act, jumpTo } = stage;
-  const id = await badDeploy(stage, team, atMs, { note: "before deploy 412", folder: searchFolder });
+  const id = await badDeploy(stage, team, atMs, {
+    note: "before deploy 412",
+    doDamage: (consul) => deleteFolder(consul, searchFolder),
+  });
   const keyId = Buffer.from(`${searchFolder}api-key`).toString("base64url");
   const reveal = { id, keyId, reason: "INC-214: the shop's search needs its API key" };
 
@@ -50,9 +56,12 @@ export async function loseAndRestoreSearch(stage: Stage, team: Team, atMs: numbe
   await download(stage, onCall, id);
 }
 
-/** This loss is left for the demo's user. */
+/** This loss and an overwritten value are left for the demo's user. */
 export const loseRoutes = (stage: Stage, team: Team, atMs: number): Promise<unknown> =>
-  badDeploy(stage, team, atMs, { note: "before deploy 413", folder: routesFolder });
+  badDeploy(stage, team, atMs, {
+    note: "before deploy 413",
+    doDamage: (consul) => Promise.all([overwriteTimeout(consul), deleteFolder(consul, routesFolder)]),
+  });
 
 async function restoreSearch({ act }: Stage, caller: Caller, snapshotId: string): Promise<void> {
   const selections = [{ prefix: searchFolder, onlyMissing: true }];

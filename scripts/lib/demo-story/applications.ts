@@ -1,12 +1,15 @@
 // What the applications of the story write to Consul.
 import { putKeys } from "#testing/consul/consul-seed.ts";
-import { type ConsulTarget, callConsul } from "#testing/consul-http.ts";
+import { type ConsulTarget, callConsul, readKey } from "#testing/consul-http.ts";
 import { seedBytes } from "#testing/data/seed-bytes.ts";
 
 /** The folder that is missing when the demo opens. */
 export const routesFolder = "payments/routes/";
 /** The folder that was deleted and restored the day before. */
 export const searchFolder = "search/";
+
+/** The file that has a history, a password inside it, and a wrong value when the demo opens. */
+const checkoutConfigKey = "checkout/config.yaml";
 
 const providers = ["ach", "adyen", "amex", "bacs", "ideal", "klarna", "paypal", "sepa", "stripe", "visa"];
 const routes = providers.flatMap((name) =>
@@ -55,10 +58,20 @@ gateway:
   url: https://gateway.example.com/v2
   timeout_ms: ${2_500 - 250 * day}
   retries: 3
+database:
+  host: db.example.com
+  username: checkout
+  password: ${seedBytes("a sample password", 12).toString("base64url")}
 features:
   saved_cards: true
   express_checkout: ${day >= 5}
 `;
+
+/** Changes one line of the file, as a deploy does that takes milliseconds for seconds. */
+export async function overwriteTimeout(consul: ConsulTarget): Promise<void> {
+  const config = (await readKey(consul, checkoutConfigKey)) ?? "";
+  await write(consul, [[checkoutConfigKey, config.replace(/timeout_ms: \d+/, "timeout_ms: 2")]]);
+}
 
 /** Writes what has happened in some hours of the week, so a datacenter grows alike with any number of snapshots. */
 export function work(consul: ConsulTarget, datacenter: string, hours: readonly number[]): Promise<void> {
@@ -67,6 +80,6 @@ export function work(consul: ConsulTarget, datacenter: string, hours: readonly n
   return write(consul, [
     ...builds,
     ["jobs/reports/last-run", String(hour)],
-    ["checkout/config.yaml", checkoutConfigOn(Math.floor(hour / 24))],
+    [checkoutConfigKey, checkoutConfigOn(Math.floor(hour / 24))],
   ]);
 }

@@ -2,6 +2,7 @@
 
 import { useRouter } from "next/navigation";
 import type { ReactNode } from "react";
+import { timelineHref } from "#app/_client/datacenter-url.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import type { Permission } from "#app/_client/use-viewer.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
@@ -24,6 +25,8 @@ export const lossOf = ({ kind, headline, actions: [action] }: DatacenterVerdict)
   isLoss(kind) && action?.kind === "restorePart" ? { headline, action } : null;
 
 const aboutTheWeek = "The demo has a week of sample data.";
+/** The key that the last deploy of the demo's story overwrites. */
+const overwrittenKey = "checkout/config.yaml";
 
 /** A step only links to what the user's role allows. */
 export function stepsToTry(
@@ -37,10 +40,17 @@ export function stepsToTry(
     <>
       <p>
         {aboutTheWeek}{" "}
-        {loss === null ? "Step 3 deletes a folder for you to restore." : `At its end, ${loss.headline}.`}
+        {loss === null ? "Step 4 deletes a folder for you to restore." : `At its end, ${loss.headline}.`}
       </p>
       {loss !== null && <RestoreButton dc={dc} action={loss.action} />}
     </>,
+    <p key="overwritten">
+      A deploy overwrote a timeout in{" "}
+      <To href={timelineHref(dc, { key: overwrittenKey })}>{overwrittenKey}</To>.{" "}
+      {may("restore.run")
+        ? "Select its latest version to see the line, and restore the version before."
+        : "Sign in as admin to see the line and restore it."}
+    </p>,
     <p key="week">
       {aboutTheWeek} See it in the <To href="/snapshots">history</To> and the <To href="/drills">drills</To>.{" "}
       {may("audit.read") ? (
