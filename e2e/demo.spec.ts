@@ -59,6 +59,10 @@ async function restoreOverwrittenValue(page: Page): Promise<void> {
   await openHistory();
   await rows.filter({ hasText: /Latest\s+In Consul/ }).click();
   await expect(selected.locator("mark")).toHaveText([/^\d{4}$/, "2"]);
+  const goodSize = await rows
+    .nth(2)
+    .getByText(/^\d+\sB$/)
+    .innerText();
   await rows.nth(2).click();
   await selected.getByRole("button", { name: "Restore this version…" }).click();
   await expect(page.getByRole("region", { name: "Plan" }).locator("mark")).toHaveText(["2", /^\d{4}$/]);
@@ -66,8 +70,8 @@ async function restoreOverwrittenValue(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Restore 1 key in dc1" }).click();
   await expect(page.getByRole("heading", { name: "1 key restored in dc1" })).toBeVisible();
   await openHistory();
-  await expect(rows.first()).toHaveText(/Now\s+Changed/);
-  await expect(rows.nth(2)).toContainText("In Consul");
+  // A scheduled snapshot may have added a version meanwhile, so the good one is recognized by its size.
+  await expect(rows.filter({ hasText: "In Consul" })).toContainText(goodSize);
 }
 
 async function followLinks(page: Page): Promise<void> {

@@ -34,7 +34,7 @@ function toLiveKey({ steps: [newest], searchedUntil }: KeyHistory, match: Match,
   if (match.version === newest)
     return { state: "unchanged", versionId, text: `Consul has the same value as ${snapshot}.` };
   if (match.uncompared.includes(newest))
-    return { state: "unknown", versionId, text: "The key exists, but its newest version could not be read." };
+    return { state: "unknown", versionId, text: "The key exists, but its latest version could not be read." };
   return { state: "changed", versionId, text: sentences(`The key differs from ${snapshot}.`, matchText) };
 }
 

@@ -48,7 +48,7 @@ export function stepsToTry(
       A deploy overwrote a timeout in{" "}
       <To href={timelineHref(dc, { key: overwrittenKey })}>{overwrittenKey}</To>.{" "}
       {may("restore.run")
-        ? "Select its latest version to see the line, and restore the version before."
+        ? "Find the changed line in its history, and restore the version before."
         : "Sign in as admin to see the line and restore it."}
     </p>,
     <p key="week">
