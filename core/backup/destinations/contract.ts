@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { keepRules, typedRules } from "#core/backup/retention/contract.ts";
 import { destinationKinds, driverConfig } from "#core/engine/storage/contract.ts";
+import { flag } from "#core/kernel/flag.ts";
 import {
   coverageStates,
   databaseUses,
@@ -252,7 +253,7 @@ export const copyListInput = z.object({
   clusterId: z.string().max(60).optional(),
   datacenter: z.string().max(200).optional(),
   /** Only damaged, missing or unreadable copies. */
-  bad: z.union([z.boolean(), z.enum(["true", "false"]).transform((text) => text === "true")]).optional(),
+  bad: flag.optional(),
   cursor: z.string().max(200).optional(),
   limit: z.coerce.number().int().min(1).max(200).default(50),
 });

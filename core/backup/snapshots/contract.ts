@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { consulToken } from "#core/kernel/consul-token.ts";
 import type { ErrorCode } from "#core/kernel/errors.ts";
+import { flag } from "#core/kernel/flag.ts";
 import { typedString } from "#core/kernel/typed-string.ts";
 import {
   maxStaleMsDefault,
@@ -182,8 +183,6 @@ export const snapshotDetail = snapshotRow.extend({
 export type SnapshotDetail = z.infer<typeof snapshotDetail>;
 
 /** A boolean, which arrives as text in a URL's query. */
-const flag = z.union([z.boolean(), z.enum(["true", "false"]).transform((text) => text === "true")]);
-
 /** The filters in the URL of the history. Empty means any. */
 export const snapshotFilter = z.object({
   q: z.string().trim().max(200).optional(),

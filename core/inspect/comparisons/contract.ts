@@ -1,7 +1,14 @@
 import { z } from "zod";
 import type { SnapshotSource, SnapshotState } from "#core/backup/snapshots/names.ts";
 import { recordKinds } from "#core/engine/archive/contract.ts";
-import { fieldDifference, keyName, keyValue, revealReason } from "#core/inspect/contents/contract.ts";
+import {
+  fieldDifference,
+  keyName,
+  keyValue,
+  maskedInput,
+  revealReason,
+} from "#core/inspect/contents/contract.ts";
+import { flag } from "#core/kernel/flag.ts";
 import { typedString } from "#core/kernel/typed-string.ts";
 import { differenceChanges } from "./names.ts";
 
@@ -76,8 +83,6 @@ export const comparison = z.object({
 });
 export type Comparison = z.infer<typeof comparison>;
 
-const flag = z.union([z.boolean(), z.enum(["true", "false"]).transform((text) => text === "true")]);
-
 export const differencesInput = z.object({
   ...idInput,
   kind: z.enum(recordKinds).default("kv"),
@@ -122,7 +127,8 @@ export const differencesPage = z.object({
 });
 export type DifferencesPage = z.infer<typeof differencesPage>;
 
-export const valueDifferenceInput = z.object({ ...idInput, keyId: z.string().max(200_000) });
+const keyInput = z.object({ ...idInput, keyId: z.string().max(200_000) });
+export const valueDifferenceInput = keyInput.extend(maskedInput);
 export const valueDifference = z.object({
   before: keyValue.nullable(),
   after: keyValue.nullable(),
@@ -133,12 +139,13 @@ export const recordDifferenceInput = z.object({
   ...idInput,
   kind: z.enum(recordKinds),
   identity: z.string().max(20_000),
+  ...maskedInput,
 });
 export type FieldDifference = z.infer<typeof fieldDifference>;
 export const recordDifference = z.object({ fields: z.array(fieldDifference) });
 export type RecordDifference = z.infer<typeof recordDifference>;
 
-export const revealDifferenceInput = valueDifferenceInput.extend({
+export const revealDifferenceInput = keyInput.extend({
   reason: revealReason,
 });
 

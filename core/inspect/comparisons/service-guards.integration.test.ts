@@ -95,7 +95,7 @@ it.each([
   ["formatted", "open", expect.stringContaining("Only the formatting")],
 ])("both values of the key %s are %s, and a missing diff has its reason", async (name, state, without) => {
   const side = { value: { state } };
-  expect(withLines(await services.comparisons.value(id, keyId(name)))).toMatchObject({
+  expect(withLines(await services.comparisons.value(id, keyId(name), "exact"))).toMatchObject({
     before: side,
     after: side,
     without,
@@ -103,13 +103,17 @@ it.each([
 });
 
 it.each<[string, RegExp, () => Promise<unknown>]>([
-  ["a key of neither side", /^not_found/, () => services.comparisons.value(id, keyId("none"))],
-  ["keys of two namespaces", /^conflict/, () => services.comparisons.value(id, keyId("moved"))],
-  ["a record of neither side", /^not_found/, () => services.comparisons.record(id, "node", "none")],
+  ["a key of neither side", /^not_found/, () => services.comparisons.value(id, keyId("none"), "exact")],
+  ["keys of two namespaces", /^conflict/, () => services.comparisons.value(id, keyId("moved"), "exact")],
+  [
+    "a record of neither side",
+    /^not_found/,
+    () => services.comparisons.record(id, { kind: "node", identity: "none", masked: false }),
+  ],
   [
     "a record whose search fails",
     /^invalid_input/,
-    () => services.comparisons.record(id, "node", "x".repeat(5_000)),
+    () => services.comparisons.record(id, { kind: "node", identity: "x".repeat(5_000), masked: false }),
   ],
 ])("asking for %s gets %s", async (_, outcome, ask) => {
   expect(await refusal(ask())).toMatch(outcome);

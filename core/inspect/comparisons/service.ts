@@ -1,8 +1,7 @@
 import type { z } from "zod";
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
-import type { RecordKind } from "#core/engine/archive/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
-import type { ContentsService } from "#core/inspect/contents/index.ts";
+import type { ContentsService, Disclosure } from "#core/inspect/contents/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { newComparisonId } from "#core/kernel/ids.ts";
@@ -16,7 +15,7 @@ import { createRegister, type Entry } from "./register.ts";
 import { toDifferenceRow } from "./rows.ts";
 import { runComparison } from "./run.ts";
 import { liveSide, snapshotSide } from "./sides.ts";
-import { createValues } from "./values.ts";
+import { createValues, type RecordQuery } from "./values.ts";
 
 export type ComparisonDeps = JobDeps & {
   db: Database;
@@ -185,10 +184,9 @@ export function createComparisonService(deps: ComparisonDeps) {
       }
     },
 
-    value: async (id: string, keyId: string) => values.ofKey(readyEntry(id).archives, keyId, false),
-    reveal: async (id: string, keyId: string) => values.ofKey(readyEntry(id).archives, keyId, true),
-    record: async (id: string, kind: RecordKind, identity: string) =>
-      values.ofRecord(readyEntry(id).archives, kind, identity),
+    value: async (id: string, keyId: string, disclosure: Disclosure) =>
+      values.ofKey(readyEntry(id).archives, keyId, disclosure),
+    record: async (id: string, query: RecordQuery) => values.ofRecord(readyEntry(id).archives, query),
 
     /** Removes the files of an earlier process, whose comparisons ended with it. */
     async sweep(): Promise<void> {

@@ -2,18 +2,24 @@ import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import { diffFields } from "#core/engine/archive/compare/index.ts";
 import type { RecordFields, RecordKind } from "#core/engine/archive/index.ts";
 import { namespaceWords } from "#core/inspect/contents/contract.ts";
-import { type ContentsService, findRecord, toFieldDifference } from "#core/inspect/contents/index.ts";
+import {
+  type ContentsService,
+  type Disclosure,
+  findRecord,
+  toFieldDifference,
+} from "#core/inspect/contents/index.ts";
 import { AppError, conflict, toAppError } from "#core/kernel/errors.ts";
 import type { RecordDifference, ValueDifference } from "./contract.ts";
 
+export type RecordQuery = { kind: RecordKind; identity: string; masked: boolean };
 type Archives = readonly [StoredArchive, StoredArchive];
 
 /** Compares one key or record in both archives, read from them on request. */
 export function createValues(contents: ContentsService) {
   return {
-    async ofKey([a, b]: Archives, keyId: string, isRevealed: boolean): Promise<ValueDifference> {
-      const before = await contents.valueIn(a, keyId, isRevealed);
-      const after = await contents.valueIn(b, keyId, isRevealed);
+    async ofKey([a, b]: Archives, keyId: string, disclosure: Disclosure): Promise<ValueDifference> {
+      const before = await contents.valueIn(a, keyId, disclosure);
+      const after = await contents.valueIn(b, keyId, disclosure);
       if (before === null && after === null)
         throw new AppError({ code: "not_found", userMessage: "Neither snapshot contains this key." });
       const namespaces = [before, after].flatMap((side) =>
@@ -24,10 +30,10 @@ export function createValues(contents: ContentsService) {
       return { before, after };
     },
 
-    async ofRecord([a, b]: Archives, kind: RecordKind, identity: string): Promise<RecordDifference> {
+    async ofRecord([a, b]: Archives, { kind, identity, masked }: RecordQuery): Promise<RecordDifference> {
       const fieldsIn = async (archive: StoredArchive): Promise<RecordFields | null> =>
         findRecord(await contents.indexOf(archive), kind, identity).then(
-          ({ fields }) => fields,
+          ({ fields }) => (masked ? contents.redactTexts(fields) : fields),
           (error: unknown) => {
             if (toAppError(error).code === "not_found") return null;
             throw error;

@@ -1,11 +1,12 @@
 import { z } from "zod";
 import { recordKinds } from "#core/engine/archive/contract.ts";
+import { flag } from "#core/kernel/flag.ts";
 import { folderCharsMax, reasonCharsMax, reasonCharsMin } from "./names.ts";
 
 export * from "./names.ts";
 
 // The contents of a snapshot. Keys consist of bytes: `keyId` is their base64url, `text` their UTF-8. Sizes are bytes,
-// indexes are raft indexes. Only the result of revealing contains secrets.
+// indexes are raft indexes. Values and the texts of records can contain secrets, unless they are `masked`.
 
 /**
  * `keyId` also names the partition and the namespace if several in this snapshot have the key. A name of more than 4,096
@@ -66,6 +67,12 @@ const pageInput = {
   /** It contains the name of the last key. */
   cursor: z.string().max(6_000).optional(),
   limit: z.coerce.number().int().min(1).max(500).default(100),
+};
+/** Pages always set it. */
+export const maskedInput = {
+  masked: flag
+    .default(false)
+    .describe("Also redact the secrets that Snapkeep recognizes inside values and texts."),
 };
 const snapshotId = z.string().min(1).max(60);
 const keyId = z
@@ -160,6 +167,7 @@ export const recordsInput = z.object({
   kind: z.enum(recordKinds),
   /** A text in the identity or fields. Case-insensitive. */
   text: z.string().trim().max(200).optional(),
+  ...maskedInput,
   ...pageInput,
 });
 export type RecordsInput = z.input<typeof recordsInput>;
@@ -190,7 +198,7 @@ export const recordsPage = z.object({
 });
 export type RecordsPage = z.infer<typeof recordsPage>;
 
-export const valueInput = z.object({
+const keyInput = z.object({
   id: snapshotId,
   /** The ID from a list. Without partition and namespace, it is rejected if several have the key. */
   keyId: z
@@ -201,6 +209,24 @@ export const valueInput = z.object({
   /** The same as plain text, `payments/limits`. It has priority over `keyId`. */
   key: z.string().max(2_000).optional(),
 });
+export const valueInput = keyInput.extend(maskedInput);
+
+/** Only in the answer to `masked`. It isn't the stored value, so it has no `base64`. */
+const maskedValue = z.object({
+  state: z.literal("masked"),
+  /** The first `shownValueBytesMax` bytes, with `maskText` in UTF-8 in place of each line of a secret. */
+  maskedBase64: z.string(),
+  /** The position of each mask in those bytes, and the fingerprint of what it hides. */
+  masks: z.array(z.object({ offset: z.number(), fingerprint: z.string() })),
+  /** The number of secrets in the whole value. */
+  secrets: z.number(),
+  /** The fingerprint of the whole value. */
+  fingerprint: z.string(),
+  isCut: z.boolean(),
+  form: z.enum(["json", "text", "binary"]),
+});
+export type MaskedValue = z.infer<typeof maskedValue>;
+
 /** The value of a key, or only its length and fingerprint if it is redacted. */
 export const keyValue = z.object({
   entry: keyEntry,
@@ -215,6 +241,7 @@ export const keyValue = z.object({
       form: z.enum(["json", "text", "binary"]),
     }),
     z.object({ state: z.literal("closed"), rule: z.string(), bytes: z.number(), fingerprint: z.string() }),
+    maskedValue,
   ]),
 });
 export type KeyValue = z.infer<typeof keyValue>;
@@ -235,7 +262,7 @@ export const revealReason = z
   .min(reasonCharsMin, "Enter a reason, e.g. the incident number")
   .max(reasonCharsMax, `At most ${reasonCharsMax} characters`);
 
-export const revealValueInput = valueInput.extend({ reason: revealReason });
+export const revealValueInput = keyInput.extend({ reason: revealReason });
 export const revealedValue = z.object({
   base64: z.string(),
   isCut: z.boolean(),

@@ -1,4 +1,5 @@
 export { readValue } from "./archive-contents.ts";
+export { canReadValues, chooseDisclosure, type Disclosure } from "./disclosure.ts";
 export { toFieldDifference } from "./field-difference.ts";
 export { comparedSnapshotsMax, missingWithinMs } from "./key-history.ts";
 export { createContentsOperations, judgeValues } from "./operations.ts";

@@ -2,6 +2,8 @@
 
 /** The maximum size of a value on a page. By default, Consul itself rejects values over 512 KB. */
 export const shownValueBytesMax = 1024 * 1024;
+/** Stands in place of a secret inside a value, whatever its length. */
+export const maskText = "••••••••";
 /** The longest name of a folder that can be downloaded. */
 export const folderCharsMax = 2_000;
 export const reasonCharsMin = 3;

@@ -23,12 +23,13 @@ import {
   summaryInput,
   valueInput,
 } from "./contract.ts";
+import { canReadValues, chooseDisclosure } from "./disclosure.ts";
 import { folderLabel, keyIdOf, keyLabel } from "./rows.ts";
 import type { ContentsService } from "./service.ts";
 
 /** An answer without a value is no reading. */
 export const judgeValues = (...values: (Pick<KeyValue, "value"> | null)[]) =>
-  values.some((one) => one?.value.state === "open") ? { outcome: "ok" as const } : null;
+  values.some((one) => one !== null && one.value.state !== "closed") ? { outcome: "ok" as const } : null;
 
 export function createContentsOperations(deps: {
   contents: ContentsService;
@@ -101,7 +102,10 @@ export function createContentsOperations(deps: {
       output: recordsPage,
       permission: "snapshot.read",
       ...reading,
-      run: (_, input) => contents.records(input),
+      run: async ({ caller }, input) => {
+        const masked = input.masked || !canReadValues(caller, [await snapshots.scopeOf(input.id)]);
+        return contents.records({ ...input, masked });
+      },
     }),
     "contents.value": operation({
       api: ["GET /snapshots/{id}/value", "Get the value of a key", { alsoPost: true }],
@@ -116,7 +120,8 @@ export function createContentsOperations(deps: {
       target: lookedInto,
       detail: (input) => `key ${keyLabel(keyIdOf(input))}`,
       judge: judgeValues,
-      run: (_, input) => contents.value(input.id, keyIdOf(input)),
+      run: ({ caller }, input) =>
+        contents.value(input.id, keyIdOf(input), chooseDisclosure(caller, input.masked)),
     }),
     "contents.revealValue": operation({
       api: ["POST /snapshots/{id}/value/reveal", "Reveal a redacted value; requires a reason"],

@@ -10,6 +10,7 @@ import { type Inspection, type RecordFields, toPlainFields } from "#core/engine/
 import { credentialRule, isRedactedValue } from "#core/engine/archive/redaction/index.ts";
 import { createFingerprinter } from "#core/engine/archive/thread/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
+import { requireConfirmation } from "#core/platform/access/index.ts";
 import {
   type ContentsSummary,
   isElsewhere,
@@ -22,6 +23,8 @@ import {
   type RevealedValue,
   shownValueBytesMax,
 } from "./contract.ts";
+import type { Disclosure } from "./disclosure.ts";
+import { containsSecret, maskValue } from "./masked-value.ts";
 
 export function toSummary(id: string, index: ContentsIndex): ContentsSummary {
   const inspection = index.facts.inspection as unknown as Inspection;
@@ -76,17 +79,25 @@ export function toRecordRow({ kind, identity, typeName, bytes, fields }: Indexed
   return { kind, identity, typeName, bytes, fields: toPlainFields(fields), hasSecrets: holdsSecret(fields) };
 }
 
-/** A value for a page. It is redacted if its name requires that, unless it is revealed. */
+/**
+ * A value for an answer. It is redacted as a whole if its name requires that, unless it is revealed.
+ * @throws AppError `confirmation_required`
+ */
 export function toKeyValue<Entry extends Pick<KeyEntry, "closed">>(
   entry: Entry,
   value: Uint8Array | null,
   fingerprintKey: string,
-  isRevealed = false,
+  disclosure: Disclosure,
 ): { entry: Entry; value: KeyValue["value"] } {
   const bytes = value ?? new Uint8Array();
-  if (entry.closed === null || isRevealed) return { entry, value: { state: "open", ...toRevealed(value) } };
-  const fingerprint = createFingerprinter(fingerprintKey)(bytes);
-  return { entry, value: { state: "closed", rule: entry.closed, bytes: bytes.length, fingerprint } };
+  const fingerprintOf = createFingerprinter(fingerprintKey);
+  if (entry.closed !== null && disclosure !== "revealed") {
+    const fingerprint = fingerprintOf(bytes);
+    return { entry, value: { state: "closed", rule: entry.closed, bytes: bytes.length, fingerprint } };
+  }
+  if (disclosure === "unconfirmed" && containsSecret(bytes)) throw requireConfirmation();
+  const masked = disclosure === "masked" ? maskValue(bytes, fingerprintOf) : null;
+  return { entry, value: masked ?? { state: "open", ...toRevealed(value) } };
 }
 
 export function toRevealed(value: Uint8Array | null): RevealedValue {

@@ -11,7 +11,9 @@ import {
   nullIfDamaged,
   parseKeyId,
 } from "#core/engine/archive/contents-index/index.ts";
-import { type RecordKind, toPlainFields } from "#core/engine/archive/index.ts";
+import { type RecordFields, type RecordKind, toPlainFields } from "#core/engine/archive/index.ts";
+import { redactTextsWithSecrets } from "#core/engine/archive/redaction/index.ts";
+import { createFingerprinter } from "#core/engine/archive/thread/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
@@ -30,6 +32,7 @@ import type {
   SearchPage,
   searchInput,
 } from "./contract.ts";
+import type { Disclosure } from "./disclosure.ts";
 import { createDueIndexes } from "./due-indexes.ts";
 import { findKey } from "./find-key.ts";
 import { createFolderExport } from "./folder-export.ts";
@@ -52,6 +55,8 @@ export function createContentsService(deps: {
   log: Logger;
 }) {
   const { snapshots, fingerprintKey } = deps;
+  const redactTexts = (fields: RecordFields): RecordFields =>
+    redactTextsWithSecrets(fields, createFingerprinter(fingerprintKey));
   const indexes = createOpenIndexes(openOrCreate);
   const dueIndexes = createDueIndexes({ ...deps, create: openOrCreate });
 
@@ -101,11 +106,11 @@ export function createContentsService(deps: {
   async function valueIn(
     archive: StoredArchive,
     keyId: string,
-    isRevealed = false,
+    disclosure: Disclosure,
   ): Promise<KeyValue | null> {
     const entry = await keyIn(archive, keyId, "Its values can't be compared.");
     if (entry === null) return null;
-    return toKeyValue(toKeyEntry(entry), await readValue(archive, entry), fingerprintKey, isRevealed);
+    return toKeyValue(toKeyEntry(entry), await readValue(archive, entry), fingerprintKey, disclosure);
   }
 
   /** null if the index is missing or damaged. Only creates one that is due, because that reads the whole archive. */
@@ -163,16 +168,17 @@ export function createContentsService(deps: {
           limit,
           after,
           filter: filter === "" ? undefined : filter,
+          redact: input.masked ? redactTexts : undefined,
           budgetMs: searchBudgetMs,
         }),
       );
       return { rows: page.items.map(toRecordRow), nextCursor: page.next, ended: page.ended };
     },
 
-    async value(id: string, keyId: string): Promise<KeyValue> {
+    async value(id: string, keyId: string, disclosure: Disclosure): Promise<KeyValue> {
       const archive = await snapshots.stored(id);
       const entry = await entryOf(archive, keyId);
-      return toKeyValue(toKeyEntry(entry), await readValue(archive, entry), fingerprintKey);
+      return toKeyValue(toKeyEntry(entry), await readValue(archive, entry), fingerprintKey, disclosure);
     },
 
     async revealValue(id: string, keyId: string): Promise<RevealedValue> {
@@ -202,6 +208,7 @@ export function createContentsService(deps: {
     openExisting,
     /** Also for archives outside of the history. */
     valueIn,
+    redactTexts,
     indexOf: (archive: StoredArchive): Promise<ContentsIndex> => indexes.open(archive),
     /** Drops all cached data of an archive. */
     forget: (id: string): void => indexes.forget(id),

@@ -2,7 +2,7 @@ export { createAccountOperations } from "./account-operations.ts";
 export { changeSignInKey } from "./key-change.ts";
 export { readOidcSettings } from "./oidc-settings.ts";
 export { type AccessService, createAccessService } from "./service.ts";
-export { refusalOfSession } from "./session-needs.ts";
+export { refusalOfSession, requireConfirmation } from "./session-needs.ts";
 export type { SignedIn, SignInAnswer } from "./sign-in.ts";
 export { networkOf } from "./throttle.ts";
 export {

@@ -20,7 +20,7 @@ export function refusalOfSession(caller: Caller, need?: Need): AppError | null {
         caller.isFromProvider ? unreportedWords(caller.signedInWith) : "Sign in with it to continue.",
       );
     case "recent":
-      return need === undefined ? null : confirmationRequired();
+      return need === undefined ? null : requireConfirmation();
     default:
       return caller.lacks satisfies never;
   }
@@ -29,7 +29,7 @@ export function refusalOfSession(caller: Caller, need?: Need): AppError | null {
 const notSignedIn = (todo: string) =>
   new AppError({ code: "unauthenticated", userMessage: `Two-factor authentication is required. ${todo}` });
 
-const confirmationRequired = () =>
+export const requireConfirmation = (): AppError =>
   new AppError({
     code: "confirmation_required",
     userMessage: "This action requires a recent sign-in. Confirm your identity to continue.",

@@ -1,5 +1,11 @@
 import { z } from "zod";
-import { fieldDifference, keyName, keyValue, revealReason } from "#core/inspect/contents/contract.ts";
+import {
+  fieldDifference,
+  keyName,
+  keyValue,
+  maskedInput,
+  revealReason,
+} from "#core/inspect/contents/contract.ts";
 import { consulToken } from "#core/kernel/consul-token.ts";
 import { origin } from "#core/restore/origin/contract.ts";
 import { explainedStep } from "#core/restore/verdict/contract.ts";
@@ -227,10 +233,11 @@ export const partialRestoreItemsPage = z.object({
 });
 export type PartialRestoreItemsPage = z.infer<typeof partialRestoreItemsPage>;
 
-export const itemValuesInput = partialRestoreRef.extend({
+const itemInput = partialRestoreRef.extend({
   item: z.string().min(1).max(30_000).describe("The key field of a row of GET /recoveries/{id}/items."),
 });
-export const revealItemInput = itemValuesInput.extend({ reason: revealReason });
+export const itemValuesInput = itemInput.extend(maskedInput);
+export const revealItemInput = itemInput.extend({ reason: revealReason });
 const plannedValue = keyValue.extend({
   entry: keyValue.shape.entry.pick({ valueBytes: true, flags: true, closed: true }),
 });

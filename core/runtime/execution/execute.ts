@@ -296,7 +296,8 @@ async function withFailureRow<T>(
     return await work();
   } catch (error) {
     const failure = toAppError(error);
-    const outcome = failure.code === "forbidden" ? "denied" : "failed";
+    const outcome =
+      failure.code === "forbidden" || failure.code === "confirmation_required" ? "denied" : "failed";
     await writeRefusal(deps, { subject, outcome, detail: failure.userMessage });
     throw failure;
   }

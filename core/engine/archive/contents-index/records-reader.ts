@@ -1,5 +1,5 @@
 import { setImmediate } from "node:timers/promises";
-import type { RecordKind } from "../records/visitor.ts";
+import type { RecordFields, RecordKind } from "../records/visitor.ts";
 import { createBlockCache } from "./block-cache.ts";
 import { type IndexSource, readBlock } from "./blocks.ts";
 import type { IndexedRecord, RecordsPage } from "./contract.ts";
@@ -14,6 +14,8 @@ export type RecordsQuery = {
   readonly after?: string | undefined;
   /** Only records with this text in their identity or in any text or number of their fields. Case-insensitive. */
   readonly filter?: string | undefined;
+  /** Hides more than the index does. The filter only finds what this leaves. */
+  readonly redact?: ((fields: RecordFields) => RecordFields) | undefined;
   /** See `SearchQuery`. */
   readonly budgetMs?: number | undefined;
 };
@@ -59,8 +61,11 @@ export function createRecordsReader(
       for (const line of lines.slice(at - start)) {
         if (items.length >= limit || chars >= pageRecordCharsFull) return answer("limit");
         at += 1;
-        const record = needle.text === "" || matchesText(line, needle) ? decodeRecord(kind, line) : null;
-        if (record === null || !needle.isIn(record)) continue;
+        if (needle.text !== "" && !matchesText(line, needle)) continue;
+        const stored = decodeRecord(kind, line);
+        const record =
+          query.redact === undefined ? stored : { ...stored, fields: query.redact(stored.fields) };
+        if (!needle.isIn(record)) continue;
         items.push(record);
         chars += line.length;
       }

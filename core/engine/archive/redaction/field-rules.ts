@@ -1,5 +1,6 @@
 // The rules of the tables for a single field. Browser-safe.
 import type { FieldValue, RecordFields, RecordKind } from "../records/visitor.ts";
+import { BoundedMemo } from "./bounded-memo.ts";
 import { nameRule } from "./credential-rule.ts";
 import {
   closedKinds,
@@ -52,26 +53,6 @@ function createRules(kind: RecordKind): FieldRules {
     return isClosedByName(name, owner, value) ? "closed" : "open";
   };
   return { verdict };
-}
-
-/** Caches the result per name, because records of one kind have the same names a million times. */
-class BoundedMemo<Answer> {
-  private readonly known = new Map<string, Answer>();
-  private readonly find: (name: string) => Answer;
-
-  constructor(find: (name: string) => Answer) {
-    this.find = find;
-  }
-
-  get(name: string): Answer {
-    let answer = this.known.get(name);
-    if (answer === undefined) {
-      answer = this.find(name);
-      if (this.known.size >= 4096) this.known.clear();
-      this.known.set(name, answer);
-    }
-    return answer;
-  }
 }
 
 function systemMetadataVerdict(owner: RecordFields): FieldTreatment {

@@ -3,9 +3,10 @@ import {
   type Fingerprinter,
   isRedactedValue,
   redactFields,
+  redactTextsWithSecrets,
   redactValue,
 } from "#core/engine/archive/redaction/index.ts";
-import { toFieldDifference } from "#core/inspect/contents/index.ts";
+import { type Disclosure, toFieldDifference } from "#core/inspect/contents/index.ts";
 import type { ItemValues, RestorableKind } from "../contract.ts";
 import { differingFields, toComparable } from "../records/differences.ts";
 import { type Json, type PlainFields, withoutNulls } from "../records/kind.ts";
@@ -15,11 +16,15 @@ export function changedFields(
   kind: RestorableKind,
   bodies: [before: PlainFields, after: PlainFields],
   fingerprintOf: Fingerprinter,
+  disclosure: Disclosure,
 ): NonNullable<ItemValues["fields"]> {
   const names = differingFields(...bodies);
   const [before, after] = toComparable(...bodies);
   // The rules for comparing know a config entry by the wrapper that it has in a snapshot.
-  const redact = (Entry: PlainFields) => redactFields(kind, { Entry }, fingerprintOf);
+  const redact = (Entry: PlainFields) => {
+    const fields = redactFields(kind, { Entry }, fingerprintOf);
+    return disclosure === "masked" ? redactTextsWithSecrets(fields, fingerprintOf) : fields;
+  };
   // An address with a password is secret, and the same address with a typo must not give it away.
   const show = (value: Json, otherSide: Json | undefined): Json =>
     isRedactedValue(otherSide) && !isRedactedValue(value)

@@ -1,5 +1,5 @@
 import { type ActContext, operation } from "#core/engine/db/index.ts";
-import { judgeValues, keyLabel } from "#core/inspect/contents/index.ts";
+import { chooseDisclosure, judgeValues, keyLabel } from "#core/inspect/contents/index.ts";
 import { itemValues, itemValuesInput, plannedValues, revealItemInput } from "../contract.ts";
 import { createTargets, type TargetDeps } from "../targets.ts";
 
@@ -30,7 +30,8 @@ export function createValueOperations(deps: TargetDeps) {
       auditAction: "snapshot.values",
       judge: ({ before, after, fields }) =>
         fields === null ? judgeValues(before, after) : { outcome: "ok" },
-      run: async (_, { id, item }) => partialRestores.values.read(await partialRestores.row(id), item),
+      run: async ({ caller }, { id, item, masked }) =>
+        partialRestores.values.read(await partialRestores.row(id), item, chooseDisclosure(caller, masked)),
     }),
     "recoveries.reveal": operation({
       api: ["POST /recoveries/{id}/value/reveal", "Reveal a redacted key of a plan; requires a reason"],

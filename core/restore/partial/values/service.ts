@@ -3,7 +3,7 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { credentialRule } from "#core/engine/archive/redaction/index.ts";
 import { createFingerprinter } from "#core/engine/archive/thread/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
-import { toKeyValue } from "#core/inspect/contents/index.ts";
+import { type Disclosure, toKeyValue } from "#core/inspect/contents/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, conflict, isAppError, nullIfNotFound } from "#core/kernel/errors.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
@@ -63,12 +63,16 @@ export function createPlanValues(deps: Deps) {
     return read(item, values).finally(values.close);
   }
 
-  async function readKey(item: PlanItem, values: ValueReader, isRevealed: boolean): Promise<PlannedValues> {
+  async function readKey(
+    item: PlanItem,
+    values: ValueReader,
+    disclosure: Disclosure,
+  ): Promise<PlannedValues> {
     // The rules can be newer than the plan.
     const closed = item.closed ?? credentialRule(item.label);
     const sideOf = async ({ at, flags }: StoredValue) => {
       const bytes = await values.read(at);
-      return toKeyValue({ valueBytes: bytes.length, flags, closed }, bytes, fingerprintKey, isRevealed);
+      return toKeyValue({ valueBytes: bytes.length, flags, closed }, bytes, fingerprintKey, disclosure);
     };
     return {
       before: item.before && (await sideOf(item.before)),
@@ -98,14 +102,19 @@ export function createPlanValues(deps: Deps) {
   return {
     whyUnavailable,
 
-    read: (plan: PartialRestoreRecord, key: string): Promise<ItemValues> =>
+    read: (plan: PartialRestoreRecord, key: string, disclosure: Disclosure): Promise<ItemValues> =>
       withItem(plan, key, async (item, values) => {
         const live = plan.state === "planned" ? await askConsul(plan, item, values) : null;
-        if (item.kind === "kv") return { ...(await readKey(item, values, false)), fields: null, live };
+        if (item.kind === "kv") return { ...(await readKey(item, values, disclosure)), fields: null, live };
         const bodyOf = async (stored: StoredValue | null) =>
           stored === null ? {} : (await values.readRecord(stored.at)).body;
         const [before, after] = [await bodyOf(item.before), await bodyOf(item.want)];
-        const fields = changedFields(item.kind, [before, after], createFingerprinter(fingerprintKey));
+        const fields = changedFields(
+          item.kind,
+          [before, after],
+          createFingerprinter(fingerprintKey),
+          disclosure,
+        );
         return { before: null, after: null, fields, live };
       }),
 
@@ -113,7 +122,7 @@ export function createPlanValues(deps: Deps) {
       withItem(plan, key, async (item, values) => {
         if (item.kind !== "kv")
           throw conflict("A plan only reveals keys. Reveal this record in the snapshot.");
-        return readKey(item, values, true);
+        return readKey(item, values, "revealed");
       }),
   };
 }

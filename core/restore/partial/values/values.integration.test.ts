@@ -47,6 +47,9 @@ describe("what a plan shows", () => {
   const names = ["p/a", "p/a/b", "p/ü ber", "p/password", 'p/"quoted"', "p/z"];
   const value = fc.oneof(
     fc.constantFrom("", "a\n", "a\r\n", "a ", "\ufeffa", '{"a": 1}'),
+    fc
+      .tuple(fc.constantFrom("password: ", "a=1\r\ntoken=", "redis://a:b@"), fc.string({ minLength: 1 }))
+      .map((parts) => parts.join("")),
     fc.string({ unit: "grapheme" }),
     fc.uint8Array(),
   );
@@ -86,7 +89,7 @@ describe("what a plan shows", () => {
       .id;
   }
 
-  it("is what Consul has before it, after it, and after its undo", () =>
+  it("is what Consul has before it, after it, and after its undo, whatever a page has masked", () =>
     fc.assert(
       fc.asyncProperty(fc.array(key, { minLength: names.length, maxLength: names.length }), async (keys) => {
         const { execute, take } = fixture.snapkeep();
@@ -104,6 +107,7 @@ describe("what a plan shows", () => {
         const atApply = await inConsul();
         const promised = { ...atApply };
         for (const { key: item, label, closed } of await fixture.items(id, "create,update,delete")) {
+          await execute("recoveries.value", { id, item, masked: true });
           const values = await valuesOf(id, item);
           const { before, after } =
             closed === null ? values : await execute("recoveries.reveal", { id, item, reason: "a test" });

@@ -60,6 +60,8 @@ function textOf(
   if (closed !== undefined) {
     return { text: null, without: `Redacted because the key name matches ${closed.entry.closed}` };
   }
+  if (sides.some((side) => side.value.state === "masked"))
+    return { text: null, without: "There is no line-by-line diff for masked values." };
   const texts = sides.map(({ value }) => (value.state === "open" ? value : null));
   if (texts.some((value) => value === null || value.form === "binary"))
     return { text: null, without: "There is no line-by-line diff for binary values." };

@@ -1,0 +1,30 @@
+// Browser-safe, but the fingerprints' key must never reach a browser.
+import type { FieldValue, RecordFields } from "../records/visitor.ts";
+import { findSecrets } from "./find-secrets.ts";
+import { type Fingerprinter, isList, isRedactedValue, redactValue } from "./redacted-value.ts";
+
+/** Lists and alerts name a record by these, and a description such as "Agent token: web-1" has no secret. */
+const namingFields: readonly string[] = ["Name", "Description"];
+
+/**
+ * Redacts each text that has a secret inside, such as a tag, a value of the metadata or a check's address. An index
+ * keeps these texts, so this is applied to the fields that were read from it.
+ */
+export function redactTextsWithSecrets(fields: RecordFields, fingerprintOf: Fingerprinter): RecordFields {
+  function redact(value: FieldValue, name: string): FieldValue {
+    if (typeof value === "string")
+      return findSecrets(value).length > 0 ? redactValue(value, fingerprintOf) : value;
+    if (typeof value !== "object" || value === null || value instanceof Uint8Array) return value;
+    if (isList(value)) return value.map((item) => redact(item, name));
+    // Users choose the names in the metadata.
+    return isRedactedValue(value) ? value : redactEach(value, name.endsWith("Meta") ? [] : namingFields);
+  }
+  const redactEach = (owner: RecordFields, except: readonly string[]): RecordFields =>
+    Object.fromEntries(
+      Object.entries(owner).map(([name, value]) => [
+        name,
+        except.includes(name) ? value : redact(value, name),
+      ]),
+    );
+  return redactEach(fields, namingFields);
+}

@@ -1,0 +1,74 @@
+// Judges the names and values inside a file, such as `password` and `hunter2` in `password: hunter2`. Browser-safe.
+import { BoundedMemo } from "./bounded-memo.ts";
+import { nameRule } from "./credential-rule.ts";
+import { harmlessEndings } from "./credential-rules.ts";
+import { toWords } from "./words.ts";
+
+/**
+ * What a name says about its value. `group`: it is secret, and so are the values below it, as in `credentials:`.
+ * `secret`: only a value of its own is, because `token-service:` is followed by that service's settings. `description`:
+ * it stays readable even in a group, like `username`.
+ */
+export type LabelKind = "group" | "secret" | "description" | "other";
+
+/** Files have many settings about a secret, such as `token-uri` and `secretName`. A password in them is still found. */
+const describingEndings: ReadonlySet<string> = new Set([
+  ...harmlessEndings,
+  ...["url", "uri", "host", "port", "file", "path", "dir", "directory", "location", "arn", "ref", "region"],
+  ...["name", "user", "username", "issuer", "audience", "header", "prefix", "scope", "scopes", "label"],
+  ...["provider", "method", "mode", "class", "format", "version", "encryption", "encoder", "description"],
+  ...["validity", "duration", "ms", "seconds", "minutes", "hours", "days"],
+]);
+
+/** Too ordinary for the name of a key, but in a file they are a password or Consul's gossip key. */
+const secretSettings: readonly string[] = ["pass", "encrypt", "requirepass", "masterauth"];
+
+const labelKinds = new BoundedMemo((label: string): LabelKind => {
+  if (describingEndings.has(toWords(label).at(-1) ?? "")) return "description";
+  // `spring.datasource.password`, `Smtp:Password` and `SMTP__PASSWORD` are paths.
+  const [name = "", parent = ""] = label.split(/[.:]|__/).reverse();
+  if (isGroup(name)) return "group";
+  if (nameRule(name) !== null || secretSettings.includes(name.toLowerCase())) return "secret";
+  if (parent === "") return "other";
+  const isSplitName = nameRule(parent) === null && nameRule(`${parent}_${name}`) !== null;
+  return isSplitName || isGroup(parent) ? "secret" : "other";
+});
+
+function isGroup(name: string): boolean {
+  const lastWord = toWords(name).at(-1) ?? "";
+  return nameRule(name) !== null && (lastWord === "keys" || nameRule(lastWord) !== null);
+}
+
+/** Longer texts are no names, and would fill the cache. */
+export const labelCharsMax = 200;
+
+export function classifyLabel(label: string): LabelKind {
+  return labelKinds.get(label.slice(-labelCharsMax));
+}
+
+/** Whether the value of a name is secret. */
+export function isSecretLabel(kind: LabelKind, isInGroup: boolean): boolean {
+  return kind === "other" ? isInGroup : kind !== "description";
+}
+
+/** `${DB_PASSWORD}`, `$DB_PASSWORD`, `{{ key "x" }}` and their like. A default, as in `${NAME:x}`, can be the secret. */
+const reference =
+  /^(?:\$\{[\w./-]+:?\}|\$[A-Z]+(?:_[A-Z]+)*|\$\(\w+\)|%\w+%|\{\{.*\}\}|<%.*%>|(?:var|local|data)\.[\w.]+)$/;
+const filePath = /^(?:classpath:|file:|\.{0,2}\/)[\w./-]*\.[a-z]\w{1,7}$|^\/(?:etc|run|var|opt)\/[\w./-]+$/;
+const switchWord = /^(?:true|false|yes|no|on|off|none|null|nil|~|\[\]|\{\})$/i;
+const quantity = /^-?\d{1,9}(?:\.\d+)?(?:ms|[smhd])?$/;
+const passwordLabel = /(?:pass(?:word|wd|code|phrase)?|pwd?|secret)$/i;
+/** No reference or path is longer. The limit keeps their patterns quick. */
+const harmlessCharsMax = 300;
+
+/** Whether a text only says where the secret comes from. */
+export function isReference(value: string): boolean {
+  return value.length <= harmlessCharsMax && reference.test(value);
+}
+
+/** Whether a value is no secret although its name suggests one. A number of tokens is no token, but can be a password. */
+export function isHarmlessValue(label: string, value: string): boolean {
+  if (value.length > harmlessCharsMax) return false;
+  if (quantity.test(value)) return !passwordLabel.test(label);
+  return value === "" || switchWord.test(value) || isReference(value) || filePath.test(value);
+}
