@@ -215,7 +215,8 @@ test("a value has no diff if the archive before is damaged, or would have to be 
   page.on("request", (request) => requests.push(request.url()));
   await versions().first().click();
   await expect(selected()).toContainText("the version before is stored only at its destinations");
-  await expect(selected().getByRole("tabpanel")).toHaveText("same␍");
+  await expect(selected().getByRole("tabpanel")).toHaveText("same");
+  await expect(selected()).toContainText("Line ends are CRLF.");
   expect(requests.filter((url) => url.includes("/value?"))).toEqual([
     expect.stringContaining(`${snapshotIds[2]}`),
   ]);

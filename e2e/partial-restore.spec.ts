@@ -114,7 +114,9 @@ test("keys written after the plan was created aren't changed, and the page shows
   await writeKey(world.dc1, "shop/config/limits", "written by somebody else");
   const limits = await openRow(page, "shop/config/limits");
   await expect(limits).toContainText("Snapkeep will skip this key.");
-  await expect(await openRow(page, "shop/name")).toContainText(/Now.*After the restore.*south.*north/);
+  await expect(await openRow(page, "shop/name")).toContainText(
+    /Before the restore.*After the restore.*south.*north/,
+  );
   const secret = await openRow(page, "shop/config/payment_key");
   await secret.getByRole("button", { name: "Reveal…" }).click();
   await expectGoodLooks(page, "a plan with open rows", [phone, desktop]);

@@ -30,13 +30,16 @@ export const keySearchQuery = ({ id, ...input }: SearchInput) => ({
 });
 
 export const recordsQuery = ({ id, ...input }: RecordsInput) => ({
-  ...apiPagesQuery<RecordsPage>("contents", apiPath`/snapshots/${id}/records`, input),
+  ...apiPagesQuery<RecordsPage>("contents", apiPath`/snapshots/${id}/records`, { ...input, masked: true }),
   ...neverRefetch,
 });
 
 /** Values only stay in memory for a minute after their last use. */
 export const keyValueQuery = (id: string, keyId: string) => ({
-  ...apiQuery<KeyValue>("contents", apiPath`/snapshots/${id}/value`, { input: { keyId }, every: false }),
+  ...apiQuery<KeyValue>("contents", apiPath`/snapshots/${id}/value`, {
+    input: { keyId, masked: true },
+    every: false,
+  }),
   ...neverRefetch,
   gcTime: 60_000,
 });

@@ -48,7 +48,7 @@ export const restorableQuery = (id: string, focus: DifferenceFocus) => ({
 
 export const valueQuery = (id: string, keyId: string) => ({
   ...apiQuery<ValueDifference>("comparisons", apiPath`/comparisons/${id}/value`, {
-    input: { keyId },
+    input: { keyId, masked: true },
     every: false,
   }),
   ...neverRefetch,
@@ -56,7 +56,7 @@ export const valueQuery = (id: string, keyId: string) => ({
 
 export const recordQuery = (id: string, kind: string, identity: string) => ({
   ...apiQuery<RecordDifference>("comparisons", apiPath`/comparisons/${id}/record`, {
-    input: { kind, identity },
+    input: { kind, identity, masked: true },
     every: false,
   }),
   ...neverRefetch,

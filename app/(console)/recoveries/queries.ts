@@ -31,7 +31,10 @@ export const partialRestoreItemsQuery = (id: string, show: string) =>
 
 /** Dropped when its row closes, so that opening it again asks Consul again. */
 export const itemValuesQuery = (id: string, item: string) => ({
-  ...apiQuery<ItemValues>("recoveries", apiPath`/recoveries/${id}/value`, { input: { item }, every: false }),
+  ...apiQuery<ItemValues>("recoveries", apiPath`/recoveries/${id}/value`, {
+    input: { item, masked: true },
+    every: false,
+  }),
   ...neverRefetch,
   gcTime: 0,
 });

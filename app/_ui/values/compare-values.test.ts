@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { describeValue } from "#core/engine/archive/compare/index.ts";
 import { compareValues } from "./compare-values.ts";
+import { maskMark } from "./display-text.ts";
 import type { TextDiffLine } from "./text-diff-rows.ts";
 import type { ShownValue } from "./value-pair.ts";
 
@@ -28,7 +29,7 @@ const compare = (before: string, after: string) =>
 const textOf = ({ parts }: TextDiffLine): string => parts.map(({ text }) => text).join("");
 
 it("the numbered lines are the whole value on each side", () => {
-  const someLines = fc.array(fc.constantFrom("a: 1", "a: 2", "  b", "größe 🦊", "c\r", ""), {
+  const someLines = fc.array(fc.constantFrom("a: 1", "a: 2", "  b", "größe 🦊", "c\rd", ""), {
     maxLength: 30,
   });
   fc.assert(
@@ -45,11 +46,14 @@ it("the numbered lines are the whole value on each side", () => {
 });
 
 it.each([
-  ["a b", "a\tb ", "Only spaces or tabs differ.", ["a·b", "a→b·"]],
-  ["a\n", "a\r\n", "Only line ends differ.", ["a", "a\r"]],
-  ["a ", "a\n", "Only spaces and line ends differ.", ["a·", "a"]],
+  ["a b", "a\tb ", "Only spaces or tabs differ.", ["a b", "a\tb "]],
+  ["a\n", "a\r\n", "Only line ends differ. Line ends change from LF to CRLF.", undefined],
+  ["a\r\n1\r\n", "a\n2\n", "Line ends change from CRLF to LF.", ["a", "1", "2"]],
+  ["a\r\n1\r\n", "a\r\n2\r\n", "Line ends are CRLF.", ["a", "1", "2"]],
+  ["a\r\n1\r\n", "a\r\n2\n", "Line ends change from CRLF to mixed.", ["a\r", "1\r", "2"]],
+  ["a ", "a\n", "Only spaces and line ends differ.", ["a ", "a"]],
   ["a", "\ufeffa", "", ["a", "\ufeffa"]],
-  ["[1,2]", "[1, 2]", "Only spaces or tabs differ.", ["[1,2]", "[1,·2]"]],
+  ["[1,2]", "[1, 2]", "Only spaces or tabs differ.", ["[1,2]", "[1, 2]"]],
   [
     '{"a":1,"b":2}',
     '{"b":2,"a":1}',
@@ -63,6 +67,39 @@ it.each([
   const { notes, lines } = compare(before, after);
   expect([notes.join(" "), lines?.map(textOf)]).toEqual([note, texts]);
 });
+
+it("spaces only get symbols if nothing else has changed", () => {
+  expect(compare("a\nb", "a\nb ").lines?.map((line) => line.showsSpaces)).toEqual([false, true, true]);
+  expect(compare("b", "c ").lines?.some((line) => line.showsSpaces)).toBe(false);
+});
+
+it.each([0, 5_000])(
+  "a changed secret is marked as a whole after %i characters, and an equal one isn't",
+  (length) => {
+    const start = `${"x".repeat(length)} the password is `;
+    const masked = (fingerprint: string): ShownValue => ({
+      entry: { valueBytes: 9, flags: "0" },
+      value: {
+        state: "masked",
+        maskedBase64: Buffer.from(`${start}••••••••\n••••••••`).toString("base64"),
+        masks: [
+          { offset: start.length, fingerprint },
+          { offset: start.length + 25, fingerprint: "cccccccccccc" },
+        ],
+        secrets: 2,
+        fingerprint,
+        isCut: false,
+        form: "text",
+      },
+    });
+    const { lines } = compareValues({ before: masked("aaaaaa1aaaaa"), after: masked("aaaaaa2aaaaa") });
+    expect(lines?.map(({ parts }) => parts.find(({ marked }) => marked)?.text)).toEqual([
+      `${maskMark}aaaaaa1aaaaa`,
+      `${maskMark}aaaaaa2aaaaa`,
+      undefined,
+    ]);
+  },
+);
 
 it("says which side lacks the last line end", () => {
   expect(compare("131", "131\n").lines?.map((line) => line.lacksLineEnd)).toEqual([true, false]);

@@ -1,9 +1,11 @@
 import { diffTexts } from "#core/engine/archive/contract.ts";
-import type { RevealedValue } from "#core/inspect/contents/contract.ts";
 import { formatBytes, formatNumber } from "../text/format.ts";
+import { chooseForm, type ReadableValue, toDisplayText } from "./display-text.ts";
+import { describeLineEnds, dropCarriageReturns, findLineEnds, type LineEnds } from "./line-ends.ts";
 import type { TextDiffLine } from "./text-diff-rows.ts";
 import { isSameValue, type ShownValue, type ValuePair } from "./value-pair.ts";
-import { fromBase64, prettyJson, toText } from "./value-view-text.ts";
+import { fromBase64, prettyJson } from "./value-view-text.ts";
+import { markWholeMasks } from "./whole-masks.ts";
 
 type Comparison = {
   /** Sentences about what the lines don't show. */
@@ -16,10 +18,18 @@ const withoutLines = (...notes: string[]): Comparison => ({ notes, lines: null }
 
 /** How two values of a key differ. */
 export function compareValues({ before, after }: ValuePair): Comparison {
-  if (before === null || after === null) return withoutLines();
+  const lineEnds = describeLineEnds(readLineEnds(before), readLineEnds(after));
+  const lineEndNotes = lineEnds === null ? [] : [lineEnds];
+  if (before === null || after === null) return withoutLines(...lineEndNotes);
   const { notes, lines } = compareContents(before, after);
   const [from, to] = [before.entry.flags, after.entry.flags];
-  return { notes: from === to ? notes : [...notes, `Flags change from ${from} to ${to}.`], lines };
+  const flagNotes = from === to ? [] : [`Flags change from ${from} to ${to}.`];
+  return { notes: [...notes, ...lineEndNotes, ...flagNotes], lines };
+}
+
+function readLineEnds(side: ShownValue | null): LineEnds {
+  if (side === null || side.value.state === "closed" || chooseForm(side.value) === "binary") return "none";
+  return findLineEnds(toDisplayText(side.value));
 }
 
 function compareContents(before: ShownValue, after: ShownValue): Comparison {
@@ -28,18 +38,26 @@ function compareContents(before: ShownValue, after: ShownValue): Comparison {
   if (a.state === "closed" && b.state === "closed") return withoutLines("The values differ.");
   if (a.state === "closed" || b.state === "closed") return withoutLines();
   if (a.isCut || b.isCut) return withoutLines("The values are too large to compare.");
-  if (a.form !== "binary" && b.form !== "binary") return compareTexts(a, b);
+  if (chooseForm(a) !== "binary" && chooseForm(b) !== "binary") return compareTexts(a, b);
   const [from, to] = [formatBytes(before.entry.valueBytes), formatBytes(after.entry.valueBytes)];
-  const sizes = from === to ? `${to} each` : `${from} and ${to}`;
+  const sizeNote = `Binary values differ (${from === to ? `${to} each` : `${from} and ${to}`}).`;
+  // A mask shifts the bytes after it.
+  if (a.state === "masked" || b.state === "masked") return withoutLines(sizeNote);
   const offset = firstDifference(fromBase64(a.base64), fromBase64(b.base64));
-  return withoutLines(
-    `Binary values differ (${sizes}).`,
-    `The first difference is at offset 0x${offset.toString(16)}.`,
-  );
+  return withoutLines(sizeNote, `The first difference is at offset 0x${offset.toString(16)}.`);
 }
 
-function compareTexts(before: RevealedValue, after: RevealedValue): Comparison {
-  const [a, b] = [toText(fromBase64(before.base64)), toText(fromBase64(after.base64))];
+/** If one text has mixed line ends, both keep their CRs, or each line of the other would differ. */
+function toComparableTexts(before: ReadableValue, after: ReadableValue): [string, string] {
+  const a = toDisplayText(before);
+  const b = toDisplayText(after);
+  if (findLineEnds(a) === "mixed" || findLineEnds(b) === "mixed") return [a, b];
+  return [dropCarriageReturns(a), dropCarriageReturns(b)];
+}
+
+function compareTexts(before: ReadableValue, after: ReadableValue): Comparison {
+  const [a, b] = toComparableTexts(before, after);
+  if (a === b) return withoutLines(onlyLineEndsNote);
   const spacing = spacingNote(a, b);
   const isJson = before.form === "json" && after.form === "json";
   const notes = spacing !== null ? [spacing] : isJson && isSameJson(a, b) ? [sameJsonNote] : [];
@@ -66,7 +84,7 @@ function diffLines(before: string, after: string): TextDiffLine[] | null {
       kind: line.kind,
       beforeLine: line.before,
       afterLine: line.after,
-      parts: line.parts.map(({ text, changed }) => ({ text, marked: changed })),
+      parts: markWholeMasks(line.parts.map(({ text, changed }) => ({ text, marked: changed }))),
       lacksLineEnd: line.open && doEndsDiffer,
     }));
 }
@@ -75,23 +93,18 @@ function spacingNote(a: string, b: string): string | null {
   const isSameWithout = (pattern: RegExp): boolean => a.replace(pattern, "") === b.replace(pattern, "");
   // JavaScript counts a byte order mark as a space.
   if (!isSameWithout(/[^\S\ufeff]/g)) return null;
-  if (isSameWithout(/[\r\n]/g)) return "Only line ends differ.";
+  if (isSameWithout(/[\r\n]/g)) return onlyLineEndsNote;
   return isSameWithout(/[^\S\r\n]/g) ? "Only spaces or tabs differ." : "Only spaces and line ends differ.";
 }
 
+const onlyLineEndsNote = "Only line ends differ.";
 const sameJsonNote = "Only the formatting or the order of fields differs.";
 
 /** The limit of zero stops before the lines of different texts are compared. */
 const isSameJson = (a: string, b: string): boolean =>
   diffTexts(a, b, { pretty: true, charactersMax: 0 }).kind === "lines";
 
-const spaceSymbols: Record<string, string> = { " ": "·", "\t": "→", "\u00a0": "°" };
-
-function showSpaces(line: TextDiffLine): TextDiffLine {
-  if (line.kind === "same") return line;
-  const toSymbols = (text: string): string => text.replace(/\s/g, (space) => spaceSymbols[space] ?? space);
-  return { ...line, parts: line.parts.map((part) => ({ ...part, text: toSymbols(part.text) })) };
-}
+const showSpaces = (line: TextDiffLine): TextDiffLine => ({ ...line, showsSpaces: line.kind !== "same" });
 
 function firstDifference<Item>(a: ArrayLike<Item>, b: ArrayLike<Item>): number {
   let at = 0;

@@ -1,12 +1,12 @@
 import { Tag } from "../status/state-badge.tsx";
-import { showUnseen } from "./show-unseen.ts";
+import { showOuterSpaces, showUnseen } from "./show-unseen.ts";
 import { VisibleText } from "./visible-text.tsx";
 
 const titleCharsMax = 1_000;
 
-/** Makes the name of a key readable: control characters become symbols, and long names lose their middle. */
+/** Makes the name of a key readable: control characters and the spaces around its parts become symbols, and long names lose their middle. */
 export function keyWords(text: string, charsMax = 160): string {
-  const shown = showUnseen(text.length > charsMax ? shortened(text, charsMax) : text);
+  const shown = showOuterSpaces(showUnseen(text.length > charsMax ? shortened(text, charsMax) : text));
   return shown.length > charsMax * 2 ? shortened(shown, charsMax) : shown;
 }
 

@@ -1,35 +1,51 @@
 "use client";
 import { Button } from "@mantine/core";
 import { IconEye } from "@tabler/icons-react";
-import { type ComponentProps, useState } from "react";
+import type { ComponentProps, ReactNode } from "react";
+import { countOf } from "#core/kernel/words.ts";
 import { RevealForm } from "./reveal-form.tsx";
+import { countSecrets, redactionRule, type ValuePair } from "./value-pair.ts";
 import css from "./value-view.module.css";
 
-type Props = { rule: string } & Omit<ComponentProps<typeof RevealForm>, "title">;
+type Props = { values: ValuePair; isOpen: boolean; onOpen: () => void } & Omit<
+  ComponentProps<typeof RevealForm>,
+  "title" | "what"
+>;
 
-/** Says why a value is redacted, and opens the form that reveals it. */
-export function RevealOffer({ rule, ...form }: Props) {
-  const [isOpen, setOpen] = useState(false);
-  const title = (
-    <>
-      Redacted because the key name matches <span className="mono">{rule}</span>
-    </>
-  );
+/** Says what is redacted, if anything is, and opens the form that reveals it. */
+export function RevealOffer({ values, isOpen, onOpen, ...form }: Props) {
+  const title = describeRedaction(values);
+  if (title === null) return null;
   if (isOpen) {
+    const what = values.before !== null && values.after !== null ? "both values" : "the value";
     return (
       <div ref={focusForm} className={css.offer}>
-        <RevealForm title={title} {...form} />
+        <RevealForm title={title} what={what} {...form} />
       </div>
     );
   }
   return (
     <p className={`${css.offer} row between`}>
       <span className="fs12 t2">{title}</span>
-      <Button size="xs" leftSection={<IconEye size={14} aria-hidden />} onClick={() => setOpen(true)}>
+      <Button size="xs" leftSection={<IconEye size={14} aria-hidden />} onClick={onOpen}>
         Reveal…
       </Button>
     </p>
   );
+}
+
+function describeRedaction(values: ValuePair): ReactNode {
+  const rule = redactionRule(values);
+  if (rule !== null) {
+    return (
+      <>
+        Redacted because the key name matches <span className="mono">{rule}</span>
+      </>
+    );
+  }
+  const secrets = countSecrets(values);
+  if (secrets === 0) return null;
+  return `${countOf(secrets, "secret")} ${secrets === 1 ? "is" : "are"} redacted. Snapkeep can miss others.`;
 }
 
 /** The button that had the focus is gone. */

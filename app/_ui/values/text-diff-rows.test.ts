@@ -62,6 +62,7 @@ describe("long texts", () => {
   it("are folded to the lines around each change", () => {
     const lines = [same(1, 1), same(2, 2), removed(3), same(4, 3), same(5, 4), same(6, 5), added(6)];
     expect(foldLines({ lines }, 1)).toEqual([{ lines: lines.slice(1, 4) }, { lines: lines.slice(5) }]);
+    expect(foldLines({ lines }, 1, [{ first: 4, count: 1 }])).toEqual([{ lines: lines.slice(1) }]);
   });
 
   it("lose the middle of a line, and say how much", () => {

@@ -1,3 +1,5 @@
+import { splitCharacters } from "./display-text.ts";
+
 /** A line of a difference; numbers count from 1 and are null on the side where the line isn't. */
 export type TextDiffLine = {
   kind: "same" | "removed" | "added";
@@ -7,6 +9,8 @@ export type TextDiffLine = {
   parts: readonly { text: string; marked: boolean }[];
   /** True for a last line without a line end, if the other side ends with one. */
   lacksLineEnd?: boolean;
+  /** Spaces and tabs get symbols, because nothing else has changed. */
+  showsSpaces?: boolean;
 };
 export type TextDiffHunk = { lines: readonly TextDiffLine[] };
 export type SplitRow = { before: TextDiffLine | null; after: TextDiffLine | null };
@@ -57,9 +61,20 @@ export function firstLines(hunks: readonly TextDiffHunk[], linesMax: number): re
   return shown;
 }
 
-/** Leaves out the equal lines that are more than `contextLines` away from a change. */
-export function foldLines({ lines }: TextDiffHunk, contextLines: number): TextDiffHunk[] {
-  const isShown = Array<boolean>(lines.length).fill(false);
+/** Equal lines, by their numbers in the later text. */
+export type LineRange = { first: number; count: number };
+
+/** Leaves out the equal lines that are more than `contextLines` away from a change, unless the user has unfolded them. */
+export function foldLines(
+  { lines }: TextDiffHunk,
+  contextLines: number,
+  unfolded: readonly LineRange[] = [],
+): TextDiffHunk[] {
+  const isShown = lines.map(({ afterLine }) =>
+    unfolded.some(
+      ({ first, count }) => afterLine !== null && afterLine >= first && afterLine < first + count,
+    ),
+  );
   for (const [at, { kind }] of lines.entries()) {
     if (kind !== "same") isShown.fill(true, Math.max(0, at - contextLines), at + contextLines + 1);
   }
@@ -74,7 +89,7 @@ export function foldLines({ lines }: TextDiffHunk, contextLines: number): TextDi
 
 /** Both ends of a long text, and the number of characters between them. A very long line is as slow as many lines. */
 export function cutMiddle(text: string, endChars: number): { head: string; hidden: number; tail: string } {
-  const characters = [...text];
+  const characters = splitCharacters(text);
   const hidden = characters.length - 2 * endChars;
   if (hidden <= 0) return { head: text, hidden: 0, tail: "" };
   return { head: characters.slice(0, endChars).join(""), hidden, tail: characters.slice(-endChars).join("") };

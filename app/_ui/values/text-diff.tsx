@@ -1,18 +1,20 @@
 "use client";
 import { Fragment, useEffect, useRef, useState } from "react";
 import { countOf } from "#core/kernel/words.ts";
-import { showUnseenInLine } from "./show-unseen.ts";
+import { copySelectedLines } from "./copy-selected-lines.ts";
+import { toCopiedText } from "./display-text.ts";
 import css from "./text-diff.module.css";
 import {
   cutMiddle,
   firstLines,
   foldLines,
+  type LineRange,
   linesBefore,
   type TextDiffHunk,
   type TextDiffLine,
   toSplitRows,
 } from "./text-diff-rows.ts";
-import { VisibleText } from "./visible-text.tsx";
+import { ValueText } from "./value-text.tsx";
 
 /** `whole` is like `unified`, but only numbers the lines of the later text. */
 export type TextDiffView = "unified" | "split" | "whole";
@@ -26,6 +28,7 @@ type Props = {
   contextLines?: number;
 };
 
+/** How many lines are shown at first, and how many one click adds. The layout of 19,000 takes many seconds. */
 const linesMax = 500;
 const partCharsMax = 2_000;
 /** How much of a longer part is shown at each of its ends. */
@@ -34,34 +37,55 @@ const endChars = 120;
 /** Compares two texts line by line, with the line numbers of both and marked changes. */
 export function TextDiff({ hunks, view, label, contextLines }: Props) {
   const frame = useRef<HTMLElement>(null);
-  const [all, setAll] = useState(false);
-  const isFolded = !all && contextLines !== undefined;
-  const folded = isFolded ? hunks.flatMap((hunk) => foldLines(hunk, contextLines)) : hunks;
-  const count = folded.reduce((sum, hunk) => sum + hunk.lines.length, 0);
-  const shown = all ? folded : firstLines(folded, linesMax);
+  const [unfolded, setUnfolded] = useState<readonly LineRange[]>([]);
+  const [limit, setLimit] = useState(linesMax);
+  const folded =
+    contextLines === undefined ? hunks : hunks.flatMap((hunk) => foldLines(hunk, contextLines, unfolded));
+  const beyondLimit = folded.reduce((sum, hunk) => sum + hunk.lines.length, 0) - limit;
+  const shown = firstLines(folded, limit);
   useEffect(() => scrollToFirstChange(frame.current), []);
-  function showAll(): void {
-    setAll(true);
-    // The button that has the focus disappears.
+  function showMore(count: number): void {
+    setLimit(limit + count);
+    // The button that has the focus can disappear.
     frame.current?.focus({ preventScroll: true });
   }
-  const onOpen = isFolded ? showAll : null;
+  function unfold(range: LineRange): void {
+    setUnfolded([...unfolded, range]);
+    showMore(range.count);
+  }
+  const onUnfold = contextLines === undefined ? null : unfold;
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
-    <section ref={frame} className={css.diff} data-view={view} aria-label={`Diff of ${label}`} tabIndex={0}>
+    <section
+      ref={frame}
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
+      tabIndex={0}
+      className={css.diff}
+      data-view={view}
+      aria-label={`Diff of ${label}`}
+      onCopy={copySelectedLines}
+    >
       {shown.map((hunk, index) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: hunks have no other name and never move
+        // biome-ignore lint/suspicious/noArrayIndexKey: hunks have no other name
         <div key={index} className={css.hunk}>
-          <Gap lines={linesBefore(hunk, shown[index - 1])} onOpen={onOpen} />
+          <Gap
+            first={findLastNumber(shown[index - 1]) + 1}
+            count={linesBefore(hunk, shown[index - 1])}
+            onUnfold={onUnfold}
+          />
           {view === "split" ? <Split lines={hunk.lines} /> : <Unified lines={hunk.lines} view={view} />}
         </div>
       ))}
-      {!all && count > linesMax ? (
-        <button type="button" className={css.all} onClick={showAll}>
-          Show {countOf(count - linesMax, "more line")}
+      {beyondLimit > 0 ? (
+        <button type="button" className={css.all} onClick={() => showMore(linesMax)}>
+          Show {beyondLimit > linesMax && `${linesMax} of `}
+          {countOf(beyondLimit, "more line")}
         </button>
       ) : (
-        <Gap lines={lastNumber(hunks) - lastNumber(folded)} onOpen={onOpen} />
+        <Gap
+          first={findLastNumber(folded.at(-1)) + 1}
+          count={findLastNumber(hunks.at(-1)) - findLastNumber(folded.at(-1))}
+          onUnfold={onUnfold}
+        />
       )}
     </section>
   );
@@ -73,14 +97,22 @@ function scrollToFirstChange(frame: HTMLElement | null): void {
   if (frame && line) frame.scrollTop = line.offsetTop - frame.clientHeight / 2;
 }
 
-const lastNumber = (hunks: readonly TextDiffHunk[]): number => hunks.at(-1)?.lines.at(-1)?.afterLine ?? 0;
+const findLastNumber = (hunk: TextDiffHunk | undefined): number => hunk?.lines.at(-1)?.afterLine ?? 0;
 
-function Gap({ lines, onOpen }: { lines: number; onOpen: (() => void) | null }) {
-  if (lines === 0) return null;
-  const words = countOf(lines, "unchanged line");
-  if (onOpen === null) return <div className={css.gap}>{words}</div>;
+function Gap({ first, count, onUnfold }: LineRange & { onUnfold: ((range: LineRange) => void) | null }) {
+  if (count === 0) return null;
+  const words = countOf(count, "unchanged line");
+  if (onUnfold === null) return <div className={css.gap}>{words}</div>;
+  const step = Math.min(count, linesMax);
+  // At the top of the text, the lines next to the first change come first.
+  const range = { first: first === 1 ? count - step + 1 : first, count: step };
   return (
-    <button type="button" className={css.gap} title="Show all lines" onClick={onOpen}>
+    <button
+      type="button"
+      className={css.gap}
+      title={`Show ${countOf(step, "line")}`}
+      onClick={() => onUnfold(range)}
+    >
       {words}
     </button>
   );
@@ -92,7 +124,7 @@ function Unified({ lines, view }: { lines: readonly TextDiffLine[]; view: TextDi
       {view === "unified" && <span className={css.number}>{line.beforeLine}</span>}
       <span className={css.number}>{line.afterLine}</span>
       <Sign kind={line.kind} />
-      <code dir="ltr">
+      <code dir="ltr" data-line="unified">
         <Words line={line} />
       </code>
     </div>
@@ -117,27 +149,33 @@ function Words({ line }: { line: TextDiffLine }) {
         return (
           // biome-ignore lint/suspicious/noArrayIndexKey: the words of a line never move
           <Frame key={index}>
-            <Part text={text} />
+            <Part text={text} showsSpaces={line.showsSpaces} />
           </Frame>
         );
       })}
-      {line.lacksLineEnd && <em>no line end</em>}
+      {line.lacksLineEnd && <em data-copy="">no line end</em>}
     </>
   );
 }
 
-function Part({ text }: { text: string }) {
+function Part({ text, showsSpaces }: { text: string; showsSpaces: boolean | undefined }) {
   const [shownChars, setShownChars] = useState(text.length > partCharsMax ? endChars : partCharsMax);
   const { head, hidden, tail } = cutMiddle(text, shownChars);
+  const middle = toCopiedText(text.slice(head.length, text.length - tail.length));
   return (
     <>
-      <VisibleText text={showUnseenInLine(head)} />
+      <ValueText text={head} showsSpaces={showsSpaces} />
       {hidden > 0 && (
-        <button type="button" className={css.more} onClick={() => setShownChars(shownChars + partCharsMax)}>
+        <button
+          type="button"
+          className={css.more}
+          data-copy={middle}
+          onClick={() => setShownChars(shownChars + partCharsMax)}
+        >
           … {countOf(hidden, "more character")} …
         </button>
       )}
-      <VisibleText text={showUnseenInLine(tail)} />
+      <ValueText text={tail} showsSpaces={showsSpaces} />
     </>
   );
 }
@@ -145,19 +183,19 @@ function Part({ text }: { text: string }) {
 function Split({ lines }: { lines: readonly TextDiffLine[] }) {
   return toSplitRows(lines).map((row) => (
     <div key={`${row.before?.beforeLine} ${row.after?.afterLine}`} className={css.pair}>
-      <Half line={row.before} number={row.before?.beforeLine ?? null} />
-      <Half line={row.after} number={row.after?.afterLine ?? null} />
+      <Half line={row.before} column="beforeLine" />
+      <Half line={row.after} column="afterLine" />
     </div>
   ));
 }
 
-function Half({ line, number }: { line: TextDiffLine | null; number: number | null }) {
+function Half({ line, column }: { line: TextDiffLine | null; column: "beforeLine" | "afterLine" }) {
   if (line === null) return <div className={css.half} data-kind="none" />;
   return (
     <div className={css.half} data-kind={line.kind}>
-      <span className={css.number}>{number}</span>
+      <span className={css.number}>{line[column]}</span>
       <Sign kind={line.kind} />
-      <code dir="ltr">
+      <code dir="ltr" data-line={column}>
         <Words line={line} />
       </code>
     </div>

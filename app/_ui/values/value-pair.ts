@@ -17,5 +17,12 @@ export function isSameValue({ before, after }: ValuePair): boolean {
   if (before === null || after === null || before.entry.valueBytes !== after.entry.valueBytes) return false;
   const [a, b] = [before.value, after.value];
   if (a.state === "open" && b.state === "open") return !a.isCut && a.base64 === b.base64;
-  return a.state === "closed" && b.state === "closed" && a.fingerprint === b.fingerprint;
+  return a.state !== "open" && b.state !== "open" && a.fingerprint === b.fingerprint;
+}
+
+/** How many secrets are masked, on the side that has more. */
+export function countSecrets({ before, after }: ValuePair): number {
+  return Math.max(
+    ...[before, after].map((side) => (side?.value.state === "masked" ? side.value.secrets : 0)),
+  );
 }

@@ -1,5 +1,5 @@
 "use client";
-import { type ReactNode, useMemo } from "react";
+import { type ReactNode, useMemo, useState } from "react";
 import { useWide } from "#app/_client/use-wide.ts";
 import type { Scope } from "#core/kernel/scope.ts";
 import { compareValues } from "./compare-values.ts";
@@ -38,7 +38,12 @@ export function ValueViewBody({
   scopes,
   onReveal,
 }: ValueViewProps) {
-  const reveal = useReveal(onReveal);
+  const [isFormOpen, setFormOpen] = useState(false);
+  const reveal = useReveal(async (reason) => {
+    const revealed = await onReveal(reason);
+    setFormOpen(false);
+    return revealed;
+  });
   const { before, after } = reveal.value ?? values;
   const { notes, lines } = useMemo(() => compareValues({ before, after }), [before, after]);
   const view = !useWide() && layout === "split" ? "unified" : layout;
@@ -46,10 +51,11 @@ export function ValueViewBody({
   const diff = lines && (
     <TextDiff hunks={[{ lines }]} view={view} label={name} contextLines={contextOf(view, lines.length)} />
   );
-  const offer = rule !== null && (
+  const offer = (
     <RevealOffer
-      rule={rule}
-      what={before !== null && after !== null ? "both values" : "the value"}
+      values={{ before, after }}
+      isOpen={isFormOpen}
+      onOpen={() => setFormOpen(true)}
       scopes={scopes}
       pending={reveal.pending}
       error={reveal.error}
@@ -65,7 +71,14 @@ export function ValueViewBody({
       )}
       {notes.length > 0 && <p className={css.note}>{notes.join(" ")}</p>}
       {view === "whole" && after !== null ? (
-        <WholeValue name={name} shown={after} isRedacted={rule !== null} diff={diff} footer={footer}>
+        <WholeValue
+          name={name}
+          shown={after}
+          isRedacted={rule !== null}
+          diff={diff}
+          footer={footer}
+          onReveal={() => setFormOpen(true)}
+        >
           {offer}
         </WholeValue>
       ) : (

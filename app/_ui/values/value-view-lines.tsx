@@ -2,12 +2,15 @@
 import { type ReactNode, useMemo, useRef } from "react";
 import { useWidth } from "#app/_client/use-width.ts";
 import { useWindow } from "#app/_client/use-window.ts";
+import { shownValueBytesMax } from "#core/inspect/contents/names.ts";
 import { formatBytes } from "../text/format.ts";
-import { showUnseenInLine } from "./show-unseen.ts";
+import { copySelectedLines } from "./copy-selected-lines.ts";
+import { chooseForm, type ReadableValue, toDisplayText, toHexCells, toLines } from "./display-text.ts";
+import { dropCarriageReturns } from "./line-ends.ts";
 import type { ShownValue } from "./value-pair.ts";
+import { ValueText } from "./value-text.tsx";
 import css from "./value-view.module.css";
-import { fromBase64, hexLine, prettyJson, toLines, toText, type ValueForm } from "./value-view-text.ts";
-import { VisibleText } from "./visible-text.tsx";
+import { hexLine, prettyJson, type ValueForm } from "./value-view-text.ts";
 
 const lineHeightPx = 22;
 /** Up to here a text is laid out as a whole, and its long lines wrap. Beyond, only the visible lines exist. */
@@ -26,8 +29,6 @@ type Props = {
 
 /** One value, without a comparison. */
 export function ValueLines({ shown: { entry, value }, isRedacted, form }: Props) {
-  const bytes = useMemo(() => fromBase64(value.state === "open" ? value.base64 : ""), [value]);
-  const text = useMemo(() => (form === "json" ? prettyJson(toText(bytes)) : toText(bytes)), [bytes, form]);
   if (isRedacted || value.state === "closed") {
     return (
       <p className={css.said}>
@@ -39,30 +40,41 @@ export function ValueLines({ shown: { entry, value }, isRedacted, form }: Props)
       </p>
     );
   }
-  if (bytes.length === 0) {
+  if (value.state === "open" && value.base64 === "") {
     return <p className={css.said}>{value.isNil ? "This key has no value." : "Empty value (0 bytes)."}</p>;
   }
+  const size = formatBytes(entry.valueBytes);
   return (
     <>
       {value.isCut && (
         <p className={css.note}>
-          First {formatBytes(bytes.length)} of {formatBytes(entry.valueBytes)} shown.
+          {value.state === "open"
+            ? `First ${formatBytes(shownValueBytesMax)} of ${size} shown.`
+            : `Only the start of ${size} is shown.`}
         </p>
       )}
-      {(form ?? value.form) === "binary" ? <HexLines bytes={bytes} /> : <TextLines key={form} text={text} />}
+      <ReadableLines value={value} form={form} />
     </>
   );
+}
+
+function ReadableLines({ value, form }: { value: ReadableValue; form: ValueForm | undefined }) {
+  const text = useMemo(() => {
+    if ((form ?? chooseForm(value)) === "binary") return null;
+    return form === "json" ? prettyJson(toDisplayText(value)) : dropCarriageReturns(toDisplayText(value));
+  }, [value, form]);
+  return text === null ? <HexLines value={value} /> : <TextLines key={form} text={text} />;
 }
 
 function TextLines({ text }: { text: string }) {
   if (text.length > wholeCharsMax) return <LongText text={text} />;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
-    <pre className={css.whole} tabIndex={0}>
+    <pre className={css.whole} tabIndex={0} onCopy={copySelectedLines}>
       {text.split(/(?<=\n)/).map((line, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the lines of a text never move
-        <span key={at} data-number={at + 1}>
-          <VisibleText text={showUnseenInLine(line)} />
+        <span key={at} data-number={at + 1} data-line="" data-continues="">
+          <ValueText text={line} />
         </span>
       ))}
     </pre>
@@ -74,12 +86,14 @@ function LongText({ text }: { text: string }) {
   const lineChars = Math.max(20, Math.floor((useWidth(frame) - marginsPx) / charWidthPx));
   const lines = useMemo(() => toLines(text, lineChars), [text, lineChars]);
   return (
-    <div ref={frame} className={css.frame}>
+    <div ref={frame} className={css.frame} onCopy={copySelectedLines}>
       <Lines count={lines.length}>
         {(at) => (
           <>
             <span className={css.number}>{lines[at]?.number}</span>
-            <VisibleText text={showUnseenInLine(lines[at]?.text ?? "")} />
+            <span data-line="" data-continues={lines[at]?.number === null ? "" : undefined}>
+              <ValueText text={lines[at]?.text ?? ""} />
+            </span>
           </>
         )}
       </Lines>
@@ -87,12 +101,16 @@ function LongText({ text }: { text: string }) {
   );
 }
 
-function HexLines({ bytes }: { bytes: Uint8Array }) {
+function HexLines({ value }: { value: ReadableValue }) {
+  const bytes = useMemo(() => toHexCells(value), [value]);
   const frame = useRef<HTMLDivElement>(null);
   // A row of 16 bytes has 79 characters of 7 px, one of 8 bytes has 43.
   const width = useWidth(frame) < 590 ? 8 : 16;
   return (
     <div ref={frame} className={css.frame}>
+      {value.state === "masked" && (
+        <p className={css.note}>The offsets count each redacted part as eight bytes.</p>
+      )}
       <Lines count={Math.ceil(bytes.length / width)}>{(at) => hexLine(bytes, at * width, width)}</Lines>
     </div>
   );

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { showUnseen, showUnseenInLine } from "./show-unseen.ts";
-import { fileNameOf, fromBase64, hexLine, prettyJson, toLines, toText } from "./value-view-text.ts";
+import { fileNameOf, fromBase64, hexLine, prettyJson, toText } from "./value-view-text.ts";
 
 describe("JSON", () => {
   it("is indented", () => {
@@ -29,16 +29,6 @@ describe("text", () => {
     expect(showUnseen("a\0b\tc\nd\x7f\u202e\u0085")).toBe("a␀b␉c␊d␡[U+202E][U+0085]");
     expect(showUnseenInLine("a\tb\x1b[31m")).toBe("a\tb␛[31m");
     expect(showUnseen("größe 🦊 <b>")).toBe("größe 🦊 <b>");
-  });
-
-  it("is cut into lines, and long lines into pieces", () => {
-    expect(toLines("ab\r\ncdefg\n", 3)).toEqual([
-      { text: "ab", number: 1 },
-      { text: "cde", number: 2 },
-      { text: "fg", number: null },
-      { text: "", number: 3 },
-    ]);
-    expect(toLines("ab🦊c", 3).map(({ text }) => text)).toEqual(["ab🦊", "c"]);
   });
 
   it("accepts invalid UTF-8", () => {

@@ -12,19 +12,6 @@ export function toText(bytes: Uint8Array): string {
   return new TextDecoder("utf-8", { ignoreBOM: true }).decode(bytes);
 }
 
-/** Splits text into lines, and long lines into parts: the layout of a megabyte in one line takes minutes. */
-export function toLines(text: string, charsMax: number): { text: string; number: number | null }[] {
-  const lines: { text: string; number: number | null }[] = [];
-  const pieces = new RegExp(`.{1,${charsMax}}`, "gsu");
-  for (const [at, whole] of text.split("\n").entries()) {
-    const line = whole.endsWith("\r") ? whole.slice(0, -1) : whole;
-    for (const [part, piece] of (line.match(pieces) ?? [""]).entries()) {
-      lines.push({ text: piece, number: part === 0 ? at + 1 : null });
-    }
-  }
-  return lines;
-}
-
 /** Indents JSON by changing only white space. JSON.parse would lose digits of numbers and repeated names. */
 export function prettyJson(text: string): string {
   const tokens = text.match(/"(?:[^"\\]|\\.)*"|[{}[\],:]|[^\s{}[\],:"]+/g) ?? [];
@@ -49,16 +36,17 @@ const indentsMax = 100;
 const opens = (token: string | undefined) => token === "{" || token === "[";
 const closes = (token: string | undefined) => token === "}" || token === "]";
 
-/** `00000010  7b 22 61 22 …  |{"a"…|` of the bytes from `offset` on. */
-export function hexLine(bytes: Uint8Array, offset: number, width: number): string {
+/** `00000010  7b 22 61 22 …  |{"a"…|` of the bytes from `offset` on. A negative byte is masked. */
+export function hexLine(bytes: Uint8Array | Int16Array, offset: number, width: number): string {
   const row = bytes.subarray(offset, offset + width);
   let hex = "";
   let text = "";
   for (let at = 0; at < width; at++) {
     const byte = row[at];
     if (at > 0) hex += at % 8 === 0 ? "  " : " ";
-    hex += byte === undefined ? "  " : byte.toString(16).padStart(2, "0");
-    if (byte !== undefined) text += byte >= 0x20 && byte < 0x7f ? String.fromCharCode(byte) : "·";
+    hex += byte === undefined ? "  " : byte < 0 ? "••" : byte.toString(16).padStart(2, "0");
+    if (byte !== undefined)
+      text += byte < 0 ? "•" : byte >= 0x20 && byte < 0x7f ? String.fromCharCode(byte) : "·";
   }
   return `${offset.toString(16).padStart(6, "0")}  ${hex}  ${text}`;
 }

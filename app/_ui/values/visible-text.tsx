@@ -18,7 +18,7 @@ export function VisibleText({ text }: { text: string }) {
     ) : (
       // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a text have no other identity
       <span key={at} className={css.control} data-name={names[part.charCodeAt(0) - 0x2400]}>
-        {part}
+        {part === "␠" ? " " : part}
       </span>
     ),
   );

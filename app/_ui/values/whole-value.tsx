@@ -1,15 +1,10 @@
 "use client";
-import { ActionIcon } from "@mantine/core";
-import { IconDownload } from "@tabler/icons-react";
 import { type KeyboardEvent, type ReactNode, useId, useMemo, useState } from "react";
-import type { RevealedValue } from "#core/inspect/contents/contract.ts";
-import { CopyButton } from "../controls/copy-button.tsx";
-import { saveFile } from "../controls/save-file.ts";
-import { formatBytes } from "../text/format.ts";
+import { chooseForm } from "./display-text.ts";
+import { RevealToSaveButtons, SaveButtons } from "./save-buttons.tsx";
 import type { ShownValue } from "./value-pair.ts";
 import css from "./value-view.module.css";
 import { ValueLines } from "./value-view-lines.tsx";
-import { fileNameOf, fromBase64, prettyJson, toText } from "./value-view-text.ts";
 
 type Props = {
   name: string;
@@ -18,7 +13,9 @@ type Props = {
   /** The value with its changed lines, if it was compared. */
   diff: ReactNode;
   footer: ReactNode;
-  /** Shown below a redacted value. */
+  /** Opens the form that reveals the value. */
+  onReveal: () => void;
+  /** Shown below the value. */
   children: ReactNode;
 };
 
@@ -26,10 +23,11 @@ const tabWords = { diff: "Diff", json: "JSON", text: "Text", binary: "Hex" } as 
 type Tab = keyof typeof tabWords;
 
 /** A value with its changes, or as JSON, text or hex, with buttons to copy and download it. */
-export function WholeValue({ name, shown, isRedacted, diff, footer, children }: Props) {
+export function WholeValue({ name, shown, isRedacted, diff, footer, onReveal, children }: Props) {
   const id = useId();
   const [chosen, setChosen] = useState<Tab | null>(null);
   const { value } = shown;
+  const form = useMemo(() => (value.state === "closed" ? "text" : chooseForm(value)), [value]);
   if (isRedacted || value.state === "closed") {
     return (
       <>
@@ -41,51 +39,24 @@ export function WholeValue({ name, shown, isRedacted, diff, footer, children }: 
       </>
     );
   }
-  const forms: Tab[] = value.form === "json" ? ["json", "text", "binary"] : ["text", "binary"];
+  const forms: Tab[] = form === "json" ? ["json", "text", "binary"] : ["text", "binary"];
   const tabs: Tab[] = diff === null ? forms : ["diff", ...forms];
-  const tab = tabs.find((one) => one === (chosen ?? "diff")) ?? value.form;
+  const tab = tabs.find((one) => one === (chosen ?? "diff")) ?? form;
   return (
     <>
       <div role="tabpanel" id={`${id}-panel`} aria-labelledby={`${id}-${tab}`} className={css.body}>
         {tab === "diff" ? diff : <ValueLines shown={shown} isRedacted={false} form={tab} />}
       </div>
+      {children}
       <div className={css.bar}>
         <div className={css.footer}>{footer}</div>
         <Tabs id={id} tabs={tabs} tab={tab} onTab={setChosen} />
-        <SaveButtons name={name} value={value} isIndented={tab === "json"} />
+        {value.state === "masked" ? (
+          <RevealToSaveButtons onReveal={onReveal} />
+        ) : (
+          <SaveButtons name={name} value={value} isIndented={tab === "json"} />
+        )}
       </div>
-    </>
-  );
-}
-
-function SaveButtons({
-  name,
-  value,
-  isIndented,
-}: {
-  name: string;
-  value: RevealedValue;
-  isIndented: boolean;
-}) {
-  const bytes = useMemo(() => fromBase64(value.base64), [value]);
-  const text = useMemo(() => (isIndented ? prettyJson(toText(bytes)) : toText(bytes)), [bytes, isIndented]);
-  const label = value.isCut ? `Download the first ${formatBytes(bytes.length)}` : "Download value";
-  return (
-    <>
-      {value.form === "binary" ? (
-        <CopyButton text={value.base64} label="Copy value as base64" />
-      ) : (
-        <CopyButton text={text} label="Copy value" />
-      )}
-      <ActionIcon
-        variant="ghost"
-        size="xs"
-        aria-label={label}
-        title={label}
-        onClick={() => saveFile(bytes, fileNameOf(name))}
-      >
-        <IconDownload size={14} aria-hidden />
-      </ActionIcon>
     </>
   );
 }

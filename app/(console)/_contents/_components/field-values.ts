@@ -1,6 +1,7 @@
 import { fromBase64 } from "#app/_ui/values/value-view-text.ts";
 import { virtualAddress } from "#core/engine/archive/contract.ts";
 import type { RecordRow, RedactedValue } from "#core/inspect/contents/contract.ts";
+import { maskText } from "#core/inspect/contents/names.ts";
 
 export type Fields = RecordRow["fields"];
 export type Field = Fields[string];
@@ -26,6 +27,7 @@ export function namesAt(fields: Fields, ...path: readonly string[]): string[] {
   if (!Array.isArray(value)) return [];
   return value.flatMap((one) => {
     if (typeof one === "string") return [one];
+    if (isRedacted(one)) return [maskText];
     if (!isObject(one)) return [];
     const name = ["Name", "ServiceName", "NodeName", "TemplateName", "ID"]
       .map((field) => one[field])

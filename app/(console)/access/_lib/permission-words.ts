@@ -15,7 +15,7 @@ const words: Record<Permission, { group: string; does: string; note?: string }> 
   "snapshot.values": {
     group: "Snapshots",
     does: "Read key values",
-    note: "Values that look like credentials stay redacted.",
+    note: "Pages redact the secrets that Snapkeep recognizes by name or format, and can miss one. The API returns files with their secrets.",
   },
   "secret.reveal": {
     group: "Snapshots",

@@ -1,14 +1,14 @@
 import type { LiveItem, PartialRestoreItem } from "#core/restore/partial/contract.ts";
 
 /**
- * The names of the two stored values. They are only "Now" if Consul has just said so, and "After" if they were written.
+ * The names of the two stored values. The first is never "Now", because Consul can change while the page is open.
  * @param live null once the plan was applied.
  */
 export function valueHeadings(
   result: PartialRestoreItem["result"],
   live: LiveItem["state"] | null,
 ): [string, string] {
-  if (live === "unchanged") return ["Now", "After the restore"];
+  if (live === "unchanged") return ["Before the restore", "After the restore"];
   const wasWritten = result === "applied" || result === "undone" || result === "undo_conflict";
   return wasWritten ? ["Before", "After"] : ["When the plan was created", "Planned"];
 }
