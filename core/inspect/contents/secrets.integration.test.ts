@@ -7,6 +7,7 @@ import {
   partialRestoreWords,
 } from "#testing/fixtures/partial-restore-fixture.ts";
 import { administrator, clusterId, userWith } from "#testing/runtime.ts";
+import { waitFor } from "#testing/wait-for.ts";
 
 const file = (password: string): string => `timeout: 5\npassword: ${password}\n`;
 const toKeyId = (key: string): string => Buffer.from(key).toString("base64url");
@@ -45,7 +46,10 @@ beforeAll(async () => {
   await writeSecrets(fixture.target, "hunter3");
   const sides = { a: { snapshotId }, b: { clusterId, datacenter: "dc1" } };
   comparisonId = (await execute("comparisons.start", sides)).id;
-  await expect.poll(async () => (await execute("comparisons.get", { id: comparisonId })).state).toBe("ready");
+  await waitFor(
+    "the comparison",
+    async () => (await execute("comparisons.get", { id: comparisonId })).summary,
+  );
   const selections = [
     { prefix: "app/" },
     { kind: "config-entry" as const, identity: "proxy-defaults/global" },
