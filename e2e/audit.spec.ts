@@ -277,7 +277,7 @@ test("a snapshot's page shows its history, and links to the same entries in the 
   await page.getByRole("button", { name: "Download archive" }).click();
   await (await download).path();
   await page.goto(`/comparisons?a=${first}&b=${second}`);
-  const compared = page.getByRole("table", { name: "Record types" }).or(page.getByText("No differences"));
+  const compared = page.getByRole("tree").or(page.getByText("No differences"));
   await expect(compared).toBeVisible();
   const acts = ["snapshot.compare", "snapshot.download", "snapshot.take"];
   await expect

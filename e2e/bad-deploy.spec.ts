@@ -1,9 +1,10 @@
-import type { Page } from "@playwright/test";
+import type { Locator, Page } from "@playwright/test";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
-import { expectGoodLooks } from "./support/accessible.ts";
+import { expectGoodLooks, untilComplete } from "./support/accessible.ts";
 import { takeCompared } from "./support/acts.ts";
 import { partsOf } from "./support/datacenter-page.ts";
+import { findDifferences } from "./support/differences-page.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 import { type Snapkeep, signUp, startSnapkeep } from "./support/snapkeep.ts";
 
@@ -29,16 +30,31 @@ test.afterAll(async () => {
   await consul?.stop();
 });
 
+async function deploy(value: string, Protocol: string): Promise<void> {
+  for (let n = 0; n < 260; n++) await writeKey(consul.target(), `web/config/${n}`, value);
+  for (let n = 0; n < 20; n++)
+    await callConsul(consul.target(), "PUT", "/v1/config", {
+      Kind: "service-defaults",
+      Name: `web-${n}`,
+      Protocol,
+    });
+}
+
+/** Presses Tab until the element has the focus. */
+async function tabTo(target: Locator, key = "Tab"): Promise<void> {
+  await expect(target).toBeEnabled();
+  for (let presses = 0; presses < 80; presses++) {
+    if (await target.evaluate((element) => element === document.activeElement)) break;
+    await page.keyboard.press(key);
+  }
+  await expect(target).toBeFocused();
+}
+
+let clicks = 0;
+
+test.describe.configure({ mode: "serial" });
+
 test("a bad deploy is undone with five clicks and a reason, and other writes stay", async () => {
-  const deploy = async (value: string, Protocol: string) => {
-    for (let n = 0; n < 260; n++) await writeKey(consul.target(), `web/config/${n}`, value);
-    for (let n = 0; n < 20; n++)
-      await callConsul(consul.target(), "PUT", "/v1/config", {
-        Kind: "service-defaults",
-        Name: `web-${n}`,
-        Protocol,
-      });
-  };
   await deploy("good", "http");
   await writeKey(consul.target(), "billing/password", "old");
   const before = await takeCompared(page, "before the deploy");
@@ -47,7 +63,6 @@ test("a bad deploy is undone with five clicks and a reason, and other writes sta
   await writeKey(consul.target(), "orders/1", "new");
   await takeCompared(page, "after the deploy");
   await writeKey(consul.target(), "web/config/99", "hotfix");
-  let clicks = 0;
   await page.exposeFunction("countClick", () => clicks++);
   await page.addInitScript("addEventListener('pointerdown', () => countClick(), true)");
 
@@ -57,20 +72,24 @@ test("a bad deploy is undone with five clicks and a reason, and other writes sta
     "href",
     `/snapshots/${before}`,
   );
-  await parts.picked.getByRole("button", { name: "Compare with now" }).click();
-  await expect(parts.picked.getByRole("listitem")).toHaveText([
-    /web.config.259 changed/,
-    /Config entries20 changed/,
-    /billing.1 changed/,
-    /web.config.1 changed/,
-    /orders.1 added/,
-  ]);
-  await expect(parts.picked.getByRole("list", { name: /^Written again/ })).toContainText(
-    /web.config.1 changed/,
-  );
-  await expect(parts.picked).toContainText("excludes locks, Vault's storage, the catalog and issued tokens");
+  await parts.picked.getByRole("link", { name: "Compare with now" }).click();
+  const { readLines, line } = findDifferences(page);
+  await expect
+    .poll(readLines)
+    .toEqual([
+      "Deleted or changed, 280",
+      "web/config/, 259 changed",
+      "Config entries, 20 changed",
+      "billing/password, Changed",
+      expect.stringMatching(/^Written again since the .*\d\d:\d\d change, 1$/),
+      "web/config/99, Changed",
+      "Added since the snapshot, 1",
+      "orders/1, Added",
+    ]);
+  await expect(line("Deleted or changed")).toHaveAttribute("aria-checked", "mixed");
+  await expect(page.getByText("279 of 282 selected")).toBeVisible();
   await expectGoodLooks(page, "the list of what differs");
-  await parts.picked.getByRole("button", { name: "Review 279 changes" }).click();
+  await page.getByRole("button", { name: "Restore 259 keys and 20 records…" }).click();
   await page.getByLabel("Reason").click();
   await page.keyboard.insertText("bad deploy");
   await page.getByRole("button", { name: "Restore 279 keys and records in dc1" }).click();
@@ -85,4 +104,77 @@ test("a bad deploy is undone with five clicks and a reason, and other writes sta
   expect(await readKey(consul.target(), "billing/password")).toBe("rotated");
   expect(await read("/v1/config/service-defaults")).toMatchObject(Array(20).fill({ Protocol: "http" }));
   expect(await readKey(consul.target(), "orders/1")).toBe("new");
+});
+
+test("a bad deploy is undone with only the keyboard, and a hotfix and a deselected key stay", async () => {
+  const keys = ["api/host", "api/port", "api/timeout", "api/zone"];
+  const writeAll = (value: string) => Promise.all(keys.map((key) => writeKey(consul.target(), key, value)));
+  await writeAll("good");
+  await takeCompared(page, "before the second deploy");
+  await writeAll("bad");
+  await takeCompared(page, "after the second deploy");
+  await writeKey(consul.target(), "api/zone", "hotfix");
+  clicks = 0;
+
+  await page.goto("/");
+  await untilComplete(page);
+  await tabTo(parts.timeline.getByRole("button", { name: /keys .*changed.*api\// }));
+  await page.keyboard.press("Enter");
+  const compare = parts.picked.getByRole("link", { name: "Compare with now" });
+  await expect(compare).toHaveAttribute("href", /changedIn=/);
+  await tabTo(compare);
+  await page.keyboard.press("Enter");
+  const { tree, line, value } = findDifferences(page);
+  await expect(line("api/host, Changed")).toHaveAttribute("aria-selected", "true");
+  await expect(line("api/zone, Changed")).toHaveAttribute("aria-checked", "false");
+  await tabTo(tree);
+  await page.keyboard.press("ArrowDown");
+  await expect(value).toContainText(/api\/port.*Removed: bad.*Added: good/);
+  await page.keyboard.press("Space");
+  await tabTo(page.getByRole("button", { name: "Restore 2 keys…" }), "Shift+Tab");
+  await page.keyboard.press("Enter");
+  await tabTo(page.getByLabel("Reason"));
+  await page.keyboard.insertText("bad deploy");
+  await tabTo(page.getByRole("button", { name: "Restore 2 keys in dc1" }));
+  await page.keyboard.press("Enter");
+  await expect(page.getByRole("heading", { name: "2 keys restored in dc1" })).toBeVisible();
+
+  expect(clicks).toBe(0);
+  const values = await Promise.all(keys.map((key) => readKey(consul.target(), key)));
+  expect(values).toEqual(["good", "bad", "good", "hotfix"]);
+});
+
+test("a filter keeps the selection, a long folder loads while scrolling, and a row without a checkbox is restored alone", async () => {
+  const writes = Array.from({ length: 700 }, (_, n) => `long/list/${String(n).padStart(3, "0")}`);
+  const writeAll = async (value: string) => {
+    for (let start = 0; start < writes.length; start += 50) {
+      const operations = writes
+        .slice(start, start + 50)
+        .map((Key) => ({ KV: { Verb: "set", Key, Value: btoa(value) } }));
+      await callConsul(consul.target(), "PUT", "/v1/txn", operations);
+    }
+  };
+  await writeAll("good");
+  const snapshotId = await takeCompared(page, "with the long folder");
+  await writeAll("bad");
+  await page.goto(`/comparisons?a=${snapshotId}&b=live`);
+  const { tree, lines, line, checkbox, search, value } = findDifferences(page);
+  await expect(page.getByText("Select what to restore")).toBeVisible();
+  await checkbox("long/list/").check();
+  await search.fill("long/list/00");
+  await expect(page.getByText("690 selected are filtered out")).toBeVisible();
+  await checkbox("long/list/").uncheck();
+  await expect(page.getByRole("button", { name: "Restore 690 keys…" })).toBeVisible();
+
+  await search.fill("");
+  await line("long/list/, 700 changed").click();
+  await expect(async () => {
+    await tree.press("End");
+    await expect(line("long/list/699")).toHaveAttribute("aria-selected", "true", { timeout: 500 });
+  }).toPass();
+  expect(await lines.count()).toBeLessThan(60);
+  await expect(checkbox("long/list/699")).toBeDisabled();
+  await expect(checkbox("long/list/699")).toBeChecked();
+  await value.getByRole("button", { name: "Restore…" }).click();
+  await expect(page.getByRole("heading", { name: "1 key to update" })).toBeVisible();
 });

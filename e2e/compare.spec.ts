@@ -2,8 +2,9 @@ import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import type { Comparison, DifferencesPage } from "#core/inspect/comparisons/contract.ts";
 import { type ConsulTarget, callConsul, writeKey } from "#testing/consul-http.ts";
-import { expectGoodLooks } from "./support/accessible.ts";
+import { expectGoodLooks, expectGoodLooksOnPhone } from "./support/accessible.ts";
 import { chooseAction, ended, moreAction, send, stored, take } from "./support/acts.ts";
+import { findDifferences } from "./support/differences-page.ts";
 import { expect, test } from "./support/fixtures.ts";
 
 test.describe.configure({ mode: "serial" });
@@ -50,13 +51,15 @@ async function after(target: ConsulTarget): Promise<void> {
   });
 }
 
-const options = (page: Page) => page.getByRole("option");
-const option = (page: Page, name: string) => page.getByRole("option", { name, exact: false });
-const reader = (page: Page) => page.getByRole("region", { name: "Selected changes" });
+/** The rows of keys, without sections and folders. */
+const options = (page: Page) => findDifferences(page).line(/, (Added|Changed|Deleted)$/);
+const option = (page: Page, name: string) => findDifferences(page).line(name);
+const reader = (page: Page) => findDifferences(page).value;
+const search = (page: Page) => findDifferences(page).search;
 
 async function openPair(page: Page, more = ""): Promise<void> {
   await page.goto(`/comparisons?a=${a}&b=${b}${more}`);
-  await expect(page.getByRole("table", { name: "Record types" })).toBeVisible();
+  await expect(page.getByRole("tree")).toBeVisible();
 }
 
 test("two snapshots are selected in the history and compared, and exactly the changes are listed", async ({
@@ -76,32 +79,38 @@ test("two snapshots are selected in the history and compared, and exactly the ch
     .click();
   await expect(page).toHaveURL(new RegExp(`/comparisons\\?a=${a}&b=${b}`));
 
-  await expect(page.getByText(/(apart|same second), raft index \+/)).toBeVisible();
-  await page.getByRole("searchbox", { name: /^Filter keys by prefix/ }).fill(`${root}/`);
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText(/^\d+ differences between .+ and .+/);
+  await search(page).fill(`${root}/`);
   await expect(options(page)).toHaveCount(5);
-  await expect(option(page, "added: new")).toContainText("9 B");
-  await expect(option(page, "removed: gone")).toContainText("12 B");
-  await expect(option(page, "changed: limits")).toBeVisible();
-  await expect(option(page, "changed: payment_key")).toContainText("redacted");
-  await expect(option(page, "changed: logo")).toContainText("7 B to 8 B");
+  await expect(option(page, "/new, Added")).toBeVisible();
+  await expect(option(page, "/gone, Deleted")).toBeVisible();
+  await expect(option(page, "/limits, Changed")).toBeVisible();
+  await expect(option(page, "/payment_key, Changed").getByRole("img", { name: "Redacted" })).toBeVisible();
+  await expect(option(page, "/logo, Changed")).toBeVisible();
   await expect(option(page, "same")).toHaveCount(0);
-  await expect(page.getByRole("row", { name: /identical/ })).toHaveText([/^\d+ other types/]);
-  await expect(await moreAction(page, "Restore A…")).toHaveAttribute("href", `/restores/new?snapshot=${a}`);
+  await expect(page.getByText(/^\d+ other types are identical/)).toBeVisible();
+  await expect(page.getByRole("main").getByRole("checkbox")).toHaveCount(0);
+  await expect(await moreAction(page, "Restore everything…")).toHaveAttribute(
+    "href",
+    `/restores/new?snapshot=${a}`,
+  );
 });
 
 test("a pattern and the filters limit the list, and are part of the link", async ({ page }) => {
   await openPair(page, `&pattern=${root}/config/`);
   await expect(options(page)).toHaveCount(4);
-  await page.getByRole("button", { name: /^Changed/ }).click();
+  await page.getByRole("button", { name: "Filter", exact: true }).click();
+  await page.getByRole("checkbox", { name: "Changed" }).uncheck();
   await expect(options(page)).toHaveCount(2);
-  await page.getByRole("button", { name: /^Removed/ }).click();
+  await page.getByRole("checkbox", { name: "Deleted" }).uncheck();
   await expect(options(page)).toHaveCount(1);
   await expect(page).toHaveURL(/changes=added/);
   await page.reload();
   await expect(options(page)).toHaveCount(1);
-  await expect(option(page, "added: new")).toBeVisible();
-  await page.getByRole("searchbox", { name: /^Filter keys by prefix/ }).fill(`${root}/*_key`);
-  await page.getByRole("button", { name: /^Changed/ }).click();
+  await expect(option(page, "/new, Added")).toBeVisible();
+  await search(page).fill(`${root}/*_key`);
+  await page.getByRole("button", { name: "Filter: Added" }).click();
+  await page.getByRole("checkbox", { name: "Changed" }).check();
   await expect(option(page, "payment_key")).toBeVisible();
   await expect(options(page)).toHaveCount(1);
 });
@@ -109,35 +118,34 @@ test("a pattern and the filters limit the list, and are part of the link", async
 test("JSON is compared line by line with the words marked, together and side by side", async ({ page }) => {
   await openPair(page, `&pattern=${root}/config/limits`);
   const diff = reader(page).getByRole("region", { name: `Diff of ${root}/config/limits` });
-  // No key is selected at first, because reading its values is recorded in the audit log.
-  await expect(option(page, "changed: limits")).toHaveAttribute("aria-selected", "false");
-  await expect(diff).toHaveCount(0);
-  await option(page, "changed: limits").click();
-  await expect(diff.locator("mark", { hasText: "1500" })).toBeVisible();
-  await expect(diff.locator("mark", { hasText: "400" })).toBeVisible();
-  await expect(diff.getByText('"EUR"')).toBeVisible();
-  await expect(reader(page)).toContainText("JSON");
-  await expect(reader(page)).toContainText("ModifyIndex");
-  await page.getByRole("button", { name: "Split" }).click();
+  await expect(option(page, "/limits, Changed")).toHaveAttribute("aria-selected", "true");
   await expect(diff).toHaveAttribute("data-view", "split");
   await expect(diff.locator("mark", { hasText: "1500" })).toBeVisible();
+  await expect(diff.locator("mark", { hasText: "400" })).toBeVisible();
+  await expect(diff.getByText('"EUR"').first()).toBeVisible();
+  await expect(reader(page)).toContainText("ModifyIndex");
   await page.getByRole("button", { name: "Unified" }).click();
+  await expect(diff).toHaveAttribute("data-view", "unified");
+  await expect(diff.locator("mark", { hasText: "1500" })).toBeVisible();
+  await page.getByRole("button", { name: "Split" }).click();
 });
 
 test("arrows move through the list, and binary values are not pretended to be text", async ({ page }) => {
   await openPair(page, `&pattern=${root}/`);
   await expect(options(page)).toHaveCount(5);
-  await page.getByRole("listbox").focus();
+  await page.getByRole("tree").focus();
   await page.keyboard.press("End");
-  await expect(option(page, "changed: logo")).toHaveAttribute("aria-selected", "true");
+  await expect(option(page, "/new, Added")).toHaveAttribute("aria-selected", "true");
+  for (const key of ["ArrowLeft", "ArrowUp"]) await page.keyboard.press(key);
+  await expect(option(page, "/logo, Changed")).toHaveAttribute("aria-selected", "true");
   await expect(reader(page).getByText("Binary values differ (7 B and 8 B).")).toBeVisible();
-  await page.keyboard.press("Home");
-  await expect(option(page, "removed: gone")).toHaveAttribute("aria-selected", "true");
+  for (const key of ["Home", "ArrowDown"]) await page.keyboard.press(key);
+  await expect(option(page, "/gone, Deleted")).toHaveAttribute("aria-selected", "true");
 });
 
 test("a link to a difference opens the same difference", async ({ page }) => {
   await openPair(page, `&pattern=${root}/`);
-  await option(page, "added: new").click();
+  await option(page, "/new, Added").click();
   await expect(page).toHaveURL(/key=/);
   await expect(reader(page).getByRole("heading", { name: `${root}/config/new` })).toBeVisible();
   const link = page.url();
@@ -145,14 +153,14 @@ test("a link to a difference opens the same difference", async ({ page }) => {
   await page.goto(link);
   await expect(reader(page).getByRole("heading", { name: `${root}/config/new` })).toBeVisible();
   await expect(reader(page)).toContainText("only in B");
-  await expect(option(page, "added: new")).toHaveAttribute("aria-selected", "true");
+  await expect(option(page, "/new, Added")).toHaveAttribute("aria-selected", "true");
 });
 
 test("a closed key stays closed until it is revealed with a reason, and the audit log knows", async ({
   page,
 }) => {
   await openPair(page, `&pattern=${root}/config/payment_key`);
-  await option(page, "changed: payment_key").click();
+  await option(page, "/payment_key, Changed").click();
   await expect(reader(page)).toContainText(/fingerprint/);
   await expect(reader(page)).toContainText("Redacted because the key name matches");
   expect(await page.content()).not.toContain("sk_live_");
@@ -171,7 +179,7 @@ test("a closed key stays closed until it is revealed with a reason, and the audi
 
 test("other records are shown field by field", async ({ page }) => {
   await openPair(page, "&kind=acl-policy");
-  await option(page, policy).click();
+  await option(page, "compare-policy").click();
   const rules = reader(page).locator("div", { has: page.locator("dt", { hasText: "Rules" }) });
   await expect(rules.locator("del").first()).toContainText('policy = "read"');
   await expect(rules.locator("ins").first()).toContainText('policy = "write"');
@@ -181,36 +189,36 @@ test("a snapshot of the live cluster is taken for the comparison and not stored"
   await writeKey(world.dc1, `${root}/config/since`, "after B");
   const storedBefore = await stored<{ total: number }>(page, "/api/v1/snapshots");
   await openPair(page);
-  await page.getByRole("button", { name: /^B dc1/ }).click();
+  await page.getByRole("button", { name: /^Snapshot dc1.*compare, after/ }).click();
   await page.getByRole("menuitemradio", { name: /Live cluster dc1, now/ }).click();
   await expect(page).toHaveURL(/b=live/);
-  await expect(page.getByText("Live cluster (temporary snapshot for this comparison)")).toBeVisible();
-  await expect(page.getByRole("table", { name: "Record types" })).toBeVisible();
-  await page.getByRole("searchbox", { name: /^Filter keys by prefix/ }).fill(`${root}/config/since`);
-  await expect(option(page, "added: since")).toBeVisible();
+  await expect(page.getByRole("button", { name: /^Now dc1, read at/ })).toBeVisible();
+  await expect(page.getByRole("tree")).toBeVisible();
+  await search(page).fill(`${root}/config/since`);
+  await expect(option(page, "/since, Added")).toBeVisible();
   await expect(page).toHaveURL(/id=d-/);
   await page.reload();
-  await expect(option(page, "added: since")).toBeVisible();
+  await expect(option(page, "/since, Added")).toBeVisible();
   const former = page.url();
-  await page.getByRole("button", { name: /^B dc1/ }).click();
-  await page.getByRole("menuitemradio", { name: /Live cluster dc1, now/ }).click();
+  await chooseAction(page, "Compare again");
   await expect(page).toHaveURL((url) => /id=d-/.test(url.href) && url.href !== former);
   const storedAfter = await stored<{ total: number }>(page, "/api/v1/snapshots");
   expect(storedAfter.total).toBe(storedBefore.total);
 });
 
-test("the comparison of a preflight goes from the live cluster to the snapshot, and can be swapped", async ({
+test("the comparison of a preflight reads like any with now, and is repeated for a restore", async ({
   page,
 }) => {
   await page.goto(`/restores/new?snapshot=${a}`);
   await page.getByRole("link", { name: "Compare with now" }).click();
-  await expect(page.getByRole("button", { name: /^A dc1/ })).toContainText("Live cluster");
-  await expect(page.getByRole("table", { name: "Record types" })).toBeVisible();
-  const restore = page.getByRole("button", { name: "Restore differences…" });
-  await expect(restore).toHaveCount(0);
-  await page.getByRole("button", { name: "Swap A and B" }).click();
-  await expect(page.getByRole("button", { name: /^B dc1/ })).toContainText("Live cluster");
-  await expect(restore).toBeVisible();
+  await search(page).fill(`${root}/config/gone`);
+  await expect(options(page)).toHaveCount(1);
+  await expect(option(page, "/gone, Deleted")).toBeVisible();
+  await expect(reader(page)).toContainText(/Now.*Doesn't exist.*In the snapshot.*here for now/);
+  await expect(page.getByRole("main").getByRole("checkbox")).toHaveCount(0);
+  await page.getByRole("button", { name: "Restore differences…" }).click();
+  await findDifferences(page).checkbox(`${root}/config/gone`).check();
+  await expect(page.getByRole("button", { name: "Restore 1 key…" })).toBeVisible();
 });
 
 test("the export is JSON of the same differences, without a secret in it", async ({ page }) => {
@@ -238,10 +246,10 @@ test("the other snapshot is chosen from a list, and B can be swapped with A", as
   await page.getByRole("table", { name: "Snapshots to compare with" }).getByRole("button").first().click();
   await expect(page).toHaveURL(/\/comparisons\?a=s-.*&b=s-/);
   await openPair(page);
-  await page.getByRole("button", { name: "Swap A and B" }).click();
+  await page.getByRole("button", { name: "Swap the snapshots" }).click();
   await expect(page).toHaveURL(new RegExp(`a=${b}&b=${a}`));
-  await page.getByRole("searchbox", { name: /^Filter keys by prefix/ }).fill(`${root}/config/new`);
-  await expect(option(page, "removed: new")).toBeVisible();
+  await search(page).fill(`${root}/config/new`);
+  await expect(option(page, "/new, Deleted")).toBeVisible();
 });
 
 test("the page shows the same counts as the API", async ({ page }) => {
@@ -250,14 +258,20 @@ test("the page shows the same counts as the API", async ({ page }) => {
   const { id } = await send<{ id: string }>(page, "post", "/comparisons", input);
   const comparison = await ended<Comparison>(page, `/comparisons/${id}`);
   const keys = comparison.summary?.kinds.find((kind) => kind.kind === "kv");
-  await expect(page.getByRole("row", { name: /^Keys/ })).toContainText(`+${keys?.added}`);
+  const count = (keys?.added ?? 0) + (keys?.changed ?? 0) + (keys?.removed ?? 0);
+  await expect(page.getByRole("button", { name: /^Keys/ })).toHaveText(`Keys ${count}`);
   const page1 = await stored<DifferencesPage>(page, `/api/v1/comparisons/${id}/differences?limit=500`);
-  expect(page1.rows).toHaveLength((keys?.added ?? 0) + (keys?.changed ?? 0) + (keys?.removed ?? 0));
+  expect(page1.rows).toHaveLength(count);
 });
 
 test("a difference is accessible and fits", async ({ page }) => {
   await openPair(page, `&pattern=${root}/`);
-  await option(page, "changed: limits").click();
+  await option(page, "/limits, Changed").click();
   await expect(page.locator("mark").first()).toBeVisible();
   await expectGoodLooks(page, "a difference");
+  await expectGoodLooksOnPhone(page, "a difference");
+  await expect(page.getByRole("tree")).toBeHidden();
+  await page.getByRole("button", { name: "Back to the list" }).click();
+  await expect(page.getByRole("tree")).toBeFocused();
+  await expectGoodLooksOnPhone(page, "the list of differences");
 });

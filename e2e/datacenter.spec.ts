@@ -5,6 +5,7 @@ import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { everyWidth, expectGoodLooks, expectGoodLooksOnPhone } from "./support/accessible.ts";
 import { applyPlan, press, tabTo, takeCompared } from "./support/acts.ts";
 import { partsOf } from "./support/datacenter-page.ts";
+import { findDifferences } from "./support/differences-page.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 import { type Snapkeep, signUp, startSnapkeep } from "./support/snapkeep.ts";
 
@@ -119,20 +120,21 @@ test("a folder deleted after the latest snapshot is in the headline, and one key
 test("overwritten values are compared on request, and come back from the history of their folder", async () => {
   // Snapkeep takes a snapshot some seconds after a restore, so the latest one may already have the new value.
   await page.goto(`/?snapshot=${beforeAccident}`);
-  await parts.picked.getByRole("button", { name: "Compare with now" }).click();
-  await expect(parts.picked.getByRole("button", { name: "Review 0 changes" })).toBeVisible();
-  await parts.picked.getByRole("button", { name: "1 changed" }).click();
-  await parts.picked.getByRole("checkbox", { name: "shop/items/0" }).check();
-  await parts.picked.getByRole("button", { name: "Values of shop/items/0" }).click();
-  await expect(parts.picked).toContainText(/Removed: second.*Added: first/);
-  await expect(parts.picked.getByRole("button", { name: "Review 1 change" })).toBeVisible();
+  await parts.picked.getByRole("link", { name: "Compare with now" }).click();
+  const differences = findDifferences(page);
+  await expect(page.getByText("Select what to restore")).toBeVisible();
+  await expect(page.getByRole("button", { name: "Restore…" })).toHaveAttribute("aria-disabled", "true");
+  await differences.checkbox("shop/items/0").check();
+  await differences.line("shop/items/0, Changed").click();
+  await expect(differences.value).toContainText(/Removed: second.*Added: first/);
+  await expect(page.getByRole("button", { name: "Restore 1 key…" })).toBeVisible();
 
   await takeCompared(page, "overwritten");
   await page.goto("/keys?name=shop/items/");
   await parts.timeline.getByRole("button", { name: /^Changed/ }).click();
   await expect(parts.picked).toContainText("record types of this change");
-  await parts.picked.getByRole("button", { name: "Compare with now" }).click();
-  await parts.picked.getByRole("button", { name: "Review 1 change" }).click();
+  await parts.picked.getByRole("link", { name: "Compare with now" }).click();
+  await page.getByRole("button", { name: "Restore 1 key…" }).click();
   await expect(page.getByRole("heading", { name: "1 key to update" })).toBeVisible();
 });
 

@@ -2,6 +2,7 @@ import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { expectGoodLooks } from "./support/accessible.ts";
 import { applyPlan, openSnapshotTab, press, take } from "./support/acts.ts";
 import { dc1Page, partsOf } from "./support/datacenter-page.ts";
+import { findDifferences } from "./support/differences-page.ts";
 import { expect, test } from "./support/fixtures.ts";
 
 const prefix = "payments/gateway/";
@@ -35,8 +36,11 @@ test("a snapshot lists the keys removed since the previous one, and so does the 
   await row.getByRole("link").first().click();
   await openSnapshotTab(page, "Changes");
   const panel = page.getByRole("region", { name: "What changed" });
-  await expect(panel.getByRole("row", { name: "Keys 0 0 3" })).toBeVisible();
-  await expect(panel).toContainText(`${prefix}url`);
+  const { line, value } = findDifferences(page);
+  await expect(line("Deleted, 3")).toBeVisible();
+  await expect(panel.getByRole("checkbox")).toHaveCount(0);
+  await line(`${prefix}url, Deleted`).click();
+  await expect(value).toContainText("Doesn't exist");
   await expectGoodLooks(page, "a snapshot with changes");
   await page.goto("/snapshots");
   await expect(page.getByText("3 removed since the previous snapshot")).toBeAttached();
@@ -57,11 +61,15 @@ test("removed records in a comparison can be restored from there", async ({ page
   await page.goto("/snapshots");
   await page.getByRole("row").filter({ hasText: "after it" }).getByRole("link").first().click();
   await openSnapshotTab(page, "Changes");
-  await page.getByRole("region", { name: "What changed" }).locator('a[href^="/comparisons?"]').click();
-  await expect(page.getByRole("table", { name: "Record types" })).toBeVisible();
+  const { line, checkbox } = findDifferences(page);
+  await line(`${prefix}url, Deleted`).click();
+  await page.getByRole("link", { name: "Open comparison" }).click();
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText(/differences between/);
+  await expect(line(`${prefix}url, Deleted`)).toHaveAttribute("aria-selected", "true");
   await page.getByRole("button", { name: "Restore differences…" }).click();
-  const list = page.getByRole("region", { name: "Restore differences" });
-  await expect(list).toContainText("3 removed");
+  await checkbox("Deleted or changed").check();
+  await expect(page.getByRole("button", { name: "Restore 3 keys…" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Target datacenter" })).toContainText("dc1");
   await expectGoodLooks(page, "a comparison with its list to restore");
 });
 

@@ -49,9 +49,7 @@ test("a page that loses the stream loads its data again, without a new compariso
   const told = page.waitForResponse("**/stream/changes?*");
   await page.goto(`/comparisons?a=${a}&b=${b}`);
   await told;
-  await expect(
-    page.getByRole("table", { name: "Record types" }).or(page.getByText("No differences")),
-  ).toBeVisible();
+  await expect(page.getByRole("tree").or(page.getByText("No differences"))).toBeVisible();
   const askedAgain = page.waitForRequest((request) => request.url().endsWith(`/api/v1/snapshots/${a}`));
   const lose = () => new BroadcastChannel("snapkeep.changes").postMessage(null);
   await expect(async () => {

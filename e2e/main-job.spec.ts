@@ -114,7 +114,7 @@ test("a deleted key is back after a restore in the browser, and gone again after
 
   await expect(page.getByText(/^The restore removed 1 key/)).toBeVisible();
   await page.getByRole("link", { name: "Select records to restore…" }).click();
-  await expect(page.getByRole("region", { name: "Restore differences" })).toContainText("billing/");
+  await expect(page.getByRole("tree")).toContainText("billing/");
   await page.goto(`/restores/${first}`);
 
   await page.getByRole("button", { name: "Roll back…" }).click();

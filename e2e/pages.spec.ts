@@ -224,7 +224,9 @@ async function askedAfterLoad(
     expect(errors, "errors in the browser's console").toEqual([]);
     // The page of a datacenter and the audit log ask for checks, which rendering them must not start.
     // On a slow host, the frame already asks whether Snapkeep still responds.
-    return paths.filter((one) => one.startsWith("/api/v1/") && !/\/(check|chain|session)$/.test(one));
+    // A comparison opens its first value, which is audited and therefore never read in advance.
+    const expected = /\/(check|chain|session|comparisons\/[^/]+\/value)$/;
+    return paths.filter((one) => one.startsWith("/api/v1/") && !expected.test(one));
   } finally {
     await closeContextOf(page);
   }

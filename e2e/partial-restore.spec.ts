@@ -173,8 +173,8 @@ test("a deleted token comes back from a comparison, once its warning is accepted
   const after = await take(page, { datacenter: "dc1", note: "without the token" });
   await page.goto(`/comparisons?a=${before}&b=${after}&kind=acl-token`);
   await page.getByRole("button", { name: "Restore differences…" }).click();
-  await page.getByRole("checkbox", { name: /^Select everything/ }).click();
-  await page.getByRole("button", { name: "Review 1 change" }).click();
+  await page.getByRole("checkbox", { name: "Deleted or changed" }).click();
+  await page.getByRole("button", { name: "Restore 1 record…" }).click();
   await expect(page.getByRole("list", { name: "Planned changes" })).toContainText(`Policies: ${policy}.`);
   await expect(page.getByRole("list", { name: "Warnings" })).toContainText(
     "1 deleted token becomes valid again",

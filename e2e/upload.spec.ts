@@ -71,9 +71,10 @@ test("an unlabelled upload shows its file name, and is compared with the datacen
   await page.getByRole("link", { name: "Compare with now" }).click();
   await page.getByRole("button", { name: "Live datacenter" }).click();
   await page.getByRole("option", { name: /dc1/ }).first().click();
-  const differences = page.getByRole("region", { name: "Restore differences" });
-  await expect(differences).toContainText("unlabelled/");
-  await expect(differences.getByRole("button", { name: "Target datacenter" })).toContainText("dc1");
+  await expect(page.getByRole("tree")).toContainText("unlabelled/");
+  await page.getByRole("button", { name: "More actions" }).click();
+  await page.getByRole("menuitem", { name: "Restore into another datacenter…" }).click();
+  await expect(page.getByRole("button", { name: "Target datacenter" })).toContainText("dc1");
 });
 
 test("the dialog says if an archive contradicts its label", async ({ page, world }) => {

@@ -15,6 +15,7 @@ const pages = [
   "/datacenters/c-environment/dc1",
   "/datacenters/c-environment/dc1?key=weight/a",
   "/recoveries/:plan",
+  "/comparisons?a=:id&b=live&id=:comparison",
   "/restores",
   "/restores/new?snapshot=:id",
   "/drills",
@@ -58,8 +59,15 @@ test("no page brings more JavaScript than it may", async ({ page, browser, world
     selections: [{ prefix: "weight/" }],
   });
   expect(await ended(page, `/recoveries/${plan.id}`)).toMatchObject({ state: "planned" });
+  const comparison = await send<{ id: string }>(page, "post", "/comparisons", {
+    a: { snapshotId: id },
+    b: { clusterId: "c-environment", datacenter: "dc1" },
+  });
+  expect(await ended(page, `/comparisons/${comparison.id}`)).toMatchObject({ state: "ready" });
   for (const address of pages) {
-    await page.goto(address.replace(":id", id).replace(":plan", plan.id));
+    await page.goto(
+      address.replace(":id", id).replace(":plan", plan.id).replace(":comparison", comparison.id),
+    );
     await expect(page.getByRole("heading", { level: 1 }).first()).toBeVisible();
     await untilComplete(page);
     weights.set(address, await scriptBytes(page));

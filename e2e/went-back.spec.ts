@@ -3,6 +3,7 @@ import { callConsul, fetchArchive, readKey, writeKey } from "#testing/consul-htt
 import { expectGoodLooks } from "./support/accessible.ts";
 import { takeCompared } from "./support/acts.ts";
 import { partsOf } from "./support/datacenter-page.ts";
+import { findDifferences } from "./support/differences-page.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 import { signUp, startSnapkeep } from "./support/snapkeep.ts";
 
@@ -52,20 +53,24 @@ test("a restore from the command line is noticed, and its lost writes come back 
     await expect(timeline.getByRole("button", { name: "Mark as intended…" })).toBeHidden();
     await expectGoodLooks(page, "the offer");
     await page.getByRole("link", { name: "Review lost writes…" }).click();
-    const list = page.getByRole("region", { name: "Lost writes", exact: true });
+    const list = page.getByRole("main");
+    const { line, value, readLines } = findDifferences(page);
+    /** The lines of the list, in which a section is followed by its rows. */
+    const readList = async () => (await readLines()).join(" | ");
     await expect(list).toContainText("Nothing is preselected");
-    await expect(list.getByRole("list", { name: /^Written again/ })).toContainText("web/");
-    await expect(list.getByRole("list", { name: /^May have been changed/ })).toContainText("password");
-    await expect(list.getByRole("list", { name: "Lost, but not preselected" })).toContainText(
-      "flag-0, flag-1, flag-10, flag-11, flag-2 and 7 more",
-    );
+    await expect(page.getByRole("heading", { level: 1 })).toHaveText(/^\d+ writes may be lost$/);
+    await expect.poll(readList).toMatch(/Written again since the snapshot, 1 \| web\//);
+    await expect.poll(readList).toMatch(/May have been changed or deleted since, 1 \| [^|]*password/);
+    await expect.poll(readList).toMatch(/Lost, but not preselected, 12 \| [^|]*12 deleted/);
+    await line("12 deleted").click();
+    await expect(value).toContainText(/flag-0.*flag-1.*flag-10.*flag-11.*flag-2/);
     await expect(list).toContainText(`consul acl token delete -id ${AccessorID}`);
     await expect(list).toContainText("1 Vault key: vault/logical/shop");
     await expect(list).not.toContainText("orders/");
     await expectGoodLooks(page, "the lost writes");
     await list.getByRole("checkbox", { name: /^May have been changed/ }).check();
     await list.getByRole("checkbox", { name: "Lost, but not preselected" }).check();
-    await list.getByRole("button", { name: "Review 13 changes" }).click();
+    await list.getByRole("button", { name: "Restore 13 keys…" }).click();
     await page.getByLabel("Reason").fill("the wrong file was restored");
     await page.getByRole("button", { name: "Restore 13 keys in dc1" }).click();
     await expect(page.getByRole("heading", { name: "13 keys restored in dc1" })).toBeVisible();
@@ -111,7 +116,7 @@ test("a restore from the command line is noticed, and its lost writes come back 
       await page.getByRole("dialog").getByRole("button", { name: "Dismiss", exact: true }).click();
       await expect(verdict).not.toContainText("snapshot first");
       await page.getByRole("link", { name: "Review lost writes…" }).click();
-      await expect(list.getByRole("list", { name: /^May have been changed/ })).toContainText("password");
+      await expect.poll(readList).toMatch(/May have been changed or deleted since, \d+ \| .*password/);
     });
     expect(errors).toEqual([]);
   } finally {

@@ -1,14 +1,19 @@
 import type { Datacenter } from "#core/kernel/scope.ts";
+import type { DifferenceFocus } from "#core/restore/differences/contract.ts";
 import { withQuery } from "./with-query.ts";
 
-/** Compares a snapshot with a datacenter, by default its own, and lists what can be restored from it. */
-export const differencesHref = (snapshotId: string, dc?: Datacenter): string =>
+/**
+ * Compare with now: compares a snapshot with a datacenter, by default its own, and lists what can be restored from it.
+ * @param focus the change or search that the user came from. Without one, nothing is preselected.
+ */
+export const differencesHref = (snapshotId: string, dc?: Datacenter, focus: DifferenceFocus = {}): string =>
   withQuery("/comparisons", {
     a: snapshotId,
     b: "live",
     restore: true,
     cluster: dc?.clusterId,
     datacenter: dc?.datacenter,
+    ...focus,
   });
 
 /** The ways to restore from a snapshot. */

@@ -29,6 +29,7 @@ import { createDrillOperations } from "#core/restore/drills/index.ts";
 import { createRestoreOperations } from "#core/restore/full/index.ts";
 import { createPartialRestoreOperations } from "#core/restore/partial/index.ts";
 import { releasedChanges } from "./api/released/changes.ts";
+import { createDifferencePageOperations } from "./api/released/difference-pages.ts";
 import { releasedKeptSnapshots } from "./api/released/kept-snapshots.ts";
 import { releasedLosses } from "./api/released/losses.ts";
 import { releasedPick } from "./api/released/picked-snapshot.ts";
@@ -67,6 +68,7 @@ export function createOperations(deps: OperationDeps) {
     ...releasedValueLines(today),
     ...releasedKeptSnapshots(today, deps),
     ...createRemovalOperations(deps),
+    ...createDifferencePageOperations(deps),
     ...createChartsOperations(deps),
     ...createSummaryOperations(deps),
     ...createSchedulesAnswerOperations(deps),

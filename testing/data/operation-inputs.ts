@@ -180,6 +180,8 @@ export function inputsFor(world: ClusterWorld, userId = "u-nobody"): Inputs {
     "comparisons.get": comparison,
     "comparisons.differences": comparison,
     "comparisons.restorable": comparison,
+    "comparisons.outline": comparison,
+    "comparisons.folderRows": { ...comparison, folder: "changed-0" },
     "comparisons.value": { ...comparison, keyId },
     "comparisons.record": { ...comparison, kind: "node", identity: "n" },
     "comparisons.reveal": { ...comparison, keyId, reason },

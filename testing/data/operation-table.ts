@@ -172,6 +172,8 @@ export const operationTable: Record<OperationName, Line> = {
   "comparisons.get": ["none", "snapshot.compare", all, "target"],
   "comparisons.differences": ["none", "snapshot.compare", all, "target", "contents"],
   "comparisons.restorable": ["none", "snapshot.compare", all, "target", "contents"],
+  "comparisons.outline": ["none", "snapshot.compare", all, "target", "contents"],
+  "comparisons.folderRows": ["none", "snapshot.compare", all, "target", "contents"],
   "comparisons.value": ["read", "snapshot.values", restorer, "target", "contents"],
   "comparisons.record": ["none", "snapshot.compare", all, "target", "contents"],
   "comparisons.reveal": ["act", "secret.reveal", restorer, "target", "contents"],

@@ -15,3 +15,4 @@ export const startComparison = followedAction("comparisons.start", {
 export const revealDifference = action("comparisons.reveal");
 export const exportComparison = action("comparisons.export");
 export const planDifferences = action("recoveries.planDifferences");
+export const planOneDifference = action("recoveries.plan");

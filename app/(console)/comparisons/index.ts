@@ -1,1 +1,2 @@
-export { DifferencesFromNow } from "./_components/restore/later.tsx";
+export { differencesHref } from "#app/_client/restore-url.ts";
+export { SnapshotDifferences } from "./_components/snapshot-differences.tsx";

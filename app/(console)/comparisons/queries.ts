@@ -1,19 +1,17 @@
-import { keepPreviousData } from "@tanstack/react-query";
-import { apiPagesQuery, apiPath, apiQuery } from "#app/_client/api-query.ts";
+import { apiPath, apiQuery } from "#app/_client/api-query.ts";
 import { neverRefetch } from "#app/_client/never-refetch.ts";
 import { snapshotListQuery } from "#app/_client/snapshot-queries.ts";
+import type { Comparison, RecordDifference, ValueDifference } from "#core/inspect/comparisons/contract.ts";
 import type {
-  Comparison,
-  DifferencesInput,
-  DifferencesPage,
-  RecordDifference,
-  ValueDifference,
-} from "#core/inspect/comparisons/contract.ts";
-import type { DifferenceFocus, DifferenceList } from "#core/restore/differences/contract.ts";
+  DifferenceFocus,
+  DifferenceList,
+  FolderRows,
+  Outline,
+  OutlineInput,
+} from "#core/restore/differences/contract.ts";
 
 /** A request can run a failed comparison again, and a forgotten tab must not keep filling the disk. */
 const pollMs = { running: 500, ready: 5 * 60_000, failed: false } as const;
-const pageRows = 200;
 
 /** Suggestions for the other side of a comparison. */
 export const othersQuery = (side: Origin | null) => snapshotListQuery({ ...sameDatacenter(side), limit: 12 });
@@ -29,12 +27,13 @@ export const comparisonQuery = (id: string) => ({
     state.data?.state === "ready" ? 60_000 : 0,
 });
 
-export const differencesQuery = ({ id, ...input }: DifferencesInput) => ({
-  ...apiPagesQuery<DifferencesPage>("comparisons", apiPath`/comparisons/${id}/differences`, {
-    ...input,
-    limit: pageRows,
-  }),
-  placeholderData: keepPreviousData,
+export const outlineQuery = ({ id, ...input }: OutlineInput) => ({
+  ...apiQuery<Outline>("comparisons", apiPath`/comparisons/${id}/outline`, { input, every: false }),
+  ...neverRefetch,
+});
+
+export const folderRowsQuery = ({ id, ...input }: OutlineInput & { folder: string; from: number }) => ({
+  ...apiQuery<FolderRows>("comparisons", apiPath`/comparisons/${id}/outline/rows`, { input, every: false }),
   ...neverRefetch,
 });
 
@@ -54,9 +53,9 @@ export const valueQuery = (id: string, keyId: string) => ({
   ...neverRefetch,
 });
 
-export const recordQuery = (id: string, kind: string, identity: string) => ({
+export const recordQuery = (id: string, kind: string, identity: string, identityNow?: string) => ({
   ...apiQuery<RecordDifference>("comparisons", apiPath`/comparisons/${id}/record`, {
-    input: { kind, identity, masked: true },
+    input: { kind, identity, identityNow, masked: true },
     every: false,
   }),
   ...neverRefetch,

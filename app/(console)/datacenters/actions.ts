@@ -3,7 +3,6 @@
 import { action } from "#app/_server/action.ts";
 
 export const planPart = action("recoveries.plan");
-export const compareWithNow = action("comparisons.start");
 export const runDrill = action("drills.start");
 export const markIntended = action("losses.markIntended");
 export const markNotNeeded = action("protection.markNotNeeded");

@@ -8,15 +8,19 @@ type Props = {
   label?: string;
   checked: boolean;
   some?: boolean;
+  disabled?: boolean;
+  /** -1 in a list that handles the keyboard itself. */
+  tabIndex?: -1;
   onToggle: (event: MouseEvent<HTMLInputElement>) => void;
   /** The text beside the box. */
   children?: ReactNode;
 };
 
 /** A checkbox without Mantine, which would add four elements for each. A table has fifty. */
-export function PlainCheckbox({ label, checked, some = false, onToggle, children }: Props) {
+export function PlainCheckbox({ label, checked, some = false, onToggle, children, ...rest }: Props) {
   const box = (
     <input
+      {...rest}
       type="checkbox"
       className={classes.box}
       checked={checked}

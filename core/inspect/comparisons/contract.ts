@@ -139,6 +139,8 @@ export const recordDifferenceInput = z.object({
   ...idInput,
   kind: z.enum(recordKinds),
   identity: z.string().max(20_000),
+  /** Its identity on side B, if it came back with a new ID. */
+  identityNow: z.string().max(20_000).optional(),
   ...maskedInput,
 });
 export type FieldDifference = z.infer<typeof fieldDifference>;

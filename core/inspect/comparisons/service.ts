@@ -84,17 +84,17 @@ export function createComparisonService(deps: ComparisonDeps) {
     return get(id);
   }
 
-  /** Every difference except churn, always in the same order. */
-  async function* readLines(id: string, sections: Entry["sections"]) {
+  /** Every difference, always in the same order. */
+  async function* readLines(id: string, sections: Entry["sections"], withChurn = false) {
     const reader = createDifferencesReader(results, id, sections);
     for (const kind of reader.kinds) {
-      for await (const { line } of reader.lines(kind, 0)) if (!line.churn) yield line;
+      for await (const { line } of reader.lines(kind, 0)) if (withChurn || !line.churn) yield line;
     }
   }
 
-  async function* lines(id: string) {
+  async function* lines(id: string, { withChurn = false } = {}) {
     await open(id);
-    yield* readLines(id, readyEntry(id).sections);
+    yield* readLines(id, readyEntry(id).sections, withChurn);
   }
 
   return {

@@ -11,7 +11,7 @@ import {
 import { AppError, conflict, toAppError } from "#core/kernel/errors.ts";
 import type { RecordDifference, ValueDifference } from "./contract.ts";
 
-export type RecordQuery = { kind: RecordKind; identity: string; masked: boolean };
+export type RecordQuery = { kind: RecordKind; identity: string; identityNow?: string | undefined; masked: boolean };
 type Archives = readonly [StoredArchive, StoredArchive];
 
 /** Compares one key or record in both archives, read from them on request. */
@@ -30,16 +30,16 @@ export function createValues(contents: ContentsService) {
       return { before, after };
     },
 
-    async ofRecord([a, b]: Archives, { kind, identity, masked }: RecordQuery): Promise<RecordDifference> {
-      const fieldsIn = async (archive: StoredArchive): Promise<RecordFields | null> =>
-        findRecord(await contents.indexOf(archive), kind, identity).then(
+    async ofRecord([a, b]: Archives, { kind, identity, identityNow = identity, masked }: RecordQuery): Promise<RecordDifference> {
+      const fieldsIn = async (archive: StoredArchive, wanted: string): Promise<RecordFields | null> =>
+        findRecord(await contents.indexOf(archive), kind, wanted).then(
           ({ fields }) => (masked ? contents.redactTexts(fields) : fields),
           (error: unknown) => {
             if (toAppError(error).code === "not_found") return null;
             throw error;
           },
         );
-      const [before, after] = [await fieldsIn(a), await fieldsIn(b)];
+      const [before, after] = [await fieldsIn(a, identity), await fieldsIn(b, identityNow)];
       if (before === null && after === null)
         throw new AppError({ code: "not_found", userMessage: "Neither snapshot contains this record." });
       const found = diffFields(before ?? {}, after ?? {}, { kind, identity });

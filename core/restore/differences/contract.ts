@@ -1,5 +1,6 @@
 import { z } from "zod";
-import { comparisonRef } from "#core/inspect/comparisons/contract.ts";
+import { recordKinds } from "#core/engine/archive/contract.ts";
+import { comparisonRef, differenceRow, differencesInput } from "#core/inspect/comparisons/contract.ts";
 import { planInput, restorableKinds } from "#core/restore/partial/contract.ts";
 
 /**
@@ -38,22 +39,24 @@ const returnedRecords = z.object({
 });
 export type ReturnedRecords = z.infer<typeof returnedRecords>;
 
+const leftOutReason = z.enum([
+  "locks",
+  "vault",
+  "catalog",
+  "issuedTokens",
+  "replicated",
+  "added",
+  "unsupported",
+  "newer",
+  "returned",
+]);
+
 export const differenceList = z.object({
   groups: z.array(differenceGroup),
   /** The differences that no group has. */
   leftOut: z.array(
     z.object({
-      reason: z.enum([
-        "locks",
-        "vault",
-        "catalog",
-        "issuedTokens",
-        "replicated",
-        "added",
-        "unsupported",
-        "newer",
-        "returned",
-      ]),
+      reason: leftOutReason,
       count: z.number(),
       /** Only in the view of lost writes: how many of them may be lost writes, and the first names. */
       lost: z.object({ count: z.number(), names: z.array(z.string()) }).optional(),
@@ -78,6 +81,67 @@ export const differenceFocus = z.object({
 });
 export type DifferenceFocus = z.infer<typeof differenceFocus>;
 export const differenceListInput = comparisonRef.extend(differenceFocus.shape);
+
+export const outlineInput = differenceListInput.extend({
+  ...differencesInput.pick({ changes: true, pattern: true, churn: true }).shape,
+  kind: z.enum(recordKinds).optional(),
+  /** `restore`: the folders are the groups of the list of what can be restored. The focus only applies to that. */
+  by: z.enum(["change", "restore"]).default("change"),
+});
+export type OutlineInput = z.input<typeof outlineInput>;
+export type OutlineRequest = z.output<typeof outlineInput>;
+
+/** If only side A is live, a row still describes the change from the snapshot to the live data. */
+const outlineRow = differenceRow
+  .pick({ kind: true, label: true, change: true, closed: true, before: true, after: true, byConsul: true })
+  .extend({
+    /** A key's `keyId`, or another record's identity. */
+    id: z.string(),
+    /** Only for a record that came back with a new ID: its identity on side B. */
+    identityNow: z.string().optional(),
+    /** Only if a plan can select this row by itself. */
+    itemId: z.number().optional(),
+  });
+export type OutlineRow = z.infer<typeof outlineRow>;
+
+/** The differences in one folder or of one record type, as far as they match the filter. */
+const outlineFolder = z.object({
+  id: z.string(),
+  section: z.enum(["removed", "changed", "added", "offered", "leftOut", "churn"]),
+  /** Only in `offered`. */
+  groupId: z.number().optional(),
+  /** Only in `leftOut`. */
+  reason: leftOutReason.optional(),
+  kind: z.enum(recordKinds),
+  title: z.string(),
+  /** How many differences it has without the filter, and how many match. */
+  size: z.number(),
+  count: z.number(),
+  changes: z.object({ removed: z.number(), changed: z.number(), added: z.number(), touched: z.number() }),
+  /** The `itemId` of each matching row that has one. */
+  itemIds: z.array(z.number()),
+  /** The first rows. */
+  rows: z.array(outlineRow),
+});
+export type OutlineFolder = z.infer<typeof outlineFolder>;
+
+export const outline = z.object({
+  folders: z.array(outlineFolder),
+  /** The numbers below ignore the filter. This one is without churn. */
+  total: z.number(),
+  churn: z.number(),
+  /** The record types that differ, with their churn if that was requested. */
+  kinds: z.array(z.object({ kind: z.enum(recordKinds), title: z.string(), count: z.number() })),
+});
+export type Outline = z.infer<typeof outline>;
+
+export const folderRowsInput = outlineInput.extend({
+  folder: z.string().max(100),
+  /** How many matching rows to skip. */
+  from: z.coerce.number().int().min(0).default(0),
+});
+export const folderRows = z.object({ rows: z.array(outlineRow) });
+export type FolderRows = z.infer<typeof folderRows>;
 
 const ids = z.array(z.number().int().min(0)).max(10_000);
 export const planDifferencesInput = planInput.omit({ snapshotId: true, selections: true }).extend({

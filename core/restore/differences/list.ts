@@ -1,5 +1,5 @@
 import { toShortName } from "#core/engine/archive/contents-index/index.ts";
-import { kindWords } from "#core/engine/archive/names.ts";
+import { kindTitle } from "#core/engine/archive/names.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { toKindAndIdentity } from "#core/restore/partial/index.ts";
@@ -12,43 +12,37 @@ import type { DifferenceSurvey } from "./survey.ts";
 type GroupHead = Pick<DifferenceGroup, "id" | "action" | "kind" | "title" | "isPreselected" | "fate">;
 export type SortedDifference = LeftOutDifference | { id: number; line: DifferenceLine; group: GroupHead };
 
-const labelCharsMax = 200;
+export const labelCharsMax = 200;
 const itemsPerGroupMax = 100;
 const itemsMax = 3_000;
 const firstKeysMax = 5;
 
-/** Gives each difference its group. The list and the plan both use it, so a plan has exactly what the list has shown. */
-export async function* sortDifferences(
-  lines: AsyncIterable<DifferenceLine>,
-  survey: DifferenceSurvey,
-  focus: Focus,
-): AsyncGenerator<SortedDifference> {
+/**
+ * Gives each difference its group. The list, its rows and the plan all use it, so a plan has exactly what the list has
+ * shown. Call the result once for each difference, in order. It returns null if a plan would write nothing.
+ */
+export function createSorter(survey: DifferenceSurvey, focus: Focus) {
   const groups = new Map<string, GroupHead>();
   let id = 0;
-  for await (const compared of lines) {
+  return (compared: DifferenceLine): SortedDifference | null => {
     const facts = survey.records.get(toKindAndIdentity(compared.kind, compared.id));
-    if (facts?.isListed === false) continue;
+    if (facts?.isListed === false) return null;
     const line = facts?.identityNow ? pairedWith(facts.identityNow, compared, survey) : compared;
     const fate = focus.fateOf(line, facts?.identityNow);
-    if (fate === "newer") {
-      yield { reason: fate };
-      continue;
-    }
+    if (fate === "newer") return { reason: fate };
     const isReturned = focus.showsAccident && line.change === "added";
     const reason = isReturned
       ? "returned"
       : whyLeftOut(line, { vaults: survey.vaults, owner: facts?.owner ?? null });
     const kind = restorableKindOf(line);
     if (reason !== null || kind === undefined) {
-      yield {
+      return {
         reason: reason ?? "unsupported",
         ...((fate === "lost" || fate === "unsure") && { lostLine: line }),
       };
-      continue;
     }
     const action = line.change === "added" ? "delete" : "restore";
-    const title =
-      kind === "kv" ? survey.folders.titleOf(keyTextOf(line)) : kindWords(kind, line.typeName).title;
+    const title = findGroupTitle(line, survey);
     const isMeant = isPreselected(line, facts, focus);
     const name = `${action} ${isMeant} ${fate} ${title}`;
     const group = groups.get(name) ?? {
@@ -61,7 +55,23 @@ export async function* sortDifferences(
     };
     groups.set(name, group);
     id += 1;
-    yield { id, line, group };
+    return { id, line, group };
+  };
+}
+
+/** The folder of a key, or the type of another record. */
+export const findGroupTitle = (line: DifferenceLine, { folders }: DifferenceSurvey): string =>
+  line.kind === "kv" ? folders.titleOf(keyTextOf(line)) : kindTitle(line);
+
+export async function* sortDifferences(
+  lines: AsyncIterable<DifferenceLine>,
+  survey: DifferenceSurvey,
+  focus: Focus,
+): AsyncGenerator<SortedDifference> {
+  const sort = createSorter(survey, focus);
+  for await (const line of lines) {
+    const difference = sort(line);
+    if (difference !== null) yield difference;
   }
 }
 

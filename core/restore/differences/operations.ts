@@ -7,7 +7,15 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
 import { partialRestoreRef } from "#core/restore/partial/contract.ts";
 import { labelOf, type PartialRestoreService } from "#core/restore/partial/index.ts";
-import { differenceList, differenceListInput, planDifferencesInput } from "./contract.ts";
+import {
+  differenceList,
+  differenceListInput,
+  folderRows,
+  folderRowsInput,
+  outline,
+  outlineInput,
+  planDifferencesInput,
+} from "./contract.ts";
 import type { DifferenceService } from "./service.ts";
 
 export function createDifferenceOperations(deps: {
@@ -29,18 +37,38 @@ export function createDifferenceOperations(deps: {
     return snapshotId;
   }
 
+  const reading = {
+    uses: "contents",
+    permission: "snapshot.read",
+    audit: "none",
+    auditAction: "snapshot.compare",
+    seenWith: "snapshot.read",
+  } as const;
+
   return {
     "comparisons.restorable": operation({
       api: ["GET /comparisons/{id}/restorable", "List what differs, by folder and record type"],
-      uses: "contents",
       input: differenceListInput,
       output: differenceList,
-      permission: "snapshot.read",
-      audit: "none",
-      auditAction: "snapshot.compare",
-      seenWith: "snapshot.read",
+      ...reading,
       target: (_, input) => comparisonTarget(comparisons.get(input.id)),
       run: (_, input) => differences.list(input),
+    }),
+    "comparisons.outline": operation({
+      api: ["GET /comparisons/{id}/outline", "Count the differences by folder, with the first rows of each"],
+      input: outlineInput,
+      output: outline,
+      ...reading,
+      target: (_, input) => comparisonTarget(comparisons.get(input.id)),
+      run: (_, input) => differences.outline(input),
+    }),
+    "comparisons.folderRows": operation({
+      api: ["GET /comparisons/{id}/outline/rows", "List up to 500 differences in a folder of the outline"],
+      input: folderRowsInput,
+      output: folderRows,
+      ...reading,
+      target: (_, input) => comparisonTarget(comparisons.get(input.id)),
+      run: (_, input) => differences.folderRows(input),
     }),
     "recoveries.planDifferences": operation({
       api: [

@@ -1,71 +1,185 @@
 "use client";
 
-import { IconDownload, IconRestore } from "@tabler/icons-react";
+import { Button } from "@mantine/core";
+import {
+  IconArrowBackUp,
+  IconDownload,
+  IconKey,
+  IconRefresh,
+  IconRestore,
+  IconServer2,
+} from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
+import { lazy } from "react";
 import { unwrapped } from "#app/_client/action-result.ts";
 import { startDownload } from "#app/_client/start-download.ts";
 import { useCanAll } from "#app/_client/use-can-all.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
-import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
+import { ActionMenu, type MenuAction } from "#app/_ui/popups/action-menu.tsx";
 import { sayFailed } from "#app/_ui/status/say-failed.ts";
+import { useTimes } from "#app/_ui/text/time.tsx";
 import { newRestoreHref } from "#core/restore/full/names.ts";
-import { apartWords } from "../_lib/side-words.ts";
+import { countChosen } from "../_lib/difference-choice.ts";
+import { describeSelection, describeTitle } from "../_lib/difference-words.ts";
+import { type ChangeParams, type CompareParams, live } from "../_lib/params.ts";
+import type { Side } from "../_lib/side-words.ts";
 import { exportComparison } from "../actions.ts";
+import css from "./compare.module.css";
 import type { ComparisonState } from "./use-comparison.ts";
+import type { Differences } from "./use-differences.ts";
+import type { Restore } from "./use-restore.ts";
 
-export function CompareHead({ state }: { state: ComparisonState }) {
-  const apart = apartWords(state.a.side, state.b.side);
-  const both = state.a.side !== null && state.b.side !== null;
+const TokenDialog = lazy(() =>
+  import("./token-dialog.tsx").then((module) => ({ default: module.TokenDialog })),
+);
+
+type Props = {
+  params: CompareParams;
+  state: ComparisonState;
+  differences: Differences | null;
+  restore: Restore | null;
+  onChange: ChangeParams;
+  onAgain: () => void;
+};
+
+/** @param name the title until the differences are counted. */
+export function CompareHead({ name, ...props }: Props & { name: string }) {
+  const times = useTimes();
+  const { differences, state } = props;
+  const lostWrites = differences?.focus.view === "lost" ? differences.list : undefined;
+  const title = differences?.outline
+    ? describeTitle(differences.comparison, differences.outline, lostWrites, times)
+    : name;
+  const { side } = state.a;
   return (
     <PageHead
-      title="Compare"
-      {...(apart === undefined ? {} : { sub: <span className="tn">{apart}</span> })}
-      {...(both ? { actions: <Actions state={state} /> } : {})}
+      title={<span className={css.title}>{title}</span>}
+      {...(side !== null && state.b.side !== null && { actions: <Actions {...props} snapshot={side} /> })}
     />
   );
 }
 
-function Actions({ state }: { state: ComparisonState }) {
+function Actions({
+  params,
+  state,
+  differences,
+  restore,
+  snapshot,
+  onChange,
+  onAgain,
+}: Props & { snapshot: Side }) {
   const download = useExport();
-  const { comparison, a, b, liveDc } = state;
-  const target = b.side?.snapshotId === null ? liveDc : null;
-  const ready = comparison?.state === "ready";
-  const restorable = a.side?.state === "verified" || a.side?.state === "stale";
-  const permission = useCanAll(
-    "restore.run",
-    [a.side, target].filter((scope) => scope !== null),
-  );
-  const whyNotRestorable = restorable ? null : "Snapshot A can't be restored";
+  const tokenDialog = useDialog<null>();
+  const isLive = params.b === live;
+  const target = restore?.target ?? (isLive ? state.liveDc : null);
+  const scopes = target === null ? [snapshot] : [snapshot, target];
+  const mayRestore = useCanAll("restore.run", scopes);
+  const mayTake = useCanAll("snapshot.take", state.liveDc === null ? undefined : [state.liveDc]);
+  const unusable =
+    snapshot.state === "verified" || snapshot.state === "stale" ? null : "The snapshot can't be restored";
+  const whyNoRestore = mayRestore.allowed ? unusable : mayRestore.reason;
+  const whyNoExport = differences === null ? "Nothing to export yet" : null;
+  const exportDiff = () => differences !== null && download.mutate(differences.comparison.id);
+  const hasExportButton = !isLive && restore === null;
+  const snapshotId = snapshot.snapshotId ?? "";
+  const actions: (MenuAction | false)[] = [
+    isLive && {
+      label: "Compare again",
+      icon: IconRefresh,
+      onSelect: onAgain,
+      disabledReason: mayTake.allowed ? null : mayTake.reason,
+    },
+    !hasExportButton && {
+      label: "Export diff",
+      icon: IconDownload,
+      onSelect: exportDiff,
+      disabledReason: whyNoExport,
+    },
+    restore !== null && {
+      label: "Use a different ACL token…",
+      icon: IconKey,
+      onSelect: () => tokenDialog.open(null),
+      disabledReason: whyNoRestore,
+    },
+    restore !== null &&
+      isLive &&
+      params.view === null && {
+        label: "Restore into another datacenter…",
+        icon: IconServer2,
+        onSelect: () => restore.setTarget(restore.target),
+        disabledReason: whyNoRestore,
+      },
+    {
+      label: "Restore everything…",
+      icon: IconRestore,
+      href: newRestoreHref(target === null ? snapshotId : { ...target, snapshotId }),
+      disabledReason: differences?.list?.accident
+        ? "A full restore would delete the records that are back"
+        : whyNoRestore,
+    },
+  ];
   return (
     <>
-      <GuardedButton
-        permission="snapshot.read"
-        reason={ready ? null : "Nothing to export yet"}
-        leftSection={<IconDownload aria-hidden />}
-        loading={download.isPending}
-        onClick={() => ready && download.mutate(comparison.id)}
-      >
-        Export diff
-      </GuardedButton>
-      {a.side !== null && a.side.snapshotId !== null && (
-        <ActionMenu
-          label="More actions"
-          size="sm"
-          variant="default"
-          actions={[
-            {
-              label: "Restore A…",
-              icon: IconRestore,
-              href: newRestoreHref(
-                target === null ? a.side.snapshotId : { ...target, snapshotId: a.side.snapshotId },
-              ),
-              disabledReason: permission.allowed ? whyNotRestorable : permission.reason,
-            },
-          ]}
-        />
+      {hasExportButton && (
+        <GuardedButton
+          permission="snapshot.read"
+          reason={whyNoExport}
+          leftSection={<IconDownload aria-hidden />}
+          loading={download.isPending}
+          onClick={exportDiff}
+        >
+          Export diff
+        </GuardedButton>
       )}
+      {!isLive && restore !== null && (
+        <Button onClick={() => onChange({ restore: null, view: null }, "push")}>Cancel</Button>
+      )}
+      {restore !== null && <RestoreButton restore={restore} unusable={unusable} />}
+      {restore === null && differences !== null && (
+        <GuardedButton
+          permission="restore.run"
+          scopes={scopes}
+          reason={unusable}
+          variant="primary"
+          leftSection={<IconArrowBackUp aria-hidden />}
+          // A plan can't be made of a preflight's comparison, which has its sides the other way round.
+          onClick={() => (isLive ? onAgain() : onChange({ restore: true }, "push"))}
+        >
+          Restore differences…
+        </GuardedButton>
+      )}
+      <ActionMenu
+        label="More actions"
+        size="sm"
+        variant="default"
+        actions={actions.filter((action) => action !== false)}
+      />
+      <DialogSlot dialog={tokenDialog}>
+        {(dialog) => <TokenDialog {...dialog} onUse={(token) => restore?.setToken(token)} />}
+      </DialogSlot>
     </>
+  );
+}
+
+/** Creates the plan and opens it. It writes nothing. */
+function RestoreButton({ restore, unusable }: { restore: Restore; unusable: string | null }) {
+  const { choice, groups, target, isAllowed } = restore;
+  const whyNothing = countChosen(choice, groups) === 0 ? "Select what to restore" : null;
+  return (
+    <GuardedButton
+      permission="restore.run"
+      scopes={restore.scopes}
+      reason={unusable ?? (target === null ? "Choose a datacenter" : whyNothing)}
+      variant="primary"
+      leftSection={<IconArrowBackUp aria-hidden />}
+      loading={restore.isPending}
+      onClick={restore.planSelected}
+    >
+      {isAllowed ? describeSelection(choice, groups) : "Restore…"}
+    </GuardedButton>
   );
 }
 

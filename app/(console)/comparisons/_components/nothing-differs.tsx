@@ -8,16 +8,16 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import { countOf } from "#core/kernel/words.ts";
-import { churnText, hiddenChurn } from "../_lib/kinds.ts";
+import { churnText } from "../_lib/kinds.ts";
 import { earlierQueries } from "../_lib/listed.ts";
 import type { ChangeParams } from "../_lib/params.ts";
 
+type Props = { comparison: Comparison /** The amount of churn. */; hidden: number; onChange: ChangeParams };
+
 /** Both sides are equal except for automatic changes. Shows since when, and suggests other comparisons. */
-export function NothingDiffers({ comparison, onChange }: { comparison: Comparison; onChange: ChangeParams }) {
-  const kinds = comparison.summary?.kinds ?? [];
-  const hidden = hiddenChurn(kinds);
+export function NothingDiffers({ comparison, hidden, onChange }: Props) {
   const same = comparison.summary?.total.identical ?? 0;
-  const { takenAt } = comparison.a;
+  const { takenAt } = comparison.a.snapshotId === null ? comparison.b : comparison.a;
   return (
     <Panel>
       <Empty
@@ -25,7 +25,10 @@ export function NothingDiffers({ comparison, onChange }: { comparison: Compariso
         picture={false}
         actions={
           <>
-            <Earlier comparison={comparison} onPick={(a) => onChange({ a, id: null, key: null }, "push")} />
+            <Earlier
+              comparison={comparison}
+              onPick={(a) => onChange({ a, id: null, key: null, changedIn: null, within: null }, "push")}
+            />
             {hidden > 0 && <Button onClick={() => onChange({ churn: true }, "push")}>Show churn</Button>}
           </>
         }
@@ -35,7 +38,7 @@ export function NothingDiffers({ comparison, onChange }: { comparison: Compariso
             Nothing has changed since <Time at={takenAt} as="short" />.{" "}
           </>
         )}
-        {formatNumber(same)} {same === 1 ? "record is" : "records are"} identical in A and B.{" "}
+        {formatNumber(same)} {same === 1 ? "record is" : "records are"} identical.{" "}
         {hidden > 0 &&
           `${countOf(hidden, "change")} ${hidden === 1 ? "is" : "are"} hidden as churn. ${churnText}`}
       </Empty>

@@ -103,5 +103,5 @@ const columnsOf = (times: Times): Column<SnapshotRow>[] => [
     ),
   },
   { head: "Raft index", numeric: true, phone: "hidden", cell: ({ raftIndex }) => formatNumber(raftIndex) },
-  { head: "Details", className: "t3 fs12", phone: "hidden", cell: (row) => sideFacts(toSide(row), null) },
+  { head: "Details", className: "t3 fs12", phone: "hidden", cell: (row) => sideFacts(toSide(row)) },
 ];

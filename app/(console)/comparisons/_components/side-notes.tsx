@@ -1,35 +1,44 @@
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
-import { rewrittenWords } from "../_lib/kinds.ts";
-import type { Side } from "../_lib/side-words.ts";
+import { useTimes } from "#app/_ui/text/time.tsx";
+import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { describeSnapshot, type Side } from "../_lib/side-words.ts";
 import type { ComparisonState } from "./use-comparison.ts";
 
 /** An unlabelled upload can be from any cluster. */
 const differ = (a: string | null, b: string | null): boolean => a !== null && b !== null && a !== b;
 
-/** Important notes about the sides, shown before the results. */
-export function SideNotes({ state }: { state: ComparisonState }) {
+/**
+ * Important notes about the sides, shown before the results.
+ * @param target the datacenter that the user has chosen for a restore.
+ */
+export function SideNotes({ state, target }: { state: ComparisonState; target: Datacenter | null }) {
   const { side: a } = state.a;
   const { side: b } = state.b;
   if (a === null || b === null) return null;
   const areApart = differ(a.datacenter, b.datacenter) || differ(a.clusterId, b.clusterId);
-  const rewritten = rewrittenWords(state.comparison?.summary?.kinds ?? []);
   return (
     <>
-      <Unsound name="A" side={a} />
-      <Unsound name="B" side={b} />
+      <Unsound side={a} />
+      <Unsound side={b} />
       {areApart && (
         <Note tone="warn" title="Different datacenters.">
-          Expect many differences between {a.datacenter === null ? "A" : datacenterOf(a)} and{" "}
-          {b.datacenter === null ? "B" : datacenterOf(b)}.
+          Expect many differences between {a.datacenter === null ? "the uploaded file" : datacenterOf(a)} and{" "}
+          {b.datacenter === null ? "the uploaded file" : datacenterOf(b)}.
         </Note>
       )}
-      {!areApart && rewritten !== "" && <Note>{rewritten}</Note>}
+      {target !== null && keyOf(target) !== keyOf(b) && (
+        <Note tone="warn" title={`This list doesn't show the values in ${datacenterLabel(target)}.`}>
+          The plan shows what the restore changes there.
+        </Note>
+      )}
     </>
   );
 }
 
-function Unsound({ name, side }: { name: string; side: Side }) {
+function Unsound({ side }: { side: Side }) {
+  const name = describeSnapshot(side, useTimes());
   if (side.state === "corrupt") {
     return (
       <Note tone="bad" title={`${name} is corrupt.`}>
@@ -39,8 +48,8 @@ function Unsound({ name, side }: { name: string; side: Side }) {
   }
   if (side.state === "archiveMissing") {
     return (
-      <Note tone="bad" title={`The archive of ${name} is missing.`}>
-        These differences were recorded before it went missing.
+      <Note tone="bad" title={`${name} has lost its archive.`}>
+        These differences were recorded before the archive went missing.
       </Note>
     );
   }

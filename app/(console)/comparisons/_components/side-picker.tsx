@@ -55,7 +55,7 @@ export function SidePicker({ name, chosen, other, liveDc, onPick }: Props) {
   // The field is rendered after its popup, which therefore can't focus it.
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => field.current?.focus(), []);
-  const label = `Search snapshots for ${name}`;
+  const label = "Search snapshots";
   return (
     <>
       <input
@@ -69,7 +69,7 @@ export function SidePicker({ name, chosen, other, liveDc, onPick }: Props) {
         spellCheck={false}
         onChange={(event) => setText(event.currentTarget.value)}
       />
-      <div className={popup.list} role="menu" aria-label={`Snapshots for ${name}`}>
+      <div className={popup.list} role="menu" aria-label="Snapshots">
         {name === "B" && other?.snapshotId != null && q === "" && (
           <LiveChoice dc={liveDc} checked={chosen === liveChoice} onPick={() => onPick(liveChoice)} />
         )}
@@ -127,7 +127,7 @@ function Choice({ row, checked, taken, onPick }: ChoiceProps) {
             {why ?? (row.raftIndex === null ? "" : `index ${formatNumber(row.raftIndex)}`)}
           </span>
         </span>
-        <span className="fs12 t3 trunc">{sideFacts(side, null)}</span>
+        <span className="fs12 t3 trunc">{sideFacts(side)}</span>
       </span>
       {checked && <IconCheck size={14} aria-hidden />}
     </button>

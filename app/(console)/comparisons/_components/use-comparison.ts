@@ -21,6 +21,7 @@ export type SideState = {
 };
 
 export type ComparisonState = {
+  /** The sides as the URL names them. */
   a: SideState;
   b: SideState;
   /** The datacenter that B is, or would be as the live side. null: the user has to choose it. */
@@ -68,8 +69,8 @@ export function useComparison(params: CompareParams, setId: (id: string) => void
 
   // A preflight compares the other way round: from the live cluster to the snapshot in the URL.
   if (comparison?.a.snapshotId === null) {
-    const b = { side: sideOf(detailA, comparison.b), error: panelError(detailA) };
-    return { a: { side: comparison.a, error: null }, b, liveDc, comparison, error: null, retry };
+    const a = { side: sideOf(detailA, comparison.b), error: panelError(detailA) };
+    return { a, b: { side: comparison.a, error: null }, liveDc, comparison, error: null, retry };
   }
   const namedDc = [...datacenters, detailA.data].find((dc) => dc && liveDc && keyOf(dc) === keyOf(liveDc));
   return {

@@ -4,12 +4,14 @@ import type { DifferenceGroup } from "#core/restore/differences/contract.ts";
 import { selectFrom } from "#core/restore/differences/select.ts";
 import {
   countChosen,
+  countShownChosen,
   type DifferenceChoice,
   firstChoice,
-  toggleGroups,
+  toggleFolders,
   toggleItem,
   toSelection,
 } from "./difference-choice.ts";
+import { describeSelection } from "./difference-words.ts";
 
 /** Each group has three differences. Its list may name fewer. */
 const idsOf = ({ id }: Pick<DifferenceGroup, "id">): number[] => [1, 2, 3].map((n) => 10 * id + n);
@@ -33,6 +35,20 @@ const groups = [
   group(2, 1),
   group(3, 3, { action: "delete", removed: 0, changed: 0, added: 3 }),
 ];
+
+/** A group as the page shows it, if the filter matches these of its differences. */
+const toShown = ({ id, items }: DifferenceGroup, matching = idsOf({ id })) => ({
+  groupId: id,
+  size: 3,
+  count: matching.length,
+  itemIds: items.map((item) => item.id).filter((itemId) => matching.includes(itemId)),
+});
+const toggleGroups = (choice: DifferenceChoice, toggled: readonly DifferenceGroup[]) =>
+  toggleFolders(
+    choice,
+    toggled.map((toggledGroup) => toShown(toggledGroup)),
+    groups,
+  );
 
 /** What the server plans for a choice. */
 function planned(choice: DifferenceChoice): number[] {
@@ -73,4 +89,26 @@ it("plans and counts exactly what is ticked, after any clicks", () => {
       expect(countChosen(choice, groups)).toBe(ticked.length);
     }),
   );
+});
+
+it.each([
+  ["selects only the matching rows", 1, [12], [1, 2, 3, 12]],
+  ["clears only the matching rows", 0, [1], [2, 3]],
+  ["takes the whole group if a matching row has no checkbox", 2, [23], [1, 2, 3, 21, 22, 23]],
+])("the checkbox of a filtered folder %s", (_, groupId, matching, expected) => {
+  const shown = groups.filter(({ id }) => id === groupId).map((filtered) => toShown(filtered, matching));
+  const choice = toggleFolders(firstChoice(groups), shown, groups);
+  expect(planned(choice)).toEqual(expected);
+  expect(countShownChosen(choice, shown)).toBe(matching.filter((id) => expected.includes(id)).length);
+});
+
+it.each([
+  [[], "Restore…"],
+  [[0], "Restore 3 keys…"],
+  [[0, 4], "Restore 3 keys and 3 records…"],
+  [[0, 3], "Restore 3 keys, delete 3…"],
+  [[3], "Delete 3 keys…"],
+])("the main button names the selection %j", (groupIds, label) => {
+  const choice = { groups: new Set(groupIds), exceptions: new Set<number>() };
+  expect(describeSelection(choice, [...groups, group(4, 3, { kind: "config-entry" })])).toBe(label);
 });

@@ -1,32 +1,26 @@
-import { snapshotListQuery } from "#app/_client/snapshot-queries.ts";
-import type { Comparison, KindDifference } from "#core/inspect/comparisons/contract.ts";
+import { snapshotDetailQuery, snapshotListQuery } from "#app/_client/snapshot-queries.ts";
+import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
-import { differencesQuery } from "../queries.ts";
-import { differing, isListed, isOftenChurn } from "./kinds.ts";
-import { type CompareParams, listedChanges } from "./params.ts";
+import type { OutlineInput } from "#core/restore/differences/contract.ts";
+import { outlineQuery, restorableQuery } from "../queries.ts";
+import { differing } from "./kinds.ts";
+import { type CompareParams, listedChanges, toFocus } from "./params.ts";
 
-/** The kind in the URL, otherwise keys, otherwise the first kind with differences. */
-export function chosenKind(comparison: Comparison, params: CompareParams): KindDifference | null {
-  const kinds = comparison.summary?.kinds ?? [];
-  const named = kinds.find((kind) => kind.kind === params.kind);
-  return named ?? kinds.find((kind) => isListed(kind, params.churn)) ?? null;
-}
+/** Whether the page lists what a restore of side A can write. The comparison of a preflight has no snapshot there. */
+export const isForRestore = ({ a, b }: Comparison, { restore, view }: CompareParams): boolean =>
+  a.snapshotId !== null && (b.snapshotId === null || restore || view !== null);
 
-/** Whether all differences of the kind are churn, which is hidden. */
-export const isHidden = (kind: KindDifference, { churn }: CompareParams): boolean =>
-  !churn && (isOftenChurn(kind.kind) || differing(kind) === 0);
-
-export function listQuery(comparison: Comparison, kind: KindDifference, params: CompareParams) {
+export function toOutlineInput(comparison: Comparison, params: CompareParams): OutlineInput {
+  const kind = comparison.summary?.kinds.find((counts) => counts.kind === params.kind)?.kind;
   const changes = params.changes ?? listedChanges;
+  const pattern = params.pattern.trim();
   return {
-    ...differencesQuery({
-      id: comparison.id,
-      kind: kind.kind,
-      ...(changes.length === listedChanges.length ? {} : { changes: changes.join(",") }),
-      ...(params.pattern.trim() === "" ? {} : { pattern: params.pattern.trim() }),
-      ...(params.churn ? { churn: true } : {}),
-    }),
-    enabled: !isHidden(kind, params) && changes.length > 0,
+    id: comparison.id,
+    ...(isForRestore(comparison, params) && { by: "restore", ...toFocus(params) }),
+    ...(kind !== undefined && { kind }),
+    ...(changes.length < listedChanges.length && { changes: changes.join(",") }),
+    ...(pattern !== "" && { pattern }),
+    ...(params.churn && { churn: true }),
   };
 }
 
@@ -54,8 +48,14 @@ export function earlierQueries({ a: { clusterId, datacenter, takenAt } }: Compar
 /** What the page of a comparison shows after its end. */
 export function pageQueries(comparison: Comparison, params: CompareParams) {
   if (comparison.state !== "ready") return [];
-  const kind = chosenKind(comparison, params);
-  if (kind === null) return earlierQueries(comparison).map(({ query }) => query);
-  const { enabled, ...list } = listQuery(comparison, kind, params);
-  return enabled ? [list] : [];
+  const focus = toFocus(params);
+  const isSame = comparison.summary?.kinds.every(
+    (counts) => counts.kind === "session" || differing(counts) === 0,
+  );
+  return [
+    outlineQuery(toOutlineInput(comparison, params)),
+    ...(isForRestore(comparison, params) ? [restorableQuery(comparison.id, focus)] : []),
+    ...(focus.changedIn === undefined ? [] : [snapshotDetailQuery(focus.changedIn)]),
+    ...(isSame ? earlierQueries(comparison).map(({ query }) => query) : []),
+  ];
 }

@@ -1,4 +1,5 @@
 import { fieldParam, offParam, oneOf, someOf, textParam } from "#app/_client/url-params.ts";
+import type { DifferenceFocus } from "#core/restore/differences/contract.ts";
 
 /** null removes a parameter from the URL. */
 export type ChangeParams = (
@@ -9,7 +10,7 @@ export type ChangeParams = (
 /** The live cluster as a side. */
 export const live = "live";
 
-export const listedChanges = ["added", "changed", "removed"] as const;
+export const listedChanges = ["removed", "changed", "added"] as const;
 export type ListedChange = (typeof listedChanges)[number];
 
 /** The comparison and the visible part of it in the URL, so that every difference has a link. */
@@ -21,15 +22,21 @@ export const compareParams = {
   datacenter: textParam,
   /** The ID of the comparison, only for a live side, because repeating it would show another state. */
   id: textParam,
+  /** Only lists this record type. */
   kind: textParam,
   pattern: fieldParam,
   changes: someOf(listedChanges),
   churn: offParam,
   /** The selected difference: a key's ID, or another record's identity. */
   key: textParam,
-  /** Whether the list of what can be restored is open at first. */
+  /** The record type of the selected difference, if it is neither a key nor `kind`. */
+  keyKind: textParam,
+  /** Whether two snapshots are listed for a restore. A comparison with the live data always is. */
   restore: offParam,
-  /** Opens that list with the writes that the datacenter has lost by going back in time. */
+  /** The change or search that the user came from, as in `DifferenceFocus`. */
+  within: textParam,
+  changedIn: textParam,
+  /** Lists the writes that the datacenter has lost by going back in time. */
   view: oneOf(["lost"]),
 };
 
@@ -44,7 +51,10 @@ export type CompareParams = {
   changes: ListedChange[] | null;
   churn: boolean;
   key: string | null;
+  keyKind: string | null;
   restore: boolean;
+  within: string | null;
+  changedIn: string | null;
   view: "lost" | null;
 };
 
@@ -59,7 +69,15 @@ export function pairOf(a: string | null, b: string | null): Omit<CompareParams, 
     changes: null,
     churn: false,
     key: null,
+    keyKind: null,
     restore: false,
+    within: null,
+    changedIn: null,
     view: null,
   };
+}
+
+export function toFocus({ within, changedIn, view }: CompareParams): DifferenceFocus {
+  if (view !== null) return { view };
+  return { ...(within !== null && { within }), ...(changedIn ? { changedIn } : {}) };
 }

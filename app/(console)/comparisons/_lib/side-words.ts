@@ -1,10 +1,11 @@
 import { type StateName, snapshotState } from "#app/_ui/status/states.ts";
-import { formatAge, formatBytes, formatChange } from "#app/_ui/text/format.ts";
+import { formatBytes } from "#app/_ui/text/format.ts";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotDetail, SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import type { ComparisonSide } from "#core/inspect/comparisons/contract.ts";
+import type { Comparison, ComparisonSide } from "#core/inspect/comparisons/contract.ts";
 import { parseRestoreNote } from "#core/kernel/restore-note.ts";
+import { keyOf } from "#core/kernel/scope.ts";
 
 export type Side = Omit<ComparisonSide, "state"> & { state: StateName };
 
@@ -40,12 +41,8 @@ const sourceVerbs = new Map([
   ["safety", "Safety snapshot taken"],
 ]);
 
-/** `Taken by ops-primary · “before checkout cutover” · 212.4 MB · 2.5 MB larger than A` */
-export function sideFacts(side: Side, against: Side | null): string {
-  if (side.snapshotId === null) {
-    const size = side.archiveBytes === null ? [] : [formatBytes(side.archiveBytes)];
-    return ["Live cluster (temporary snapshot for this comparison)", ...size].join(", ");
-  }
+/** `Taken by ops-primary · “before checkout cutover” · 212.4 MB` */
+export function sideFacts(side: Side): string {
   const facts = [
     side.byName === "schedule" && side.source === "schedule"
       ? "Scheduled"
@@ -55,32 +52,53 @@ export function sideFacts(side: Side, against: Side | null): string {
   if (restore !== null) facts.push(`${restore.when} a restore`);
   else if (side.note !== "") facts.push(`“${side.note}”`);
   if (side.archiveBytes !== null) facts.push(formatBytes(side.archiveBytes));
-  if (against !== null && against.archiveBytes !== null && side.archiveBytes !== null) {
-    const change = side.archiveBytes - against.archiveBytes;
-    facts.push(
-      change === 0
-        ? "same size as A"
-        : `${formatBytes(Math.abs(change))} ${change > 0 ? "larger" : "smaller"} than A`,
-    );
-  }
   return facts.join(" · ");
 }
 
-/** `2 h 29 min apart, raft index +4,307`, or the known part of it. */
-export function apartWords(a: Side | null, b: Side | null): string | undefined {
-  if (a === null || b === null) return undefined;
-  const words: string[] = [];
-  if (a.takenAt !== null && b.takenAt !== null) {
-    const ms = Date.parse(b.takenAt) - Date.parse(a.takenAt);
-    const apart =
-      Math.abs(ms) < 1_000
-        ? "Taken within the same second"
-        : `${formatAge(Math.abs(ms), { units: 2 })} apart`;
-    words.push(ms <= -1_000 ? `${apart}, B is older` : apart);
-  }
-  if (a.raftIndex !== null && b.raftIndex !== null) {
-    const change = b.raftIndex - a.raftIndex;
-    words.push(change === 0 ? "same raft index" : `raft index ${formatChange(change)}`);
-  }
-  return words.length === 0 ? undefined : words.join(", ");
+const withoutZone = (time: string): string => time.replace(/ \S+$/, "");
+
+/** `00:52`, with the date unless it is today. The sides below the title name the zone. */
+export const formatMinute = (at: string | null, times: Times): string => withoutZone(times.short(at));
+
+/** `00:30` and `00:41`, with seconds if they are in the same minute. */
+export function formatSideTimes({ a, b }: Pick<Comparison, "a" | "b">, times: Times): [string, string] {
+  const format = times.short(a.takenAt) === times.short(b.takenAt) ? times.exact : times.short;
+  return [withoutZone(format(a.takenAt)), withoutZone(format(b.takenAt))];
+}
+
+/** `The 00:52:42 UTC snapshot` */
+export const describeSnapshot = ({ takenAt }: Pick<Side, "takenAt">, times: Times): string =>
+  `The ${times.exact(takenAt)} snapshot`;
+
+/** The two columns of a value. A restore replaces the left one with the right one. */
+export type Columns = {
+  /** Whether side B is on the left. */
+  isSwapped: boolean;
+  headings: readonly [string, string];
+  /** The same inside a sentence. */
+  phrases: readonly [string, string];
+};
+
+export function describeColumns(comparison: Comparison, isForRestore: boolean, times: Times): Columns {
+  const { a, b } = comparison;
+  if (a.snapshotId === null || b.snapshotId === null)
+    return {
+      isSwapped: isForRestore,
+      headings: ["Now", "In the snapshot"],
+      phrases: ["now", "in the snapshot"],
+    };
+  const describeSide = (side: ComparisonSide) =>
+    keyOf(a) === keyOf(b) ? times.exact(side.takenAt) : sideName(side, times);
+  if (!isForRestore)
+    return {
+      isSwapped: false,
+      headings: [describeSide(a), describeSide(b)],
+      phrases: [`at ${describeSide(a)}`, `at ${describeSide(b)}`],
+    };
+  const restored = `the ${formatSideTimes(comparison, times)[0]} snapshot`;
+  return {
+    isSwapped: true,
+    headings: [describeSide(b), `In ${restored}`],
+    phrases: [`at ${describeSide(b)}`, `in ${restored}`],
+  };
 }

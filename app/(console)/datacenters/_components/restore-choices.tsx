@@ -1,17 +1,12 @@
 "use client";
 
 import { IconGitCompare, IconRestore } from "@tabler/icons-react";
-import { useMutation } from "@tanstack/react-query";
-import { Suspense } from "react";
-import { unwrapped } from "#app/_client/action-result.ts";
 import { whyNotRestorable } from "#app/_client/snapshot-facts.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { DifferencesFromNow } from "#app/(console)/comparisons/index.ts";
+import { differencesHref } from "#app/(console)/comparisons/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { PickedSnapshot } from "#core/monitoring/datacenters/contract.ts";
 import type { DifferenceFocus } from "#core/restore/differences/contract.ts";
-import { compareWithNow } from "../actions.ts";
 import { KnownParts } from "./known-parts.tsx";
 import css from "./picked.module.css";
 
@@ -28,20 +23,10 @@ function compareWords({ within, changedIn, view }: DifferenceFocus): string {
 /** The ways to restore the picked snapshot. A comparison makes Consul take a snapshot, so only the user starts it. */
 export function RestoreChoices({ picked, dc, focus, onChoose }: Props) {
   const { snapshot, everythingText, showsAccident } = picked;
-  const compare = useMutation({
-    mutationFn: () => unwrapped(compareWithNow({ a: { snapshotId: snapshot.id }, b: dc })),
-    onSuccess: onChoose,
-  });
   const unusable = whyNotRestorable(snapshot);
   return (
     <>
-      {compare.isSuccess ? (
-        <Suspense>
-          <DifferencesFromNow key={compare.data.id} id={compare.data.id} dc={dc} focus={focus} />
-        </Suspense>
-      ) : (
-        <KnownParts preselects={focus.view !== "lost"} picked={picked} dc={dc} onChoose={onChoose} />
-      )}
+      <KnownParts preselects={focus.view !== "lost"} picked={picked} dc={dc} onChoose={onChoose} />
       <div className={css.way}>
         <p>{compareWords(focus)}</p>
         <GuardedButton
@@ -50,12 +35,10 @@ export function RestoreChoices({ picked, dc, focus, onChoose }: Props) {
           fullWidth
           reason={unusable}
           leftSection={<IconGitCompare aria-hidden />}
-          loading={compare.isPending}
-          onClick={() => compare.mutate()}
+          href={differencesHref(snapshot.id, dc, focus)}
         >
-          {compare.isSuccess ? "Compare again" : "Compare with now"}
+          Compare with now
         </GuardedButton>
-        {compare.isError && <ErrorNote title="Could not start the comparison." error={compare.error} />}
       </div>
       <div className={css.way}>
         <p>{everythingText}</p>

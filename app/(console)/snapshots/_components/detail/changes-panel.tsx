@@ -1,9 +1,10 @@
 "use client";
 
+import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { snapshotChangeQuery } from "#app/_client/snapshot-queries.ts";
-import { Link } from "#app/_ui/controls/link.tsx";
+import { useState } from "react";
+import { isRestorable } from "#app/_client/snapshot-facts.ts";
+import { snapshotChangeQuery, snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
@@ -11,47 +12,66 @@ import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
+import { SnapshotDifferences } from "#app/(console)/comparisons/index.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { kindWords } from "#core/engine/archive/names.ts";
 import type { PathChange, SnapshotChange } from "#core/inspect/changes/contract.ts";
 import { changeWords } from "#core/kernel/change-words.ts";
 import classes from "./detail.module.css";
 
-/** Changes since the previous snapshot by record type, with the folders of removed keys. */
-export function ChangesPanel({ id }: { id: string }) {
-  const query = useQuery(snapshotChangeQuery(id));
-  const change = query.data?.change;
-  const before = change?.before ?? null;
-  return (
-    <section aria-label="What changed" aria-busy={query.isPending}>
+/**
+ * The differences from the previous snapshot. Opening the tab must not download an archive, so the user starts a
+ * comparison that needs one.
+ */
+export function ChangesPanel({ row }: { row: SnapshotDetail }) {
+  const { data, error } = useQuery(snapshotChangeQuery(row.id));
+  const previousId = data?.change?.before?.snapshotId;
+  const previous = useQuery({
+    ...snapshotDetailQuery(previousId ?? ""),
+    enabled: previousId !== undefined,
+  }).data;
+  const [isRequested, setRequested] = useState(false);
+  if (data === undefined) {
+    if (error === null) return <SkeletonList rows={2} height={32} />;
+    return <ErrorNote title="Could not load the changes." error={error} />;
+  }
+  const { change } = data;
+  if (change === null)
+    return <p className={classes.message}>It hasn't been compared with the previous snapshot.</p>;
+  if (change.before === null) return <p className={classes.message}>There is no earlier snapshot.</p>;
+  const isComparable = previous !== undefined && isRestorable(previous);
+  const starts = isComparable && (isRequested || !(isRemoteOnly(row) || isRemoteOnly(previous)));
+  const counts = (
+    <div>
       <PanelHeader
         title="What changed"
-        {...(before === null
-          ? {}
-          : {
-              sub: (
-                <>
-                  since <Time at={before.takenAt} />
-                </>
-              ),
-              actions: (
-                <Link
-                  className="link"
-                  href={`/comparisons?${new URLSearchParams({ a: before.snapshotId, b: id })}`}
-                  prefetch={false}
-                >
-                  Compare
-                </Link>
-              ),
-            })}
+        sub={
+          <>
+            since <Time at={change.before.takenAt} />
+          </>
+        }
+        actions={
+          isComparable &&
+          !starts && (
+            <Button size="xs" onClick={() => setRequested(true)}>
+              Download and compare
+            </Button>
+          )
+        }
       />
-      {query.isPending && <SkeletonList rows={2} height={32} />}
-      {query.data === undefined && query.error !== null && (
-        <ErrorNote title="Could not load the changes." error={query.error} />
+      <Changes change={change} />
+    </div>
+  );
+  return (
+    <section aria-label="What changed" className={classes.changes}>
+      {starts ? (
+        <SnapshotDifferences key={`${previous.id} ${row.id}`} a={previous.id} b={row.id}>
+          {counts}
+        </SnapshotDifferences>
+      ) : (
+        counts
       )}
-      {change === null && (
-        <p className={classes.message}>It hasn't been compared with the previous snapshot.</p>
-      )}
-      {change && <Changes change={change} />}
     </section>
   );
 }
@@ -70,8 +90,6 @@ const columns: readonly Column<SnapshotChange["kinds"][number]>[] = [
 ];
 
 function Changes({ change }: { change: SnapshotChange }) {
-  if (change.before === null)
-    return <p className={classes.message}>This is the first snapshot of {datacenterLabel(change)}.</p>;
   const kinds = change.kinds.filter(({ added, changed, removed }) => added + changed + removed > 0);
   if (kinds.length === 0)
     return <p className={classes.message}>No records changed since the previous snapshot.</p>;

@@ -27,12 +27,12 @@ const DetailsTab = lazy(() => import("./details-tab.tsx").then((module) => ({ de
 
 type Props = { row: SnapshotDetail; url: ContentsUrl; drill: DrillRequest };
 
-/** The contents of a snapshot. Keys and records fill the window, and scroll inside the panel. */
+/** The contents of a snapshot. Keys, records and changes fill the window, and scroll inside the panel. */
 export function SnapshotTabs({ row, url, drill }: Props) {
   const tabs = tabsOf(row);
   const tab = tabs.find(({ name }) => name === url.tab)?.name ?? (isRestorable(row) ? "keys" : "details");
   return (
-    <Panel className={tab === "keys" || tab === "records" ? pageFill : undefined}>
+    <Panel className={tab === "details" ? undefined : pageFill}>
       <LinkTabs
         label="Parts of the snapshot"
         className={classes.tabs ?? ""}
@@ -45,7 +45,7 @@ export function SnapshotTabs({ row, url, drill }: Props) {
       ) : (
         <LazyContent key={tab} fallback={<SkeletonList rows={8} />}>
           {tab === "records" && url.kind !== null && <RecordTables id={row.id} kind={url.kind} url={url} />}
-          {tab === "changes" && <ChangesPanel id={row.id} />}
+          {tab === "changes" && <ChangesPanel row={row} />}
           {tab === "details" && <DetailsTab row={row} url={url} drill={drill} />}
         </LazyContent>
       )}

@@ -2,14 +2,14 @@ import { kindWords } from "#core/engine/archive/names.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { ReturnedRecords } from "#core/restore/differences/contract.ts";
-import css from "./restore.module.css";
+import css from "./compare.module.css";
 
 /** It has no commands, because applications need these records if the accident deleted them. */
 export function RecordsToCheck({ tokens, others, unnamedCount }: ReturnedRecords) {
   if (tokens.length + others.length === 0) return null;
   return (
     <div className={css.remark}>
-      <p className={css.title}>Check these records, which exist now but aren't in the snapshot</p>
+      <p className="med">Check these records, which exist now but aren't in the snapshot</p>
       <p className="t2">
         Snapkeep can't tell a revocation from the accident, and applications may need them. Only delete those
         that you had deleted on purpose. The next list or a new loss can then offer them, so don't restore
@@ -25,7 +25,7 @@ export function RecordsToCheck({ tokens, others, unnamedCount }: ReturnedRecords
           {title}: {records.map(({ label }) => label).join(", ")}
         </p>
       ))}
-      {unnamedCount > 0 && <p className="t2">The comparison shows {countOf(unnamedCount, "more record")}.</p>}
+      {unnamedCount > 0 && <p className="t2">The list below shows {countOf(unnamedCount, "more record")}.</p>}
     </div>
   );
 }

@@ -1,0 +1,76 @@
+import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
+import strip from "#app/_ui/layout/cli-strip.module.css";
+import { Panel } from "#app/_ui/layout/panel.tsx";
+import { countOf } from "#core/kernel/words.ts";
+import type { DifferenceList } from "#core/restore/differences/contract.ts";
+import { leftOutWritesWords } from "../_lib/difference-words.ts";
+import css from "./compare.module.css";
+import { RecordsToCheck } from "./records-to-check.tsx";
+
+function describePreselection({ groups }: DifferenceList): string {
+  if (groups.length === 0) return "There are no lost writes that this list can restore.";
+  return groups.some(({ isPreselected }) => isPreselected)
+    ? "Only provably lost writes are selected. ACL records and deletions never are."
+    : "Nothing is preselected, because Snapkeep can't tell that any of these is safe to restore. Compare the values first.";
+}
+
+/** What the list of lost writes has preselected, and the lost writes that a plan can't repair. */
+export function LostWritesNotes({ list, onShowAll }: { list: DifferenceList; onShowAll: () => void }) {
+  const lines = leftOutWritesWords(list);
+  const newer = list.leftOut.find(({ reason }) => reason === "newer")?.count ?? 0;
+  return (
+    <Panel aria-label="About these writes" className={css.remarks}>
+      <div className={css.remark}>
+        {list.accident && (
+          <p>
+            This snapshot lacks records that were deleted and are back now, so this list deletes nothing. It
+            can have hotfixes from that time, but also defaults that applications wrote.
+          </p>
+        )}
+        <p>
+          {describePreselection(list)}{" "}
+          {newer > 0 && (
+            <span className="t2">
+              {countOf(newer, "newer change isn't", "newer changes aren't")} listed.{" "}
+              <button type="button" className={`link ${css.textButton}`} onClick={onShowAll}>
+                Show all differences
+              </button>
+            </span>
+          )}
+        </p>
+      </div>
+      {list.accident && <RecordsToCheck {...list.accident} />}
+      {list.returnedTokens !== undefined && (
+        <div className={css.remark}>
+          <p className="med">Revoked ACL tokens may be back</p>
+          <p className="t2">
+            These tokens aren't in the snapshot. Delete those that had been revoked, but not one that was
+            created since.
+          </p>
+          {list.returnedTokens.map(({ label, command }) => (
+            <div key={command}>
+              <p>{label}</p>
+              <div className={strip.strip}>
+                <pre>{command}</pre>
+                <CopyButton text={command} label={`Copy the command for ${label}`} />
+              </div>
+            </div>
+          ))}
+        </div>
+      )}
+      {lines.length > 0 && (
+        <div className={css.remark}>
+          <p className="med">This list can't restore these writes, which may be lost</p>
+          {lines.map((line) => (
+            <p key={line}>{line}</p>
+          ))}
+          <p className="t2">
+            {list.accident
+              ? "Repeat them. A full restore of this snapshot would delete the records that are back."
+              : "Repeat them, or restore everything. A full restore discards all that was written since the snapshot."}
+          </p>
+        </div>
+      )}
+    </Panel>
+  );
+}

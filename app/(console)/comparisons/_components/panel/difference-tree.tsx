@@ -1,0 +1,148 @@
+"use client";
+
+import {
+  type KeyboardEvent,
+  type RefObject,
+  useCallback,
+  useEffect,
+  useId,
+  useMemo,
+  useRef,
+  useState,
+} from "react";
+import { useWide } from "#app/_client/use-wide.ts";
+import { useWindow } from "#app/_client/use-window.ts";
+import type { Check, Entry } from "../../_lib/entries.ts";
+import css from "./panel.module.css";
+import { TreeLine } from "./tree-line.tsx";
+import type { Entries } from "./use-entries.ts";
+
+type Props = {
+  ref: RefObject<HTMLDivElement | null>;
+  list: Entries;
+  /** The position of the entry that is shown beside the list, or -1. */
+  current: number;
+  findCheck: (entry: Entry) => Check | null;
+  /** @param opens false if the user only moves there with the keyboard. */
+  onPick: (entry: Entry, opens: boolean) => void;
+  onToggle: (entry: Entry) => void;
+};
+
+const rowPx = 28;
+const touchRowPx = 44;
+/** Sections are measured, because their hints wrap. Until then, they count as one line for each text. */
+const sectionPx = { plain: 44, withHint: 60 };
+const pageRows = 12;
+
+const steps: Record<string, (position: number, count: number) => number> = {
+  ArrowDown: (position) => position + 1,
+  j: (position) => position + 1,
+  ArrowUp: (position) => position - 1,
+  k: (position) => position - 1,
+  PageDown: (position) => position + pageRows,
+  PageUp: (position) => position - pageRows,
+  Home: () => 0,
+  End: (_, count) => count - 1,
+};
+
+/**
+ * Only renders the visible lines, whatever their number. The tree itself has the focus and refers to the current line,
+ * because a line that scrolls out of view would lose it.
+ */
+export function DifferenceTree({ ref, list, current, findCheck, onPick, onToggle }: Props) {
+  const { entries } = list;
+  const id = useId();
+  const linePx = useWide() ? rowPx : touchRowPx;
+  const [measured, setMeasured] = useState<Readonly<Record<string, number>>>({});
+  const measure = useCallback(
+    (title: string, px: number) =>
+      setMeasured((known) => (known[title] === px ? known : { ...known, [title]: px })),
+    [],
+  );
+  const heights = useMemo(
+    () =>
+      entries.map((entry) => {
+        if (entry.type !== "section") return linePx;
+        return measured[entry.section.title] ?? sectionPx[entry.section.hint === "" ? "plain" : "withHint"];
+      }),
+    [entries, linePx, measured],
+  );
+  const { seen, tops, show } = useWindow(ref, heights);
+  // The current line is always rendered, because screen readers are on it.
+  const rendered = current === -1 || seen.includes(current) ? seen : [...seen, current].sort((a, b) => a - b);
+
+  // Scrolls to a line only once, so that rows that load later don't move the list.
+  const currentId = entries[current]?.id;
+  const shownId = useRef<string>(undefined);
+  useEffect(() => {
+    if (currentId === undefined || shownId.current === currentId) return;
+    shownId.current = currentId;
+    show(current, entries[current - 1]?.type === "section" ? (heights[current - 1] ?? 0) : 0);
+  }, [currentId, current, entries, heights, show]);
+
+  function open(entry: Entry): void {
+    if (entry.type === "folder") list.setOpen(entry.folder, !entry.isOpen);
+    if (entry.type === "more") list.retry();
+    onPick(entry, true);
+  }
+
+  function moveTo(position: number): void {
+    const entry = entries[Math.max(0, Math.min(position, entries.length - 1))];
+    if (entry !== undefined) onPick(entry, false);
+  }
+
+  function onKeyDown(event: KeyboardEvent): void {
+    if (event.altKey || event.ctrlKey || event.metaKey) return;
+    const entry = entries[current];
+    const step = steps[event.key];
+    if (step !== undefined) moveTo(step(current, entries.length));
+    else if (entry === undefined) return;
+    else if (event.key === " " || event.key === "x") onToggle(entry);
+    else if (event.key === "Enter") open(entry);
+    else if (event.key === "ArrowRight") {
+      if (entry.type === "folder" && !entry.isOpen) open(entry);
+      else if (entry.type !== "row") moveTo(current + 1);
+    } else if (event.key === "ArrowLeft") {
+      if (entry.type === "folder" && entry.isOpen) open(entry);
+      else if (entry.parent !== -1) moveTo(entry.parent);
+    } else return;
+    event.preventDefault();
+  }
+
+  return (
+    <div
+      ref={ref}
+      role="tree"
+      aria-label="Keys and records"
+      tabIndex={0}
+      aria-activedescendant={currentId && `${id}-${currentId}`}
+      className={css.tree}
+      onKeyDown={onKeyDown}
+    >
+      <div role="none" style={{ height: tops[entries.length], position: "relative" }}>
+        {rendered.map((position) => {
+          const entry = entries[position];
+          if (entry === undefined) return null;
+          return (
+            <TreeLine
+              key={entry.id}
+              id={`${id}-${entry.id}`}
+              entry={entry}
+              list={list}
+              top={tops[position] ?? 0}
+              height={linePx}
+              isCurrent={position === current}
+              check={findCheck(entry)}
+              onOpen={() => open(entry)}
+              onToggle={() => {
+                onToggle(entry);
+                ref.current?.focus({ preventScroll: true });
+              }}
+              onMeasure={measure}
+            />
+          );
+        })}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,158 @@
+"use client";
+
+import { Button } from "@mantine/core";
+import { type ReactNode, useRef, useState } from "react";
+import { flushSync } from "react-dom";
+import { useWide } from "#app/_client/use-wide.ts";
+import panes from "#app/_ui/layout/two-panes.module.css";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
+import type { OutlineRow } from "#core/restore/differences/contract.ts";
+import { toggleFolders, toggleItem } from "../../_lib/difference-choice.ts";
+import { type Entry, findCheck, listFolders } from "../../_lib/entries.ts";
+import type { ChangeParams, CompareParams } from "../../_lib/params.ts";
+import type { Differences } from "../use-differences.ts";
+import type { Restore } from "../use-restore.ts";
+import { DifferenceTree } from "./difference-tree.tsx";
+import { FolderPane } from "./folder-pane.tsx";
+import { ListFooter } from "./list-footer.tsx";
+import css from "./panel.module.css";
+import { Toolbar } from "./toolbar.tsx";
+import { useEntries } from "./use-entries.ts";
+import { ValuePane } from "./value-pane.tsx";
+
+type Props = {
+  differences: Differences;
+  restore: Restore | null;
+  params: CompareParams;
+  onChange: ChangeParams;
+  /** The end of the toolbar. */
+  children?: ReactNode;
+};
+
+/** The differences on the left, and the values of one of them on the right. Another list needs another React `key`. */
+export function DifferencesPanel({ differences, restore, params, onChange, children }: Props) {
+  const wide = useWide();
+  const tree = useRef<HTMLDivElement>(null);
+  const linkedKind = params.keyKind ?? params.kind ?? "kv";
+  const isLinked = ({ id, kind }: OutlineRow) => id === params.key && kind === linkedKind;
+  const list = useEntries(differences, isLinked);
+  const { entries } = list;
+  const [pickedId, setPickedId] = useState<string | null>(null);
+  const current = findCurrent(entries, pickedId, params.key === null ? null : isLinked);
+  const entry = entries[current];
+  const selectable = restore?.isAllowed ? restore : null;
+
+  function pick(next: Entry, opens: boolean): void {
+    setPickedId(next.id);
+    // On a phone, the value replaces the list, so moving through the list must not open it.
+    const row = next.type === "row" && (wide || opens) ? next.row : null;
+    onChange({ key: row?.id ?? null, keyKind: row === null || row.kind === "kv" ? null : row.kind });
+  }
+  function toggle(toggled: Entry): void {
+    if (selectable === null) return;
+    const { choice, groups, setChoice } = selectable;
+    if (toggled.type === "section" || toggled.type === "folder")
+      setChoice(toggleFolders(choice, listFolders(toggled), groups));
+    else if (toggled.type === "row" && toggled.row.itemId !== undefined)
+      setChoice(toggleItem(choice, toggled.row.itemId));
+  }
+  const filter: ChangeParams = (next, how) => {
+    setPickedId(null);
+    onChange({ ...next, key: null, keyKind: null }, how);
+  };
+  function goBack(): void {
+    flushSync(() => {
+      setPickedId(entry?.id ?? null);
+      onChange({ key: null, keyKind: null });
+    });
+    tree.current?.focus();
+  }
+
+  const shown = entry?.type === "row" ? entry : null;
+  const address =
+    shown?.row ?? (entry === undefined && params.key !== null ? { kind: linkedKind, id: params.key } : null);
+  return (
+    <>
+      <Toolbar differences={differences} params={params} onChange={filter}>
+        {children}
+      </Toolbar>
+      <div className={panes.panes} data-open={params.key !== null || undefined}>
+        <div className={panes.list} aria-busy={differences.isOutdated}>
+          {entries.length > 0 ? (
+            <DifferenceTree
+              ref={tree}
+              list={list}
+              current={current}
+              findCheck={(listed) => selectable && findCheck(listed, selectable.choice)}
+              onPick={pick}
+              onToggle={toggle}
+            />
+          ) : (
+            <NoRows differences={differences} />
+          )}
+          <ListFooter
+            differences={differences}
+            restore={selectable}
+            showsChurn={params.churn}
+            onChange={filter}
+          />
+        </div>
+        {(wide || params.key !== null) && (
+          <section className={`${panes.detail} ${css.detail}`} aria-label="Value">
+            {address !== null && (
+              <ValuePane
+                key={`${address.kind} ${address.id}`}
+                differences={differences}
+                restore={selectable}
+                address={address}
+                entry={shown}
+                onBack={goBack}
+              />
+            )}
+            {(entry?.type === "folder" || entry?.type === "section") && (
+              <FolderPane entry={entry} groups={differences.list?.groups ?? []} />
+            )}
+          </section>
+        )}
+      </div>
+    </>
+  );
+}
+
+/** The entry that the user has picked, otherwise that of the link, otherwise the first row. -1 if it isn't loaded. */
+function findCurrent(
+  entries: readonly Entry[],
+  pickedId: string | null,
+  isLinked: ((row: OutlineRow) => boolean) | null,
+): number {
+  const picked = pickedId === null ? -1 : entries.findIndex(({ id }) => id === pickedId);
+  if (picked !== -1) return picked;
+  if (isLinked !== null) return entries.findIndex((entry) => entry.type === "row" && isLinked(entry.row));
+  return entries.findIndex((entry) => entry.type === "row" || (entry.type === "folder" && !entry.isOpen));
+}
+
+function NoRows({ differences: { outline, error, retry } }: { differences: Differences }) {
+  if (error !== null) {
+    return (
+      <div className={css.message}>
+        <ErrorNote title="Could not load the differences." error={error} />
+        <Button size="xs" onClick={retry}>
+          Try again
+        </Button>
+      </div>
+    );
+  }
+  if (outline === undefined) {
+    return (
+      <div className="grow">
+        <SkeletonList rows={8} height={28} />
+      </div>
+    );
+  }
+  return (
+    <p className={`${css.message} t3`}>
+      {outline.total === 0 ? "No differences" : "No differences match the filter."}
+    </p>
+  );
+}

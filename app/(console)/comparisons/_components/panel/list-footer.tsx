@@ -1,0 +1,67 @@
+"use client";
+
+import { Tip } from "#app/_ui/popups/tip.tsx";
+import { formatNumber } from "#app/_ui/text/format.ts";
+import { countOf } from "#core/kernel/words.ts";
+import { countChosen, countShownChosen } from "../../_lib/difference-choice.ts";
+import { countRows } from "../../_lib/entries.ts";
+import { churnText, rewrittenWords } from "../../_lib/kinds.ts";
+import type { ChangeParams } from "../../_lib/params.ts";
+import type { Differences } from "../use-differences.ts";
+import type { Restore } from "../use-restore.ts";
+import css from "./panel.module.css";
+
+type Props = {
+  differences: Differences;
+  restore: Restore | null;
+  showsChurn: boolean;
+  onChange: ChangeParams;
+};
+
+/** How much is selected, and what the list doesn't show. */
+export function ListFooter({
+  differences: { outline, comparison, input },
+  restore,
+  showsChurn,
+  onChange,
+}: Props) {
+  if (outline === undefined) return null;
+  const folders = input.changes === "" ? [] : outline.folders.filter(({ section }) => section !== "churn");
+  const selected = restore === null ? 0 : countChosen(restore.choice, restore.groups);
+  const filteredOut = restore === null ? 0 : selected - countShownChosen(restore.choice, folders);
+  const matching = countRows(folders);
+  const counted = `${matching < outline.total ? `${formatNumber(matching)} of ` : ""}${countOf(outline.total, "difference")}`;
+  const selection =
+    selected === 0
+      ? "Select what to restore"
+      : `${formatNumber(selected)} of ${formatNumber(outline.total)} selected`;
+  const explanation = `${churnText} ${rewrittenWords(comparison.summary?.kinds ?? [])}`;
+  return (
+    <div className={css.footer}>
+      <p className={css.summary} role="status">
+        <span className="med">{restore === null ? counted : selection}</span>{" "}
+        {filteredOut > 0 && (
+          <span className="c-warn">{countOf(filteredOut, "selected is", "selected are")} filtered out</span>
+        )}
+      </p>
+      {outline.churn > 0 && (
+        <Tip text={explanation}>
+          <span className="row">
+            <span className="t3">
+              {formatNumber(outline.churn)} {showsChurn ? "shown" : "hidden"} as churn
+            </span>
+            <button
+              type="button"
+              className={`link ${css.textButton}`}
+              aria-label={showsChurn ? "Hide churn" : "Show churn"}
+              aria-description={explanation}
+              onClick={() => onChange({ churn: !showsChurn, kind: null }, "push")}
+            >
+              {showsChurn ? "Hide" : "Show"}
+            </button>
+          </span>
+        </Tip>
+      )}
+    </div>
+  );
+}

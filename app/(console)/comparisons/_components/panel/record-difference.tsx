@@ -1,0 +1,46 @@
+"use client";
+
+import { useQuery } from "@tanstack/react-query";
+import { lazy, Suspense, useMemo } from "react";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
+import type { Columns } from "../../_lib/side-words.ts";
+import { recordQuery } from "../../queries.ts";
+import css from "./panel.module.css";
+
+const FieldChanges = lazy(() =>
+  import("#app/_ui/values/field-changes.tsx").then((module) => ({ default: module.FieldChanges })),
+);
+
+type Props = {
+  comparisonId: string;
+  record: { kind: string; id: string; identityNow?: string | undefined; change?: string };
+  columns: Columns;
+};
+
+/** Loads the different fields of a record. */
+export function RecordDifference({ comparisonId, record, columns: { isSwapped, headings } }: Props) {
+  const { data, error } = useQuery(recordQuery(comparisonId, record.kind, record.id, record.identityNow));
+  const fields = useMemo(
+    () =>
+      data?.fields.map((field) =>
+        isSwapped ? { ...field, before: field.after, after: field.before } : field,
+      ),
+    [data, isSwapped],
+  );
+  const waiting = <SkeletonList rows={4} height={28} />;
+  if (fields === undefined) {
+    if (error === null) return waiting;
+    return (
+      <div className={css.message}>
+        <ErrorNote title="Could not load the fields." error={error} />
+      </div>
+    );
+  }
+  return (
+    <Suspense fallback={waiting}>
+      <p className={css.caption}>{headings.join(" → ")}</p>
+      <FieldChanges fields={fields} isRewritten={record.change === "touched"} />
+    </Suspense>
+  );
+}

@@ -1,0 +1,109 @@
+"use client";
+
+import { Button } from "@mantine/core";
+import { IconFilter } from "@tabler/icons-react";
+import { type ReactNode, useId, useRef } from "react";
+import chip from "#app/_ui/controls/chip.module.css";
+import { PatternField } from "#app/_ui/controls/pattern-field.tsx";
+import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
+import { Popup } from "#app/_ui/popups/popup.tsx";
+import { formatNumber } from "#app/_ui/text/format.ts";
+import { kindTitle } from "#core/engine/archive/names.ts";
+import { countOf } from "#core/kernel/words.ts";
+import { changeTitles } from "../../_lib/difference-words.ts";
+import { differing } from "../../_lib/kinds.ts";
+import {
+  type ChangeParams,
+  type CompareParams,
+  type ListedChange,
+  listedChanges,
+} from "../../_lib/params.ts";
+import type { Differences } from "../use-differences.ts";
+import css from "./panel.module.css";
+
+type FilterProps = { params: CompareParams; onChange: ChangeParams };
+
+/** The search and the filters. They never change the selection. */
+export function Toolbar({
+  differences,
+  params,
+  onChange,
+  children,
+}: FilterProps & { differences: Differences; children: ReactNode }) {
+  const { outline, comparison, input } = differences;
+  const kinds = outline?.kinds ?? [];
+  const identical =
+    comparison.summary?.kinds.filter((counts) => differing(counts) + counts.churn === 0) ?? [];
+  const all = { kind: undefined, title: "All", count: kinds.reduce((sum, { count }) => sum + count, 0) };
+  return (
+    <div className={css.toolbar}>
+      <div className={css.search}>
+        <PatternField
+          value={params.pattern}
+          label="Find a key, folder or record"
+          placeholder="Find a key, folder or record"
+          onChange={(pattern) => onChange({ pattern: pattern === "" ? null : pattern })}
+        />
+      </div>
+      <div className={css.filters}>
+        {outline !== undefined &&
+          [all, ...kinds].map(({ kind, title, count }) => (
+            <button
+              key={kind ?? ""}
+              type="button"
+              aria-pressed={kind === input.kind}
+              className={kind === input.kind ? `${chip.chip} ${chip.on}` : chip.chip}
+              onClick={() => onChange({ kind: kind ?? null }, "push")}
+            >
+              <b>{title}</b> <span className="tn">{formatNumber(count)}</span>
+            </button>
+          ))}
+        {identical.length > 0 && (
+          <span className={`t3 fs12 from-768 ${css.identical}`} title={identical.map(kindTitle).join(", ")}>
+            {countOf(identical.length, "other type is", "other types are")} identical
+          </span>
+        )}
+        <div className={css.end}>
+          <ChangeFilter params={params} onChange={onChange} />
+          {children}
+        </div>
+      </div>
+    </div>
+  );
+}
+
+function ChangeFilter({ params, onChange }: FilterProps) {
+  const id = useId();
+  const anchor = useRef<HTMLButtonElement>(null);
+  const shown = params.changes ?? listedChanges;
+  function toggle(toggled: ListedChange): void {
+    const next = listedChanges.filter((change) => shown.includes(change) !== (change === toggled));
+    onChange({ changes: next.length === listedChanges.length ? null : next });
+  }
+  return (
+    <>
+      <Button
+        ref={anchor}
+        size="xs"
+        variant="ghost"
+        leftSection={<IconFilter size={14} aria-hidden />}
+        aria-haspopup="dialog"
+        popoverTarget={id}
+      >
+        Filter
+        {params.changes !== null && `: ${shown.map((change) => changeTitles[change]).join(", ") || "none"}`}
+      </Button>
+      <Popup id={id} anchor={anchor} placement="bottom-end" role="dialog" label="Filter" width={160}>
+        {() => (
+          <div className={css.changes}>
+            {listedChanges.map((change) => (
+              <PlainCheckbox key={change} checked={shown.includes(change)} onToggle={() => toggle(change)}>
+                {changeTitles[change]}
+              </PlainCheckbox>
+            ))}
+          </div>
+        )}
+      </Popup>
+    </>
+  );
+}

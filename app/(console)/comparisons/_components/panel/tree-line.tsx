@@ -1,0 +1,211 @@
+"use client";
+
+import {
+  IconChevronDown,
+  IconChevronRight,
+  IconFile,
+  IconFileSettings,
+  IconLoader2,
+  IconLock,
+  IconRefresh,
+} from "@tabler/icons-react";
+import { useEffect, useRef } from "react";
+import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
+import { errorText } from "#app/_ui/status/error-panel.tsx";
+import { Tag } from "#app/_ui/status/state-badge.tsx";
+import { formatNumber } from "#app/_ui/text/format.ts";
+import { keyWords } from "#app/_ui/values/key-name.tsx";
+import { VisibleText } from "#app/_ui/values/visible-text.tsx";
+import { kindWords } from "#core/engine/archive/names.ts";
+import { describeFolder, describeRow } from "../../_lib/difference-words.ts";
+import { type Check, countRows, type Entry } from "../../_lib/entries.ts";
+import css from "./panel.module.css";
+import type { Entries } from "./use-entries.ts";
+
+type Props = {
+  id: string;
+  entry: Entry;
+  list: Entries;
+  top: number;
+  /** A section has the height of its text instead, and reports it. */
+  height: number;
+  isCurrent: boolean;
+  check: Check | null;
+  onOpen: () => void;
+  onToggle: () => void;
+  onMeasure: (title: string, px: number) => void;
+};
+
+function describeEntry(entry: Entry): { name: string; summary: string } | null {
+  switch (entry.type) {
+    case "section":
+      return { name: entry.section.title, summary: formatNumber(countRows(entry.section.folders)) };
+    case "folder":
+      return { name: keyWords(entry.folder.title), summary: describeFolder(entry.folder) };
+    case "row":
+      return { name: keyWords(entry.row.label), summary: describeRow(entry.row, entry.folder) };
+    case "more":
+      return null;
+    default:
+      return entry satisfies never;
+  }
+}
+
+/** Only handles the pointer. The tree has the focus and handles the keyboard. */
+export function TreeLine({
+  id,
+  entry,
+  list,
+  top,
+  height,
+  isCurrent,
+  check,
+  onOpen,
+  onToggle,
+  onMeasure,
+}: Props) {
+  const line = useRef<HTMLDivElement>(null);
+  const section = entry.type === "section" ? entry.section : null;
+  const title = section?.title;
+  useEffect(() => {
+    const element = line.current;
+    if (title === undefined || element === null) return;
+    // A list that a phone hides has no height.
+    const observer = new ResizeObserver(
+      () => element.offsetHeight > 0 && onMeasure(title, element.offsetHeight),
+    );
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, [title, onMeasure]);
+  const texts = describeEntry(entry);
+  const isNested = entry.type === "more" || (entry.type === "row" && entry.isNested);
+  const checkbox = check !== null && (
+    // biome-ignore lint/a11y/useKeyWithClickEvents: it only keeps the click from opening the row
+    // biome-ignore lint/a11y/noStaticElementInteractions: the checkbox inside it is the control
+    <span className={css.check} onClick={(event) => event.stopPropagation()}>
+      <PlainCheckbox
+        label={texts?.name ?? ""}
+        checked={check.state === true}
+        some={check.state === "mixed"}
+        disabled={check.isFixed}
+        tabIndex={-1}
+        onToggle={onToggle}
+      />
+    </span>
+  );
+  return (
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the tree has the focus and listens to the keys
+    // biome-ignore lint/a11y/useFocusableInteractive: aria-activedescendant of the tree points here
+    <div
+      ref={line}
+      id={id}
+      role="treeitem"
+      aria-label={texts === null ? undefined : `${texts.name}, ${texts.summary}`}
+      aria-description={section?.hint || undefined}
+      aria-level={section !== null ? 1 : isNested ? 3 : 2}
+      aria-selected={isCurrent}
+      aria-checked={check?.state}
+      aria-expanded={entry.type === "folder" ? entry.isOpen : undefined}
+      data-nested={isNested || undefined}
+      data-first={top === 0 || undefined}
+      className={section === null ? css.row : css.section}
+      style={section === null ? { top, height } : { top }}
+      onClick={onOpen}
+    >
+      {section !== null ? (
+        <div className={css.sectionHead}>
+          {checkbox}
+          <div className="grow">
+            <p className="row between">
+              <b>{section.title}</b> <span className={css.word}>{texts?.summary}</span>
+            </p>
+            {check !== null && section.hint !== "" && <p className="fs12 t3">{section.hint}</p>}
+          </div>
+        </div>
+      ) : (
+        <>
+          {checkbox}
+          {entry.type === "folder" && <FolderName entry={entry} />}
+          {entry.type === "row" && <RowName entry={entry} />}
+          {entry.type === "more" ? (
+            <More entry={entry} list={list} />
+          ) : (
+            <span className={css.word}>{texts?.summary}</span>
+          )}
+        </>
+      )}
+    </div>
+  );
+}
+
+function FolderName({ entry: { folder, isOpen } }: { entry: Extract<Entry, { type: "folder" }> }) {
+  const Chevron = isOpen ? IconChevronDown : IconChevronRight;
+  return (
+    <>
+      <Chevron size={14} aria-hidden />
+      {folder.title.endsWith("/") ? (
+        <Path text={folder.title} />
+      ) : (
+        <span className="med trunc">{folder.title}</span>
+      )}
+    </>
+  );
+}
+
+function RowName({ entry: { row, folder, isNested } }: { entry: Extract<Entry, { type: "row" }> }) {
+  const isKey = row.kind === "kv";
+  const Icon = isKey ? IconFile : IconFileSettings;
+  const isInFolder = isNested && isKey && folder.title.endsWith("/") && row.label.startsWith(folder.title);
+  return (
+    <>
+      {row.closed === null ? (
+        <Icon size={14} aria-hidden />
+      ) : (
+        <IconLock size={14} role="img" aria-label="Redacted" />
+      )}
+      <Path
+        text={(isInFolder && row.label.slice(folder.title.length)) || row.label}
+        whole={row.label}
+        isPlain={isNested}
+      />
+      {!isKey && !isNested && folder.reason === undefined && <Tag>{kindWords(row.kind, "").one}</Tag>}
+    </>
+  );
+}
+
+/** If there isn't enough room, the folder is cut before the name. */
+function Path({ text, whole = text, isPlain = false }: { text: string; whole?: string; isPlain?: boolean }) {
+  const shown = keyWords(text);
+  const nameStart = shown.lastIndexOf("/", shown.length - 2) + 1;
+  return (
+    <bdi className={`mono ${css.path}`} dir="ltr" title={keyWords(whole, 1_000)}>
+      {nameStart > 0 && (
+        <span className={`t3 trunc ${css.folderPart}`}>
+          <VisibleText text={shown.slice(0, nameStart)} />
+        </span>
+      )}
+      <span className={isPlain ? "trunc" : "trunc med"}>
+        <VisibleText text={shown.slice(nameStart)} />
+      </span>
+    </bdi>
+  );
+}
+
+/** Loads the next rows of a folder as soon as their place is visible. */
+function More({ entry: { folder, from }, list }: { entry: Extract<Entry, { type: "more" }>; list: Entries }) {
+  useEffect(() => list.loadMore(folder, from));
+  if (list.error !== null) {
+    return (
+      <>
+        <IconRefresh size={14} aria-hidden />
+        <span className="c-bad fs12 trunc">Retry: {errorText(list.error)}</span>
+      </>
+    );
+  }
+  return (
+    <>
+      <IconLoader2 size={14} className="spin" aria-hidden />
+      <span className="t3 fs12">Loading more…</span>
+    </>
+  );
+}

@@ -1,0 +1,99 @@
+"use client";
+
+import { useQueries, useQuery } from "@tanstack/react-query";
+import { useMemo, useState } from "react";
+import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
+import { useTimes } from "#app/_ui/text/time.tsx";
+import type { FolderRows, OutlineFolder, OutlineRow } from "#core/restore/differences/contract.ts";
+import { type Entry, toEntries } from "../../_lib/entries.ts";
+import { toGroupSections, toSections } from "../../_lib/sections.ts";
+import { formatMinute } from "../../_lib/side-words.ts";
+import { folderRowsQuery } from "../../queries.ts";
+import type { Differences } from "../use-differences.ts";
+
+export type Entries = {
+  entries: readonly Entry[];
+  setOpen: (folder: OutlineFolder, isOpen: boolean) => void;
+  loadMore: (folder: OutlineFolder, from: number) => void;
+  /** Why more rows could not be loaded. */
+  error: Error | null;
+  retry: () => void;
+};
+
+type Page = { filter: string; folder: string; from: number };
+type PageResult = { data: FolderRows | undefined; error: Error | null };
+
+const openRowsMax = 5;
+
+/** Returns the same arrays until a page arrives, so that a long list isn't built again for each key press. */
+const combinePages = (results: PageResult[]) => ({
+  rows: results.map(({ data }) => data?.rows),
+  error: results.find(({ error }) => error !== null)?.error ?? null,
+});
+
+/**
+ * The lines of the list, with the folders that are open and the rows that were loaded for them.
+ * @param isLinked finds the row of the address, whose folder starts open.
+ */
+export function useEntries(
+  { outline, list, focus, input, isOutdated }: Differences,
+  isLinked: (row: OutlineRow) => boolean,
+): Entries {
+  const filter = JSON.stringify(input);
+  const [toggled, setToggled] = useState<ReadonlyMap<string, boolean>>(new Map());
+  const [requested, setRequested] = useState<readonly Page[]>([]);
+  const [isInLink] = useState(() => isLinked);
+  const pages = useMemo(() => requested.filter((page) => page.filter === filter), [requested, filter]);
+  const queries = pages.map(({ folder, from }) => folderRowsQuery({ ...input, folder, from }));
+  const loaded = useQueries({ queries, combine: combinePages });
+  const changeName = useChangeName(focus.changedIn);
+  const { within, changedIn, view } = focus;
+
+  const entries = useMemo(() => {
+    // No type of change is selected. The server would read that as all of them.
+    const folders = input.changes === "" ? [] : (outline?.folders ?? []);
+    const sections = toSections(
+      folders,
+      toGroupSections(list?.groups ?? [], { within, changedIn, view }, changeName),
+    );
+    return toEntries(sections, {
+      isOpen: ({ id, count, rows }) => toggled.get(id) ?? (count <= openRowsMax || rows.some(isInLink)),
+      listRows: ({ id, rows }) =>
+        rows.concat(...pages.map((page, at) => (page.folder === id && loaded.rows[at]) || [])),
+    });
+  }, [
+    outline,
+    list,
+    input.changes,
+    within,
+    changedIn,
+    view,
+    changeName,
+    toggled,
+    isInLink,
+    pages,
+    loaded.rows,
+  ]);
+
+  return {
+    entries,
+    setOpen: ({ id }, isOpen) => setToggled(new Map(toggled).set(id, isOpen)),
+    loadMore({ id: folder }, from) {
+      if (isOutdated) return;
+      setRequested((current) =>
+        current.some((page) => page.filter === filter && page.folder === folder && page.from === from)
+          ? current
+          : [...current, { filter, folder, from }],
+      );
+    },
+    error: loaded.error,
+    // A page that is dropped is requested again as soon as its place is visible.
+    retry: () => setRequested(pages.filter((_, at) => loaded.rows[at] !== undefined)),
+  };
+}
+
+function useChangeName(changedIn: string | undefined): string {
+  const times = useTimes();
+  const { data } = useQuery({ ...snapshotDetailQuery(changedIn ?? ""), enabled: changedIn !== undefined });
+  return data === undefined ? "this change" : `the ${formatMinute(data.takenAt, times)} change`;
+}

@@ -1,0 +1,169 @@
+"use client";
+
+import { IconArrowBackUp, IconHistory } from "@tabler/icons-react";
+import { useEffect, useState } from "react";
+import { timelineHref } from "#app/_client/datacenter-url.ts";
+import { useCanAll } from "#app/_client/use-can-all.ts";
+import { useStored } from "#app/_client/use-stored.ts";
+import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { PaneBack } from "#app/_ui/layout/pane-back.tsx";
+import panes from "#app/_ui/layout/two-panes.module.css";
+import { Note } from "#app/_ui/status/note.tsx";
+import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
+import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
+import { useTimes } from "#app/_ui/text/time.tsx";
+import { KeyName } from "#app/_ui/values/key-name.tsx";
+import type { TextDiffView } from "#app/_ui/values/text-diff.tsx";
+import { TextDiffSwitch } from "#app/_ui/values/text-diff-switch.tsx";
+import type { Entry } from "../../_lib/entries.ts";
+import { restoreTargetOf } from "../../_lib/live-datacenter.ts";
+import { describeColumns } from "../../_lib/side-words.ts";
+import { describeBoth } from "../../_lib/value-words.ts";
+import type { Differences } from "../use-differences.ts";
+import type { Restore } from "../use-restore.ts";
+import { KeyDifference } from "./key-difference.tsx";
+import css from "./panel.module.css";
+import { RecordDifference } from "./record-difference.tsx";
+
+type RowEntry = Extract<Entry, { type: "row" }>;
+type Props = {
+  differences: Differences;
+  restore: Restore | null;
+  address: { kind: string; id: string };
+  /** null if the difference is only known from a link, because its row isn't loaded. */
+  entry: RowEntry | null;
+  onBack: () => void;
+};
+
+const settleMs = 120;
+const readView = (stored: unknown): TextDiffView => (stored === "unified" ? "unified" : "split");
+
+/** One difference with its name, values and indexes. Another one needs another React `key`. */
+export function ValuePane({
+  differences: { comparison, isForRestore },
+  restore,
+  address,
+  entry,
+  onBack,
+}: Props) {
+  const [view, setView] = useStored("snapkeep.compare.view", readView);
+  const columns = describeColumns(comparison, isForRestore, useTimes());
+  const mayRead = useCanAll("snapshot.values", [comparison.a, comparison.b]);
+  const isSettled = useSettled();
+  const row = entry?.row;
+  const isKey = address.kind === "kv";
+  const name = row?.label ?? (isKey ? decodeKeyId(address.id) : address.id);
+  const dc = restoreTargetOf(comparison);
+  // The rows of a preflight's comparison also go from the snapshot to now, but now is on the left.
+  const isLaterFirst = isForRestore || comparison.a.snapshotId === null;
+  const sides = (isLaterFirst ? [row?.after, row?.before] : [row?.before, row?.after]).map(
+    (side) => side ?? null,
+  );
+  const indexes = describeBoth(
+    sides.map((side) => (side?.modifyIndex == null ? null : formatNumber(side.modifyIndex))),
+    columns.phrases,
+  );
+  const sizes = describeBoth(
+    sides.map((side) => side && formatBytes(side.bytes)),
+    columns.phrases,
+  );
+  const hasLayouts = isKey && mayRead.allowed && (row === undefined || row.change === "changed");
+  return (
+    <>
+      <div className={panes.head}>
+        <PaneBack label="Back to the list" onClick={onBack} />
+        <div className={`${panes.title} row`}>
+          <h2 className={css.name}>
+            <KeyName text={name} className="" dimsFolder />
+          </h2>
+          <CopyButton text={name} label="Copy name" />
+        </div>
+        {isKey && dc !== null && (
+          <GuardedButton
+            permission="snapshot.read"
+            scopes={[dc]}
+            leftSection={<IconHistory aria-hidden />}
+            href={timelineHref(dc, { key: name })}
+          >
+            History
+          </GuardedButton>
+        )}
+        {restore !== null && entry !== null && <RestoreAlone restore={restore} entry={entry} />}
+      </div>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard */}
+      <section className={css.body} aria-label="Both sides" tabIndex={0}>
+        {row?.byConsul && (
+          <div className={panes.message}>
+            <Note>{row.byConsul.text}</Note>
+          </div>
+        )}
+        {isKey && !mayRead.allowed ? (
+          <div className={css.message}>
+            <Note title="You can't view values.">{mayRead.reason}.</Note>
+            {sizes !== "" && <p className="t2">Size: {sizes}</p>}
+          </div>
+        ) : !isSettled ? (
+          <SkeletonList rows={3} height={28} />
+        ) : isKey ? (
+          <KeyDifference
+            comparison={comparison}
+            keyId={address.id}
+            name={name}
+            columns={columns}
+            view={view}
+          />
+        ) : (
+          <RecordDifference comparisonId={comparison.id} record={row ?? address} columns={columns} />
+        )}
+      </section>
+      <div className={css.footer}>
+        <span className={`t3 tn ${css.summary}`}>{indexes !== "" && `ModifyIndex ${indexes}`}</span>
+        {hasLayouts && (
+          <div className="from-768">
+            <TextDiffSwitch view={view} onChange={setView} />
+          </div>
+        )}
+      </div>
+    </>
+  );
+}
+
+/** A row without a checkbox of its own gets a plan of its own. */
+function RestoreAlone({ restore, entry: { row, folder } }: { restore: Restore; entry: RowEntry }) {
+  const group = restore.groups[folder.groupId ?? -1];
+  if (group?.action !== "restore" || row.itemId !== undefined) return null;
+  const { kind } = group;
+  return (
+    <GuardedButton
+      permission="restore.run"
+      scopes={restore.scopes}
+      reason={restore.target === null ? "Choose a datacenter" : null}
+      leftSection={<IconArrowBackUp aria-hidden />}
+      loading={restore.isPending}
+      onClick={() => restore.planOne(kind === "kv" ? { keyId: row.id } : { kind, identity: row.id })}
+    >
+      Restore…
+    </GuardedButton>
+  );
+}
+
+/** The ID comes from the address, so it can be invalid. The request for its values then says so. */
+function decodeKeyId(keyId: string): string {
+  try {
+    const bytes = atob(keyId.replaceAll("-", "+").replaceAll("_", "/"));
+    return new TextDecoder().decode(Uint8Array.from(bytes, (letter) => letter.charCodeAt(0)));
+  } catch {
+    return keyId;
+  }
+}
+
+/** False for a moment, so that holding an arrow key doesn't read and audit every value. */
+function useSettled(): boolean {
+  const [isSettled, setSettled] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(true), settleMs);
+    return () => clearTimeout(timer);
+  }, []);
+  return isSettled;
+}

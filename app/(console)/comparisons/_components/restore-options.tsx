@@ -1,0 +1,42 @@
+"use client";
+
+import { ActionIcon } from "@mantine/core";
+import { IconX } from "@tabler/icons-react";
+import { LazyControl } from "#app/_ui/layout/lazy.tsx";
+import { DatacenterField } from "./later.ts";
+import type { Restore } from "./use-restore.ts";
+
+/** The target and the token of the plan. A comparison with the live data only names them if the user has chosen them. */
+export function RestoreOptions({ restore, isLive }: { restore: Restore; isLive: boolean }) {
+  return (
+    <>
+      {(!isLive || restore.hasOwnTarget) && (
+        <div className="row">
+          <LazyControl>
+            <DatacenterField label="Target datacenter" value={restore.target} onChange={restore.setTarget} />
+          </LazyControl>
+          {isLive && (
+            <RemoveButton
+              label="Restore into the compared datacenter"
+              onClick={() => restore.setTarget(null)}
+            />
+          )}
+        </div>
+      )}
+      {restore.token !== "" && (
+        <div className="row t2">
+          With a different ACL token
+          <RemoveButton label="Use the saved ACL token" onClick={() => restore.setToken("")} />
+        </div>
+      )}
+    </>
+  );
+}
+
+function RemoveButton({ label, onClick }: { label: string; onClick: () => void }) {
+  return (
+    <ActionIcon size="xs" variant="ghost" aria-label={label} title={label} onClick={onClick}>
+      <IconX size={14} aria-hidden />
+    </ActionIcon>
+  );
+}

@@ -1,0 +1,83 @@
+"use client";
+
+import { useRouter } from "next/navigation";
+import { useState } from "react";
+import { useAction } from "#app/_client/use-action.ts";
+import { useCanAll } from "#app/_client/use-can-all.ts";
+import type { Datacenter, Scope } from "#core/kernel/scope.ts";
+import type { DifferenceGroup } from "#core/restore/differences/contract.ts";
+import type { Selection } from "#core/restore/partial/contract.ts";
+import { type DifferenceChoice, firstChoice, toSelection } from "../_lib/difference-choice.ts";
+import { restoreTargetOf } from "../_lib/live-datacenter.ts";
+import { planDifferences, planOneDifference } from "../actions.ts";
+import type { Differences } from "./use-differences.ts";
+
+export type Restore = {
+  groups: readonly DifferenceGroup[];
+  choice: DifferenceChoice;
+  setChoice: (choice: DifferenceChoice) => void;
+  target: Datacenter | null;
+  /** Whether the user has asked for another target than the usual one. */
+  hasOwnTarget: boolean;
+  /** null goes back to the usual target. */
+  setTarget: (target: Datacenter | null) => void;
+  token: string;
+  setToken: (token: string) => void;
+  /** All of these have to allow the restore. */
+  scopes: readonly Scope[];
+  isAllowed: boolean;
+  planSelected: () => void;
+  planOne: (selection: Selection) => void;
+  isPending: boolean;
+  error: Error | null;
+};
+
+/** The selection, and the plan that is made of it. null unless the page lists what can be restored. */
+export function useRestore(differences: Differences | null): Restore | null {
+  const router = useRouter();
+  const [edited, setEdited] = useState<{ listId: string; choice: DifferenceChoice } | null>(null);
+  const [ownTarget, setTarget] = useState<Datacenter | null>(null);
+  const [token, setToken] = useState("");
+  const openPlan = ({ id }: { id: string }) => router.push(`/recoveries/${id}`);
+  const plan = useAction(planDifferences, openPlan);
+  const singlePlan = useAction(planOneDifference, openPlan);
+  const comparison = differences?.comparison;
+  const target = ownTarget ?? (comparison === undefined ? null : restoreTargetOf(comparison));
+  const scopes = [comparison?.a, comparison?.b, target].filter((scope) => scope != null);
+  const isAllowed = useCanAll("restore.run", scopes).allowed;
+  if (!differences?.isForRestore) return null;
+
+  const { listId, focus, list } = differences;
+  const { id, a } = differences.comparison;
+  const groups = list?.groups ?? [];
+  // In another list, the same IDs stand for other groups.
+  const choice = edited?.listId === listId ? edited.choice : firstChoice(groups);
+  const destination = target && {
+    clusterId: target.clusterId,
+    datacenter: target.datacenter,
+    token: token || undefined,
+  };
+  return {
+    groups,
+    choice,
+    setChoice: (next) => setEdited({ listId, choice: next }),
+    target,
+    hasOwnTarget: ownTarget !== null,
+    setTarget,
+    token,
+    setToken,
+    scopes,
+    isAllowed,
+    planSelected() {
+      singlePlan.reset();
+      if (destination !== null) plan.mutate({ id, ...destination, ...focus, ...toSelection(choice, groups) });
+    },
+    planOne(selection) {
+      plan.reset();
+      if (destination !== null && a.snapshotId !== null)
+        singlePlan.mutate({ snapshotId: a.snapshotId, ...destination, selections: [selection] });
+    },
+    isPending: plan.isPending || singlePlan.isPending,
+    error: plan.error ?? singlePlan.error,
+  };
+}

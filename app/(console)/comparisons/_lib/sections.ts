@@ -1,0 +1,125 @@
+import type { DifferenceFocus, DifferenceGroup, OutlineFolder } from "#core/restore/differences/contract.ts";
+import { changeTitles } from "./difference-words.ts";
+
+export type Section = { title: string; hint: string; folders: readonly OutlineFolder[] };
+type GroupSection = { title: string; hint: string; groups: readonly DifferenceGroup[] };
+
+/** A change can reach further than the folders that its row names, and restoring half of it must not look complete. */
+function describeUnnamedKeys(unselected: readonly DifferenceGroup[], within: string): string {
+  if (!unselected.some(({ kind }) => kind === "kv")) return "";
+  return /(?:^|,)(?:prefix|key):/.test(within)
+    ? "Keys outside this change's folders aren't selected. Check below whether you need any of them too."
+    : "No keys are selected, because this change isn't limited to a folder, and other teams may have written some of them. Select the folders that you want to restore.";
+}
+
+/** Snapshots don't say who wrote a record, so only the user can tell an accident from other writes of that time. */
+function describePreselection(
+  groups: readonly DifferenceGroup[],
+  { within, changedIn }: DifferenceFocus,
+): string {
+  const hasPreselection = groups.some(({ isPreselected }) => isPreselected);
+  if (changedIn === undefined) {
+    if (within === undefined) return "";
+    return hasPreselection ? "What you searched for is preselected." : "Nothing here matches your search.";
+  }
+  const unselected = groups.filter(({ isPreselected }) => !isPreselected);
+  const keysHint = describeUnnamedKeys(unselected, within ?? "");
+  if (hasPreselection) return keysHint || "Preselected, but may include other teams' writes.";
+  return !within && keysHint !== ""
+    ? keysHint
+    : "Nothing is preselected. Select deletions, ACL records and records that changed again later yourself.";
+}
+
+const lostSections = {
+  preselected: { title: "Lost, and not written since", hint: "" },
+  lost: { title: "Lost, but not preselected", hint: "" },
+  unsure: { title: "May have been changed or deleted since", hint: "Check before you restore." },
+  rewritten: {
+    title: "Written again since the snapshot",
+    hint: "Restoring overwrites the newer value, which may be a hotfix or only a default.",
+  },
+  returned: {
+    title: "Deleted before the snapshot, and back now",
+    hint: "The restore deletes again what you select here.",
+  },
+  added: { title: "Not in the snapshot, and may have been created since", hint: "Check before you delete." },
+};
+
+function findLostSection({
+  action,
+  fate = "unsure",
+  isPreselected,
+}: DifferenceGroup): keyof typeof lostSections {
+  if (action === "delete") return fate === "lost" ? "returned" : "added";
+  return isPreselected ? "preselected" : fate;
+}
+
+/**
+ * The sections of what can be restored. Each has one checkbox, so hotfixes and deletions have their own.
+ * @param changeName `the 00:57 change`
+ */
+export function toGroupSections(
+  groups: readonly DifferenceGroup[],
+  focus: DifferenceFocus,
+  changeName: string,
+): GroupSection[] {
+  if (focus.view === "lost")
+    return Object.entries(lostSections).map(([name, texts]) => ({
+      ...texts,
+      groups: groups.filter((group) => findLostSection(group) === name),
+    }));
+  const select = (action: DifferenceGroup["action"], fate?: DifferenceGroup["fate"]) =>
+    groups.filter((group) => group.action === action && group.fate === fate);
+  return [
+    {
+      title: "Deleted or changed",
+      hint: describePreselection(select("restore"), focus),
+      groups: select("restore"),
+    },
+    {
+      title: `Written again since ${changeName}`,
+      hint: "May be a hotfix. Restoring overwrites the newer value.",
+      groups: select("restore", "rewritten"),
+    },
+    {
+      title: "Added since the snapshot",
+      hint: "The restore deletes what you select here.",
+      groups: select("delete"),
+    },
+    {
+      title: "Added, and written again since",
+      hint: "Deleting removes the newer value.",
+      groups: select("delete", "rewritten"),
+    },
+  ];
+}
+
+const plainTitles = {
+  removed: changeTitles.removed,
+  changed: changeTitles.changed,
+  added: changeTitles.added,
+  leftOut: "Can't be restored here",
+  churn: "Churn",
+};
+
+/** The sections that have rows. In each, the preselected folders come first. */
+export function toSections(
+  folders: readonly OutlineFolder[],
+  groupSections: readonly GroupSection[],
+): Section[] {
+  const offered = groupSections.map(({ title, hint, groups }) => {
+    const selectFolders = (isPreselected: boolean) => {
+      const ids = new Set(
+        groups.filter((group) => group.isPreselected === isPreselected).map(({ id }) => id),
+      );
+      return folders.filter(({ groupId }) => groupId !== undefined && ids.has(groupId));
+    };
+    return { title, hint, folders: [...selectFolders(true), ...selectFolders(false)] };
+  });
+  const others = Object.entries(plainTitles).map(([name, title]) => ({
+    title,
+    hint: "",
+    folders: folders.filter(({ section }) => section === name),
+  }));
+  return [...offered, ...others].filter((section) => section.folders.length > 0);
+}

@@ -1,0 +1,132 @@
+// Reads the differences again for each request, so that a comparison of any size needs little memory.
+import { kindTitle } from "#core/engine/archive/names.ts";
+import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
+import { toDifferenceRow, toMatcher } from "#core/inspect/comparisons/index.ts";
+import { cleanText } from "#core/kernel/clean-text.ts";
+import { toKindAndIdentity } from "#core/restore/partial/index.ts";
+import type { FolderRows, Outline, OutlineFolder, OutlineRequest, OutlineRow } from "./contract.ts";
+import { labelCharsMax } from "./list.ts";
+import type { Placement, Placer } from "./placement.ts";
+import type { DifferenceSurvey } from "./survey.ts";
+
+export type OutlineSource = { lines: AsyncIterable<DifferenceLine>; survey: DifferenceSurvey; place: Placer };
+type Filter = Pick<OutlineRequest, "kind" | "changes" | "pattern" | "churn">;
+
+/** A folder of this size comes with all its rows, because the page opens it at once. */
+const smallFolderRows = 5;
+const firstRowsMax = 100;
+/** The larger folders share this number of first rows. */
+const outlineRows = 1_000;
+const pageRows = 500;
+
+const findLabel = ({ kind, id }: DifferenceLine, { records }: DifferenceSurvey): string =>
+  records.get(toKindAndIdentity(kind, id))?.label ?? id;
+
+/** @throws AppError `invalid_input` */
+function createFilter({ kind, changes, pattern }: Filter, survey: DifferenceSurvey) {
+  const matchesKey = toMatcher({ kind: "kv", changes, pattern, churn: true });
+  const matchesRecord = toMatcher({ kind: "node", changes, pattern, churn: true });
+  return (line: DifferenceLine): boolean => {
+    if (kind !== undefined && line.kind !== kind) return false;
+    if (line.kind === "kv") return matchesKey(line);
+    return matchesRecord(line) || matchesRecord({ ...line, id: findLabel(line, survey) });
+  };
+}
+
+/** Numbers the folders in the order of their first differences, which doesn't depend on the filter. */
+function createFolderIds() {
+  const ids = new Map<string, string>();
+  return ({ section, groupId, reason, title, line }: Placement): string => {
+    const name = `${section} ${groupId} ${reason} ${line.kind} ${title}`;
+    const id = ids.get(name) ?? `${section}-${ids.size}`;
+    ids.set(name, id);
+    return id;
+  };
+}
+
+function toRow({ line, itemId, identityNow }: Placement, survey: DifferenceSurvey): OutlineRow {
+  const { kind, name, label, change, closed, before, after, byConsul } = toDifferenceRow(line);
+  return {
+    kind,
+    id: name?.keyId ?? line.id,
+    label: name === null ? cleanText(findLabel(line, survey), labelCharsMax) || line.id : label,
+    change,
+    closed,
+    before,
+    after,
+    byConsul,
+    ...(itemId !== undefined && { itemId }),
+    ...(identityNow !== undefined && { identityNow }),
+  };
+}
+
+function createFolder(id: string, { section, groupId, reason, title, line }: Placement): OutlineFolder {
+  return {
+    id,
+    section,
+    ...(groupId !== undefined && { groupId }),
+    ...(reason !== undefined && { reason }),
+    kind: line.kind,
+    title: cleanText(title, labelCharsMax),
+    size: 0,
+    count: 0,
+    changes: { removed: 0, changed: 0, added: 0, touched: 0 },
+    itemIds: [],
+    rows: [],
+  };
+}
+
+/** Counts the differences by folder, and lists the first ones of each. */
+export async function readOutline({ lines, survey, place }: OutlineSource, filter: Filter): Promise<Outline> {
+  const matches = createFilter(filter, survey);
+  const findFolderId = createFolderIds();
+  const folders = new Map<string, OutlineFolder>();
+  const kinds = new Map<string, Outline["kinds"][number]>();
+  const counts = { total: 0, churn: 0 };
+  for await (const compared of lines) {
+    const placement = place(compared);
+    if (placement === null) continue;
+    const { line, section, itemId } = placement;
+    const id = findFolderId(placement);
+    counts[section === "churn" ? "churn" : "total"] += 1;
+    if (section === "churn" && !filter.churn) continue;
+    const kind = kinds.get(line.kind) ?? { kind: line.kind, title: kindTitle(line), count: 0 };
+    kinds.set(line.kind, kind);
+    kind.count += 1;
+    const folder = folders.get(id) ?? createFolder(id, placement);
+    folders.set(id, folder);
+    folder.size += 1;
+    if (!matches(line)) continue;
+    folder.count += 1;
+    folder.changes[line.change] += 1;
+    if (itemId !== undefined) folder.itemIds.push(itemId);
+    if (folder.rows.length < firstRowsMax) folder.rows.push(toRow(placement, survey));
+  }
+  const matching = [...folders.values()].filter(({ count }) => count > 0);
+  const share = Math.ceil(outlineRows / matching.length);
+  for (const { count, rows } of matching) if (count > smallFolderRows) rows.splice(share);
+  return { ...counts, kinds: sortKeysFirst([...kinds.values()]), folders: sortKeysFirst(matching) };
+}
+
+const sortKeysFirst = <Item extends { kind: string }>(items: readonly Item[]): Item[] =>
+  items.toSorted((first, second) => Number(second.kind === "kv") - Number(first.kind === "kv"));
+
+/** The next rows of one folder. */
+export async function readFolderRows(
+  { lines, survey, place }: OutlineSource,
+  request: Filter & { folder: string; from: number },
+): Promise<FolderRows> {
+  const matches = createFilter(request, survey);
+  const findFolderId = createFolderIds();
+  const rows: OutlineRow[] = [];
+  let position = 0;
+  for await (const compared of lines) {
+    const placement = place(compared);
+    if (placement === null || findFolderId(placement) !== request.folder || !matches(placement.line))
+      continue;
+    if (position >= request.from) rows.push(toRow(placement, survey));
+    position += 1;
+    if (rows.length === pageRows) break;
+  }
+  return { rows };
+}
