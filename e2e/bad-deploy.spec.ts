@@ -118,7 +118,10 @@ test("a bad deploy is undone with only the keyboard, and a hotfix and a deselect
 
   await page.goto("/");
   await untilComplete(page);
-  await tabTo(parts.timeline.getByRole("button", { name: /keys .*changed.*api\// }));
+  await tabTo(parts.timeline.getByLabel("Find a key or folder"));
+  await page.keyboard.insertText("api/");
+  await page.keyboard.press("Enter");
+  await tabTo(parts.timeline.getByRole("button", { name: /^Changed/ }));
   await page.keyboard.press("Enter");
   const compare = parts.picked.getByRole("link", { name: "Compare with now" });
   await expect(compare).toHaveAttribute("href", /changedIn=/);

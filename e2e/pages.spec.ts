@@ -89,7 +89,7 @@ const starting: Record<string, Row & { before: string }> = {
   },
   comparisons: {
     address: ({ snapshot }) => `comparisons?a=${snapshot}&b=live`,
-    before: "Live",
+    before: "compared with",
     says: "Nothing has changed since",
   },
 };

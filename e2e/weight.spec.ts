@@ -15,7 +15,7 @@ const pages = [
   "/datacenters/c-environment/dc1",
   "/datacenters/c-environment/dc1?key=weight/a",
   "/recoveries/:plan",
-  "/comparisons?a=:id&b=live&id=:comparison",
+  "/comparisons?a=:id&b=live&id=:comparison&pattern=weight/",
   "/restores",
   "/restores/new?snapshot=:id",
   "/drills",
@@ -46,9 +46,9 @@ test("no page brings more JavaScript than it may", async ({ page, browser, world
   await signedOut.goto("/sign-in");
   const weights = new Map([["/sign-in", await scriptBytes(signedOut)]]);
   await context.close();
-  // Two keys, because a plan of one opens its row, which loads the value view.
+  // A plan of one key opens its row, and a comparison opens a folder of up to five. Both would load the value view.
   const write = (value: string) =>
-    Promise.all(["weight/a", "weight/b"].map((key) => writeKey(world.dc1, key, value)));
+    Promise.all([..."abcdef"].map((name) => writeKey(world.dc1, `weight/${name}`, value)));
   await write("before");
   const id = await take(page, { datacenter: "dc1" });
   await write("after");

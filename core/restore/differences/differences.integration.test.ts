@@ -65,6 +65,37 @@ beforeAll(async () => {
 });
 afterAll(() => fixture?.close());
 
+it("the outline has every difference once, and its rows have the IDs that a plan takes", async () => {
+  const { execute } = fixture.snapkeep();
+  const { id, groups } = await compare();
+  const request = { id, by: "restore" as const };
+  const { folders, total } = await execute("comparisons.outline", request);
+  expect(folders.reduce((sum, { count }) => sum + count, 0)).toBe(total);
+  expect((await execute("comparisons.outline", { id })).total).toBe(total);
+  for (const group of groups) {
+    expect(folders.find(({ groupId }) => groupId === group.id)).toMatchObject({
+      title: group.title,
+      count: group.removed + group.changed + group.added,
+      itemIds: group.items.map((item) => item.id),
+    });
+  }
+  expect(folders.find(({ reason }) => reason === "locks")?.rows).toMatchObject([{ label: "shop/leader" }]);
+
+  const folder = folders.find(({ title }) => title === "shop/config/");
+  const rest = { ...request, folder: folder?.id ?? "", from: folder?.rows.length };
+  const rows = [...(folder?.rows ?? []), ...(await execute("comparisons.folderRows", rest)).rows];
+  expect(new Set(rows.map(({ label }) => label)).size).toBe(keyCount);
+  expect(
+    rows.filter(({ itemId }) => itemId !== undefined).map(({ itemId, label }) => ({ id: itemId, label })),
+  ).toEqual(groups[folder?.groupId ?? -1]?.items.map((item) => ({ id: item.id, label: item.label })));
+
+  const filtered = await execute("comparisons.outline", { ...request, pattern: "shop/config/99" });
+  expect(filtered).toMatchObject({
+    total,
+    folders: [{ id: folder?.id, size: keyCount, count: 1, itemIds: [] }],
+  });
+});
+
 it("restores exactly the listed differences in one plan, and undoes them", async () => {
   const { groups, leftOut, plan } = await compare();
   expect(groups.filter(({ action }) => action === "restore")).toMatchObject([
@@ -110,6 +141,11 @@ it("doesn't compare with a change of another datacenter, which the caller may no
   await snapkeep.waitForSnapshot(changedIn);
   const { id } = await compare();
   await expect(snapkeep.execute("comparisons.restorable", { id, changedIn })).rejects.toMatchObject({
+    code: "not_found",
+  });
+  await expect(
+    snapkeep.execute("comparisons.outline", { id, changedIn, by: "restore" }),
+  ).rejects.toMatchObject({
     code: "not_found",
   });
 });

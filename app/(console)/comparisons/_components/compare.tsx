@@ -12,16 +12,20 @@ import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import { type ChangeParams, type CompareParams, compareParams, live, pairOf } from "../_lib/params.ts";
 import css from "./compare.module.css";
 import { CompareHead } from "./compare-head.tsx";
-import { FailedPanel } from "./failed-panel.tsx";
 import { DatacenterField, DifferencesPanel } from "./later.ts";
 import { RestoreOptions } from "./restore-options.tsx";
-import { RunningPanel } from "./running-panel.tsx";
 import { SideNotes } from "./side-notes.tsx";
 import { Sides } from "./sides.tsx";
 import { type ComparisonState, useComparison } from "./use-comparison.ts";
 import { type Differences, useDifferences } from "./use-differences.ts";
 import { type Restore, useRestore } from "./use-restore.ts";
 
+const RunningPanel = lazy(() =>
+  import("./running-panel.tsx").then((module) => ({ default: module.RunningPanel })),
+);
+const FailedPanel = lazy(() =>
+  import("./failed-panel.tsx").then((module) => ({ default: module.FailedPanel })),
+);
 const OtherSide = lazy(() => import("./other-side.tsx").then((module) => ({ default: module.OtherSide })));
 const NothingDiffers = lazy(() =>
   import("./nothing-differs.tsx").then((module) => ({ default: module.NothingDiffers })),
@@ -83,7 +87,9 @@ export function Compare() {
           <OtherSide a={params.a} b={params.b} known={state.a.side ?? state.b.side} onPick={pick} />
         </LazyContent>
       ) : differences === null ? (
-        <NotReady params={params} state={state} onAgain={again} />
+        <LazyContent fallback={<Waiting />}>
+          <NotReady params={params} state={state} onAgain={again} />
+        </LazyContent>
       ) : (
         <>
           <SideNotes state={state} target={restore?.hasOwnTarget ? restore.target : null} />

@@ -4,7 +4,7 @@ import { Button } from "@mantine/core";
 import { IconX } from "@tabler/icons-react";
 import { useState } from "react";
 import { whyNotRestorable } from "#app/_client/snapshot-facts.ts";
-import { choiceOf, type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
+import { choiceOf, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { OwnToken } from "#app/_ui/controls/own-token.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
@@ -19,13 +19,11 @@ import classes from "./tray.module.css";
 type Props = {
   row: SnapshotDetail;
   chosen: readonly Chosen[];
-  /** The target at first. null: the snapshot's own datacenter. */
-  suggested: DatacenterChoice | null;
 };
 
 /** Shows the selected items and asks for the target. The next step is a plan, which writes nothing. */
-export function PartialRestoreTray({ row, chosen, suggested }: Props) {
-  const [target, setTarget] = useState(suggested ?? choiceOf(row));
+export function PartialRestoreTray({ row, chosen }: Props) {
+  const [target, setTarget] = useState(choiceOf(row));
   const [token, setToken] = useState("");
   const plan = useCreatePlan(row.id);
   const reason = whyNotRestorable(row);

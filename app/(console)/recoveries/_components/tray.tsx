@@ -3,7 +3,6 @@
 import { useQuery } from "@tanstack/react-query";
 import { lazy, Suspense } from "react";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
-import type { Datacenter } from "#core/kernel/scope.ts";
 import { useChosen } from "../_lib/chosen-store.ts";
 
 const PartialRestoreTray = lazy(() =>
@@ -11,13 +10,13 @@ const PartialRestoreTray = lazy(() =>
 );
 
 /** The items selected for a partial restore. Loads nothing while there are none. */
-export function Tray({ id, suggested = null }: { id: string; suggested?: Datacenter | null }) {
+export function Tray({ id }: { id: string }) {
   const chosen = useChosen(id);
   const { data } = useQuery({ ...snapshotDetailQuery(id), enabled: chosen.length > 0 });
   if (chosen.length === 0 || data === undefined) return null;
   return (
     <Suspense>
-      <PartialRestoreTray row={data} chosen={chosen} suggested={suggested} />
+      <PartialRestoreTray row={data} chosen={chosen} />
     </Suspense>
   );
 }

@@ -1,9 +1,10 @@
 "use client";
 
 import { Button } from "@mantine/core";
-import { type ReactNode, useRef, useState } from "react";
+import { lazy, type ReactNode, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { useWide } from "#app/_client/use-wide.ts";
+import { LazyControl } from "#app/_ui/layout/lazy.tsx";
 import panes from "#app/_ui/layout/two-panes.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
@@ -19,7 +20,8 @@ import { ListFooter } from "./list-footer.tsx";
 import css from "./panel.module.css";
 import { Toolbar } from "./toolbar.tsx";
 import { useEntries } from "./use-entries.ts";
-import { ValuePane } from "./value-pane.tsx";
+
+const ValuePane = lazy(() => import("./value-pane.tsx").then((module) => ({ default: module.ValuePane })));
 
 type Props = {
   differences: Differences;
@@ -101,14 +103,16 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
         {(wide || params.key !== null) && (
           <section className={`${panes.detail} ${css.detail}`} aria-label="Value">
             {address !== null && (
-              <ValuePane
-                key={`${address.kind} ${address.id}`}
-                differences={differences}
-                restore={selectable}
-                address={address}
-                entry={shown}
-                onBack={goBack}
-              />
+              <LazyControl fallback={<SkeletonList rows={3} height={28} />}>
+                <ValuePane
+                  key={`${address.kind} ${address.id}`}
+                  differences={differences}
+                  restore={selectable}
+                  address={address}
+                  entry={shown}
+                  onBack={goBack}
+                />
+              </LazyControl>
             )}
             {(entry?.type === "folder" || entry?.type === "section") && (
               <FolderPane entry={entry} groups={differences.list?.groups ?? []} />

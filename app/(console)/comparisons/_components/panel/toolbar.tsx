@@ -36,7 +36,7 @@ export function Toolbar({
     comparison.summary?.kinds.filter((counts) => differing(counts) + counts.churn === 0) ?? [];
   const all = { kind: undefined, title: "All", count: kinds.reduce((sum, { count }) => sum + count, 0) };
   return (
-    <div className={css.toolbar}>
+    <div className={params.key === null ? css.toolbar : `${css.toolbar} from-768`}>
       <div className={css.search}>
         <PatternField
           value={params.pattern}
@@ -59,7 +59,10 @@ export function Toolbar({
             </button>
           ))}
         {identical.length > 0 && (
-          <span className={`t3 fs12 from-768 ${css.identical}`} title={identical.map(kindTitle).join(", ")}>
+          <span
+            className={`t3 fs12 trunc from-768 ${css.identical}`}
+            title={`Identical: ${identical.map(kindTitle).join(", ")}`}
+          >
             {countOf(identical.length, "other type is", "other types are")} identical
           </span>
         )}

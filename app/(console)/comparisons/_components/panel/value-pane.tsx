@@ -73,7 +73,7 @@ export function ValuePane({
     <>
       <div className={panes.head}>
         <PaneBack label="Back to the list" onClick={onBack} />
-        <div className={`${panes.title} row`}>
+        <div className={`${panes.title} ${css.title} row`}>
           <h2 className={css.name}>
             <KeyName text={name} className="" dimsFolder />
           </h2>
