@@ -1,4 +1,6 @@
+import path from "node:path";
 import type { Locator, Page } from "@playwright/test";
+import Database from "better-sqlite3";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { expectGoodLooks, untilComplete } from "./support/accessible.ts";
@@ -7,6 +9,7 @@ import { partsOf } from "./support/datacenter-page.ts";
 import { findDifferences } from "./support/differences-page.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 import { type Snapkeep, signUp, startSnapkeep } from "./support/snapkeep.ts";
+import { signInAs } from "./support/users.ts";
 
 let consul: SingleServer;
 let snapkeep: Snapkeep;
@@ -180,4 +183,36 @@ test("a filter keeps the selection, a long folder loads while scrolling, and a r
   await expect(checkbox("long/list/699")).toBeChecked();
   await value.getByRole("button", { name: "Restore…" }).click();
   await expect(page.getByRole("heading", { name: "1 key to update" })).toBeVisible();
+});
+
+test("a viewer sees the sizes of a difference, and nothing to select", async ({ browser }) => {
+  await writeKey(consul.target(), "viewed/port", "80");
+  const a = await takeCompared(page, "before the viewer");
+  await writeKey(consul.target(), "viewed/port", "8080");
+  const b = await takeCompared(page, "after the viewer");
+  const storageState = await signInAs(snapkeep, "reader", ["--role", "viewer"]);
+  const context = await browser.newContext({ baseURL: snapkeep.baseUrl, storageState });
+  const viewer = await context.newPage();
+  await viewer.goto(`/comparisons?a=${a}&b=${b}&restore=true`);
+  await expect(findDifferences(viewer).value).toContainText(
+    /You can't view values.*Size: 4 B at .*, 2 B in the/,
+  );
+  await expect(viewer.getByRole("main").getByRole("checkbox")).toHaveCount(0);
+  await expect(viewer.getByRole("button", { name: "Restore…" })).toHaveAttribute("aria-disabled", "true");
+  await context.close();
+});
+
+test("a snapshot's changes wait for the user if an archive would have to be downloaded", async () => {
+  const previous = await takeCompared(page, "only at its destinations");
+  await writeKey(consul.target(), "viewed/port", "8443");
+  const id = await takeCompared(page, "local");
+  // An archive only leaves the disk after days.
+  const database = new Database(path.join(snapkeep.dataFolder, "snapkeep.db"));
+  database.prepare('UPDATE "Snapshot" SET "awayAt" = "takenAt" WHERE "id" = ?').run(previous);
+  database.close();
+  await page.goto(`/snapshots/${id}?tab=changes`);
+  await expect(page.getByRole("button", { name: "Download and compare" })).toBeEnabled();
+  await expect(page.getByRole("row", { name: "Keys 0 1 0" })).toBeVisible();
+  await expect(page.getByText("Comparing the snapshots…")).toBeHidden();
+  await expect(page.getByRole("tree")).toBeHidden();
 });

@@ -1,4 +1,4 @@
-export { PartialRestoreButton, RestoreButtons } from "./_components/later.tsx";
+export { RestoreButtons } from "./_components/later.tsx";
 export { PartialRestoreSummary } from "./_components/partial-restore-summary.tsx";
 export { Tray } from "./_components/tray.tsx";
 export { type Choice, folderChoice, keyChoice, prefixOfPattern, recordChoice } from "./_lib/choices.ts";

@@ -95,7 +95,6 @@ export const differencesInput = z.object({
   cursor: z.string().max(4096).optional(),
   limit: z.coerce.number().int().min(1).max(500).default(100),
 });
-export type DifferencesInput = z.input<typeof differencesInput>;
 
 const side = z.object({ bytes: z.number(), modifyIndex: z.number().nullable() });
 export const differenceRow = z.object({

@@ -11,7 +11,12 @@ import {
 import { AppError, conflict, toAppError } from "#core/kernel/errors.ts";
 import type { RecordDifference, ValueDifference } from "./contract.ts";
 
-export type RecordQuery = { kind: RecordKind; identity: string; identityNow?: string | undefined; masked: boolean };
+export type RecordQuery = {
+  kind: RecordKind;
+  identity: string;
+  identityNow?: string | undefined;
+  masked: boolean;
+};
 type Archives = readonly [StoredArchive, StoredArchive];
 
 /** Compares one key or record in both archives, read from them on request. */
@@ -30,7 +35,10 @@ export function createValues(contents: ContentsService) {
       return { before, after };
     },
 
-    async ofRecord([a, b]: Archives, { kind, identity, identityNow = identity, masked }: RecordQuery): Promise<RecordDifference> {
+    async ofRecord(
+      [a, b]: Archives,
+      { kind, identity, identityNow = identity, masked }: RecordQuery,
+    ): Promise<RecordDifference> {
       const fieldsIn = async (archive: StoredArchive, wanted: string): Promise<RecordFields | null> =>
         findRecord(await contents.indexOf(archive), kind, wanted).then(
           ({ fields }) => (masked ? contents.redactTexts(fields) : fields),

@@ -99,7 +99,7 @@ const outlineRow = differenceRow
     id: z.string(),
     /** Only for a record that came back with a new ID: its identity on side B. */
     identityNow: z.string().optional(),
-    /** Only if a plan can select this row by itself. */
+    /** Only if a plan can select this row on its own. */
     itemId: z.number().optional(),
   });
 export type OutlineRow = z.infer<typeof outlineRow>;
