@@ -59,6 +59,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   const approvals = createApprovalService({
     ...base,
     store: stores.approvals,
+    findPlan: services.partialRestores.findRequestedPlan,
     users: () => access.users.list(null),
     permissionOf: (name) => operations[name as keyof Operations]?.permission ?? "cluster.manage",
     perform: (name, caller, input, request) => execute(name as keyof Operations, caller, input, request),

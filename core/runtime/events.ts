@@ -49,7 +49,7 @@ const topicsOf: Record<TableName | "AuditAppend", readonly Topic[]> = {
   FormerCluster: [],
   Deletion: [],
   Destination: ["copies"],
-  Approval: ["approvals"],
+  Approval: ["approvals", "recoveries"],
   Channel: ["alerts"],
   Delivery: ["alerts"],
   Retention: ["retention"],

@@ -215,6 +215,7 @@ export function inputsFor(world: ClusterWorld, userId = "u-nobody"): Inputs {
     "restores.usePreviousToken": { id: restoreId },
     "recoveries.list": {},
     "recoveries.get": { id: partialRestoreId },
+    "recoveries.latestSnapshot": { id: partialRestoreId },
     "recoveries.items": { id: partialRestoreId },
     "recoveries.value": { id: partialRestoreId, item: `kv:${keyId}` },
     "recoveries.reveal": { id: partialRestoreId, item: `kv:${keyId}`, reason },

@@ -207,6 +207,7 @@ export const operationTable: Record<OperationName, Line> = {
   "restores.cancel": ["act", "restore.cancel", restorer, "target"],
   "recoveries.list": ["none", "recovery.list", all, "somewhere"],
   "recoveries.get": ["none", "recovery.get", all, "target"],
+  "recoveries.latestSnapshot": ["none", "recovery.get", all, "target", "contents"],
   "recoveries.items": ["none", "recovery.items", all, "target"],
   "recoveries.value": ["read", "snapshot.values", restorer, "target", "contents"],
   "recoveries.reveal": ["act", "secret.reveal", restorer, "target", "contents"],

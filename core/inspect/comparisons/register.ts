@@ -93,6 +93,8 @@ export function createRegister(
         ) ?? null
       );
     },
+    /** Unlike `get`, it doesn't keep the comparison any longer. */
+    peek: (id: string): Entry | null => entries.get(id) ?? null,
     /** @throws AppError `not_found`. */
     get(id: string): Entry {
       const entry = entries.get(id);

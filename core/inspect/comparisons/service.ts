@@ -5,6 +5,7 @@ import type { ContentsService, Disclosure } from "#core/inspect/contents/index.t
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { newComparisonId } from "#core/kernel/ids.ts";
+import type { Scope } from "#core/kernel/scope.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import { createJobs } from "#core/platform/jobs/index.ts";
 import type { Comparison, DifferencesPage, differencesInput, StartInput } from "./contract.ts";
@@ -134,6 +135,12 @@ export function createComparisonService(deps: ComparisonDeps) {
 
     open,
     get,
+    /** The datacenters of both sides. null: the comparison has expired or isn't ready. */
+    findScopes(id: string): Scope[] | null {
+      const entry = register.peek(id);
+      if (entry?.state !== "ready") return null;
+      return [entry.a, entry.b].map(({ clusterId, datacenter }) => ({ clusterId, datacenter }));
+    },
     failureOf: (id: string): AppError | null => register.get(id).failure,
 
     /** Both archives, A first, for as long as the comparison is kept. */

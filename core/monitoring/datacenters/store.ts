@@ -2,6 +2,7 @@ import type { Database } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { createApprovalReader } from "#core/platform/audit/index.ts";
 import { createRestoreStore } from "#core/restore/full/index.ts";
+import { listUndos } from "#core/restore/partial/index.ts";
 import { createWeekStore } from "./week-store.ts";
 
 export type DatacenterStore = ReturnType<typeof createDatacenterStore>;
@@ -14,6 +15,7 @@ export type AlertEntry = RowOf<"alerts">;
 export type DrillEntry = RowOf<"drills">;
 export type RestoreEntry = RowOf<"restores">;
 export type PartialRestoreEntry = RowOf<"partialRestores">;
+export type UndoEntry = RowOf<"listUndos">;
 
 const listed = {
   state: { notIn: ["cancelled", "deleting", "uploading"] as ("cancelled" | "deleting" | "uploading")[] },
@@ -131,6 +133,33 @@ export function createDatacenterStore(db: Database) {
       });
       const approvalOf = await approvals.ofPartialRestores(rows.map(({ id }) => id));
       return rows.map((row) => ({ ...row, approval: approvalOf(row.id) }));
+    },
+    /** The undos of partial restores. A row only has the time of its last one. */
+    async listUndos(dc: Datacenter, period: Period, take: number) {
+      const rows = await prisma.recovery.findMany({
+        where: {
+          ...only(dc),
+          undoneAt: { gte: period.from },
+          ...(period.until !== null && { appliedAt: { lt: period.until } }),
+        },
+        orderBy: { undoneAt: "desc" },
+        select: { id: true, state: true, undoneAt: true, selectionJson: true },
+      });
+      const findUndos = await approvals.readUndos(rows.map(({ id }) => id));
+      return rows
+        .flatMap((row) =>
+          listUndos(row.undoneAt, findUndos(row.id)).map((undo, position, undos) => ({
+            ...row,
+            ...undo,
+            position,
+            isLast: position === undos.length - 1,
+          })),
+        )
+        .filter(
+          ({ at }) => new Date(at) >= period.from && (period.until === null || new Date(at) < period.until),
+        )
+        .sort((a, b) => b.at.localeCompare(a.at))
+        .slice(0, take);
     },
   };
 }

@@ -9,7 +9,14 @@ import { parseFacts, parseSelections, selectionNames } from "#core/restore/parti
 import type { TimelineRow } from "./contract.ts";
 import { agentAdvice, intendedAction, lossPhrase, offeredSnapshotOf, removedByMs } from "./loss-words.ts";
 import { named, say, sentences, withoutStop } from "./phrase.ts";
-import type { AlertEntry, DrillEntry, PartialRestoreEntry, RestoreEntry, SnapshotEntry } from "./store.ts";
+import type {
+  AlertEntry,
+  DrillEntry,
+  PartialRestoreEntry,
+  RestoreEntry,
+  SnapshotEntry,
+  UndoEntry,
+} from "./store.ts";
 
 type Given = Pick<TimelineRow, "id" | "kind" | "title"> &
   Partial<Omit<TimelineRow, "at">> & { at: Date | string };
@@ -199,9 +206,12 @@ const partialWords: Partial<Record<PartialRestoreEntry["state"], string>> = {
   partial: "some records were skipped",
   failed: "failed",
   interrupted: "interrupted",
-  undoing: "being undone",
-  undone: "undone",
-  "undone-partial": "partly undone",
+};
+/** These are part of the title. Beside the restore's reason, that would read as the reason for the undo. */
+const undoneWords: Partial<Record<PartialRestoreEntry["state"], string>> = {
+  undoing: " (being undone)",
+  undone: " (undone later)",
+  "undone-partial": " (partly undone later)",
 };
 
 export function partialRestoreRow(one: PartialRestoreEntry): TimelineRow {
@@ -220,11 +230,25 @@ export function partialRestoreRow(one: PartialRestoreEntry): TimelineRow {
     title:
       one.state === "applied" && deleted === 0
         ? say(`${byName} restored ${countOf(applied, noun)}`, what)
-        : say(`Partial restore by ${byName}`, what),
+        : say(`Partial restore by ${byName}${undoneWords[one.state] ?? ""}`, what),
     detail: listed(
       partialWords[one.state] ?? "",
       one.approval !== null && `approved by ${one.approval.approvedBy}`,
       one.reason,
     ),
+  });
+}
+
+export function toUndoRow(undo: UndoEntry): TimelineRow {
+  const what = named(someOf(selectionNames(parseSelections(undo)), namedMax));
+  const isComplete = undo.isLast && undo.state === "undone";
+  const byName = undo.byName ?? "Someone";
+  return row({
+    id: `${undo.id}-undo-${undo.position}`,
+    kind: "partialRestore",
+    at: undo.at,
+    href: `/recoveries/${undo.id}`,
+    title: say(`${byName} ${isComplete ? "undid" : "started to undo"} the restore of `, what),
+    detail: undo.reason ?? "",
   });
 }

@@ -26,6 +26,7 @@ import {
   partialRestoreRow,
   restoreRow,
   snapshotRow,
+  toUndoRow,
   uncheckedRow,
 } from "./timeline-rows.ts";
 
@@ -119,6 +120,7 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
       ...(await store.drills(dc, period, take)).map(drillRow),
       ...(await store.restores(dc, period, take)).map((one) => restoreRow(one, nowMs)),
       ...(await store.partialRestores(dc, period, take)).map(partialRestoreRow),
+      ...(await store.listUndos(dc, period, take)).map(toUndoRow),
     ];
   }
 

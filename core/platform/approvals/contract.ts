@@ -4,12 +4,13 @@ import { permissions } from "#core/kernel/permission.ts";
 export const approval = z.object({
   id: z.string(),
   clusterId: z.string(),
+  clusterName: z.string(),
   datacenter: z.string().nullable(),
   /** Describes the change: "switch the schedule off, in all of prod". */
   text: z.string(),
   byName: z.string(),
   at: z.string(),
-  /** After a week, it must be requested again. */
+  /** After this time, it must be requested again: after a week, or when the plan of a partial restore expires. */
   expiresAt: z.string(),
   /** Users with this permission in each of these scopes can approve or decline the change. */
   permission: z.enum(permissions),
@@ -18,10 +19,13 @@ export const approval = z.object({
   isOwn: z.boolean(),
   /** The plan, if the change is a partial restore. */
   recoveryId: z.string().optional(),
+  /** The reason for a partial restore. Only for callers who can read its plan. */
+  reason: z.string().optional(),
 });
 export const approvalList = z.object({ waiting: z.array(approval) });
 export type ApprovalList = z.infer<typeof approvalList>;
 export const approvalRef = z.object({ id: z.string().min(1).max(60) });
+export const declineInput = approvalRef.extend({ reason: z.string().trim().max(500).optional() });
 /** `waiting`: nothing has changed yet, because another user must approve it. */
 export const savedRef = z.object({ id: z.string(), waiting: z.boolean().default(false) });
 /** The answer of such an operation while it waits: the ID is that of the request. */

@@ -1,5 +1,5 @@
 import { type ActContext, operation } from "#core/engine/db/index.ts";
-import { approvalList, approvalRef } from "./contract.ts";
+import { approvalList, approvalRef, declineInput } from "./contract.ts";
 import type { ApprovalService } from "./service.ts";
 
 export function createApprovalOperations({ approvals }: { approvals: ApprovalService }) {
@@ -38,7 +38,9 @@ export function createApprovalOperations({ approvals }: { approvals: ApprovalSer
     "approvals.decline": operation({
       api: ["POST /approvals/{id}/decline", "Decline a change, or withdraw your own"],
       ...common,
+      input: declineInput,
       auditAction: "approval.decline",
+      reason: (input) => input.reason || null,
       run: async (context, { id }) => {
         await approvals.decline(id, context.caller);
         return { id };

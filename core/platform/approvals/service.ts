@@ -13,6 +13,7 @@ import { evaluate, type Reach, touches, type UserView } from "#core/platform/acc
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { scopesOf, textForAll } from "./audience.ts";
 import type { ApprovalList } from "./contract.ts";
+import { findPlanId, type PlanRequest, type RequestedPlan, shownInput } from "./plan-requests.ts";
 import type { ApprovalRecord, ApprovalStore } from "./store.ts";
 
 const storedInput = storedJson("a change that waits for approval", z.looseObject({}));
@@ -54,6 +55,8 @@ export function createApprovalService(deps: {
   users: () => Promise<Pick<UserView, "id" | "grants" | "disabledAt" | "mustChangePassword">[]>;
   /** The permission that an operation requires. */
   permissionOf: (operation: string) => Permission;
+  /** @returns null if the plan of a partial restore is gone or was used. */
+  findPlan: (id: string) => Promise<RequestedPlan | null>;
   /** Runs an operation as the given caller. */
   perform: (operation: string, caller: Caller, input: object, request: RequestContext) => Promise<unknown>;
 }) {
@@ -114,6 +117,30 @@ export function createApprovalService(deps: {
     return id;
   }
 
+  const decryptInput = ({ id, inputJson, sealedInput }: ApprovalRecord): string =>
+    sealedInput === null ? inputJson : box.decrypt(sealedInput, inputContext(id));
+
+  /** A request with an unreadable input is still listed, so that users can decline it. */
+  function readShownInput(record: ApprovalRecord): Pick<PlanRequest, "reason" | "accepted"> {
+    try {
+      return shownInput.read(decryptInput(record));
+    } catch {
+      return { reason: "", accepted: [] };
+    }
+  }
+
+  /** @returns what a list adds for the request of a partial restore. null: its plan was used, so nothing waits. */
+  async function describePlanRequest(record: ApprovalRecord, planId: string, caller: Caller) {
+    const plan = await deps.findPlan(planId);
+    if (plan === null) return null;
+    const canRead = caller.kind === "system" || evaluate(caller, "restore.read", plan.scopes).allowed;
+    return {
+      recoveryId: planId,
+      expiresAt: new Date(Math.min(plan.expiresAt.getTime(), record.at.getTime() + validMs)).toISOString(),
+      ...(canRead && { reason: readShownInput(record).reason }),
+    };
+  }
+
   return {
     find,
     mustWait,
@@ -142,31 +169,48 @@ export function createApprovalService(deps: {
         const dc = { clusterId, clusterName: names.get(clusterId) ?? clusterId, datacenter };
         return withLabel(text, dc, labelOf(dc));
       };
-      return {
-        waiting: waiting.map(
-          ({ id, operation, clusterId, datacenter, text, state, byUserId, byName, at }) => ({
-            id,
-            clusterId,
-            datacenter,
-            ...requirementOf({ operation, clusterId, datacenter }),
-            text:
-              refusalOf(caller, { operation, clusterId, datacenter }) === null
-                ? shown(text, clusterId, datacenter)
-                : textForAll({ operation, text }),
-            byName,
-            at: at.toISOString(),
-            expiresAt: new Date(at.getTime() + validMs).toISOString(),
-            isOwn: byUserId !== null && byUserId === userIdOf(caller),
-            ...(operation === "recoveries.apply" && { recoveryId: state }),
-          }),
-        ),
-      };
+      const rows: ApprovalList["waiting"] = [];
+      for (const record of waiting) {
+        const { id, operation, clusterId, datacenter, text, byUserId, byName, at } = record;
+        const planId = findPlanId(record);
+        const planFields = planId === null ? {} : await describePlanRequest(record, planId, caller);
+        if (planFields === null) continue;
+        rows.push({
+          id,
+          clusterId,
+          clusterName: names.get(clusterId) ?? clusterId,
+          datacenter,
+          ...requirementOf(record),
+          text:
+            refusalOf(caller, record) === null
+              ? shown(text, clusterId, datacenter)
+              : textForAll({ operation, text }),
+          byName,
+          at: at.toISOString(),
+          expiresAt: new Date(at.getTime() + validMs).toISOString(),
+          isOwn: byUserId !== null && byUserId === userIdOf(caller),
+          ...planFields,
+        });
+      }
+      return { waiting: rows };
+    },
+
+    /** The stored requests for these plans, newest first. The caller checks who can read the plans. */
+    async listPlanRequests(planIds: readonly string[]): Promise<PlanRequest[]> {
+      const records = planIds.length === 0 ? [] : await store.list(oldestValid());
+      return records
+        .filter((record) => planIds.includes(findPlanId(record) ?? ""))
+        .map((record) => {
+          const { id, state: planId, byUserId, byName, at } = record;
+          return { id, planId, byUserId, byName, at, ...readShownInput(record) };
+        });
     },
 
     /** Makes the requested change. @throws AppError `forbidden` for the user who requested it. */
     async approve(id: string, context: Pick<ActContext, "caller" | "request">): Promise<void> {
       const { caller } = context;
-      const { operation, inputJson, sealedInput, byUserId, state } = await find(id);
+      const record = await find(id);
+      const { operation, byUserId, state } = record;
       if (caller.kind === "token")
         throw new AppError({
           code: "forbidden",
@@ -177,9 +221,7 @@ export function createApprovalService(deps: {
           code: "forbidden",
           userMessage: "You can't approve your own request.",
         });
-      const input = storedInput.read(
-        sealedInput === null ? inputJson : box.decrypt(sealedInput, inputContext(id)),
-      );
+      const input = storedInput.read(decryptInput(record));
       await deps.perform(operation, caller, input, {
         ...context.request,
         cause: { kind: "approval", state },

@@ -2,6 +2,7 @@
 import type { Database } from "#core/engine/db/index.ts";
 import { type ApprovalEntries, createApprovalEntries, type LinkedEntry } from "./approval-store.ts";
 import type { Approval, AuditEntry } from "./contract.ts";
+import { createPlanHistory } from "./plan-history-store.ts";
 
 type EntryIds = Pick<AuditEntry, "targetId" | "requestId" | "correlationId">;
 /** `correlationIds`: those of the request, the approval and the action. `targetId`: that of the action. */
@@ -28,6 +29,8 @@ export function createApprovalReader(db: Database) {
   }
 
   return {
+    ...createPlanHistory(db),
+
     async ofEntries(entries: readonly EntryIds[]): Promise<ApprovalOf> {
       const byCorrelation = new Map<string, ApprovedAction>();
       for (let from = 0; from < entries.length; from += entriesAtOnce) {
@@ -39,7 +42,7 @@ export function createApprovalReader(db: Database) {
     },
 
     /** For one page of partial restores, whose rows only name the user who applied them. */
-    async ofPartialRestores(ids: string[]): Promise<(id: string) => Approval | null> {
+    async ofPartialRestores(ids: string[]): Promise<(id: string) => ApprovedAction | null> {
       const actions = await find(ids, []);
       return (id) => actions.find(({ targetId }) => targetId === id) ?? null;
     },

@@ -5,6 +5,7 @@ export { verifyArchive } from "./archive-file.ts";
 export { exportName, exportTypes } from "./export.ts";
 export type { Receiver } from "./feeds.ts";
 export { createAuditOperations } from "./operations.ts";
+export type { LoggedRequest, PlanEvent } from "./plan-history-store.ts";
 export { ofIntentSql, ownOrIntentSql } from "./row-sql.ts";
 export { parseChanges, toStoredTime } from "./rows.ts";
 export { sentenceText } from "./sentence.ts";

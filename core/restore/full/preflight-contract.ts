@@ -35,6 +35,8 @@ const counts = { comesBack: z.number(), reverts: z.number(), disappears: z.numbe
 export const impactKey = z.object({
   /** The key's text; not UTF-8 shows as replacement characters. */
   label: z.string(),
+  /** For GET /comparisons/{id}/value. The preflights of earlier versions don't have it. */
+  keyId: z.string().optional(),
   change: z.enum(impactChanges),
   /** The value's bytes now, and in the snapshot; null where the key isn't there. */
   liveBytes: z.number().nullable(),
@@ -125,6 +127,10 @@ export const preflight = z.object({
   isWithoutAcls: z.boolean(),
   /** null until it is ready, or if the live state could not be read (a blocker says why). */
   impact: impact.nullable(),
+  /** Where a user needs the permission to read the values of the impact. null: its comparison has expired. */
+  valueScopes: z
+    .array(z.object({ clusterId: z.string().nullable(), datacenter: z.string().nullable() }))
+    .nullable(),
   /** The latest restore or request that has used it. */
   restoreId: z.string().nullable(),
   failureText: z.string().nullable(),

@@ -88,14 +88,14 @@ describe("a preflight where nothing is wrong", () => {
   });
 
   it("names reverted and removed keys before those that come back", async () => {
-    const names = [..."012345678"].flatMap((digit) => [`order/a/${digit}`, `order/b/${digit}`]);
+    const names = ["order/a/0", ...Array.from({ length: 41 }, (_, number) => `order/b/${number}`)];
     for (const name of names) await writeKey(dc1(), name, "old");
     const { id: snapshotId } = await fixture.snapkeep().take();
     for (const name of [...names, "order/hotfix"]) await writeKey(dc1(), name, "new");
     await callConsul(dc1(), "DELETE", "/v1/kv/order/a/?recurse");
     const { impact } = await look({ snapshotId });
     await callConsul(dc1(), "DELETE", "/v1/kv/order/?recurse");
-    expect(impact?.keys.map(({ change }) => change)).toEqual([...Array(7).fill("reverts"), "disappears"]);
+    expect(impact?.keys.map(({ change }) => change)).toEqual([...Array(39).fill("reverts"), "disappears"]);
   });
 
   it("is recorded in the audit log, and is the same for every user", async () => {

@@ -180,6 +180,7 @@ export function createPreflights(deps: PreflightsDeps) {
       const finishedAt = preflight.finishedAt?.toISOString() ?? null;
       const results = live?.lines ?? storedLines(preflight);
       const origin = originIn(results);
+      const impact = impactOf(preflight);
       const lines = warningsWithin(
         preflightLine.array().parse(results),
         origin,
@@ -206,7 +207,8 @@ export function createPreflights(deps: PreflightsDeps) {
             : validUntil(preflight.finishedAt),
         lines,
         isWithoutAcls: isWithoutAcls(results),
-        impact: impactOf(preflight),
+        impact,
+        valueScopes: impact && deps.comparisons.findScopes(impact.comparisonId),
         restoreId: (await store.byPreflight(id))?.id ?? null,
         failureText: preflight.failureText,
       };

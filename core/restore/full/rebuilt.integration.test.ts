@@ -124,10 +124,10 @@ describe("a datacenter that was rebuilt while Snapkeep was stopped", () => {
     const { impact } = await words.preflight({ ...dc, token: tokens.management });
     const id = impact?.comparisonId ?? "";
     const [{ rows }, { state, summary }] = await Promise.all([
-      snapkeep.execute("comparisons.differences", { id, kind: "kv", limit: 8 }),
+      snapkeep.execute("comparisons.differences", { id, kind: "kv", limit: 40 }),
       snapkeep.execute("comparisons.get", { id }),
     ]);
-    expect([state, impact?.keysTotal, rows.length]).toEqual(["ready", 30, 8]);
+    expect([state, impact?.keysTotal, rows.length]).toEqual(["ready", 30, 30]);
     expect(impact?.keys).toMatchObject(
       rows.map(({ label, after }) => ({ label, snapshotBytes: after?.bytes })),
     );

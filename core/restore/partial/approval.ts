@@ -2,6 +2,7 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { conflict } from "#core/kernel/errors.ts";
+import type { AuditService } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { shareWithoutApproval } from "./contract.ts";
 import { assertReadable, parseFacts, parseSelections } from "./rows.ts";
@@ -13,9 +14,10 @@ export function createApprovalCheck(deps: {
   store: PartialRestoreStore;
   clusters: ClusterService;
   snapshots: SnapshotService;
+  audit: AuditService;
   clock: Clock;
 }) {
-  const { store, clusters, snapshots, clock } = deps;
+  const { store, clusters, snapshots, audit, clock } = deps;
 
   /** The number of keys in the datacenter's latest snapshot. */
   async function keysIn(clusterId: string, datacenter: string): Promise<number | null> {
@@ -26,33 +28,54 @@ export function createApprovalCheck(deps: {
 
   /**
    * Counts what the plan writes, not what was selected, because any prefix can contain all keys.
-   * @param userId includes this user's other partial restores.
-   * @returns why someone else must approve it, or null.
+   * @param userId includes this user's other partial restores, unless they were approved.
+   * @param userName how the text names that user.
+   * @returns what needs the approval, as the end of a sentence about the plan. null: nothing does.
    */
-  async function whyNeeded(plan: PartialRestoreRecord, userId = plan.byUserId): Promise<string | null> {
+  async function findCause(
+    plan: PartialRestoreRecord,
+    userId: string | null,
+    userName: string,
+  ): Promise<string | null> {
     assertReadable(plan);
     const { clusterId, datacenter } = plan;
     if (clusterId === null || (await clusters.get(clusterId)).restoreApproval !== "second-person")
       return null;
-    if (selectsAcls(parseSelections(plan)))
-      return "This plan can change ACL records, so someone else must approve it.";
+    if (selectsAcls(parseSelections(plan))) return "can change ACL records";
     const { keys, counts } = parseFacts(plan);
-    if (counts.delete > 0) return "This plan deletes keys or records, so someone else must approve it.";
-    if (keys === null) return "This plan was created by an older version, so someone else must approve it.";
+    if (counts.delete > 0) return "deletes keys or records";
+    if (keys === null) return "was created by an older version";
     if (keys.written === 0) return null;
     const since = new Date(clock.nowMs() - dayMs);
-    const others = await store.appliedBy({ clusterId, datacenter, userId, since });
+    const applied = await store.appliedBy({ clusterId, datacenter, userId, since });
+    const findApproval = await audit.approvals.ofPartialRestores(applied.map(({ id }) => id));
+    const others = applied.filter(({ id }) => findApproval(id) === null);
     for (const other of others) assertReadable(other);
     const before = others.reduce((sum, other) => sum + (parseFacts(other).keys?.written ?? 0), 0);
     const keyCount = Math.min(keys.all, (await keysIn(clusterId, datacenter)) ?? keys.all);
     if (keys.written + before <= keyCount * shareWithoutApproval) return null;
-    const together = before === 0 ? "" : ", together with what you restored there in the last 24 hours";
+    const together =
+      before === 0 ? "" : `, together with what ${userName} restored there in the last 24 hours`;
     const percent = shareWithoutApproval * 100;
-    return `This plan changes more than ${percent}% of the keys in ${datacenter}${together}, so someone else must approve it.`;
+    return `changes more than ${percent}% of the keys in ${datacenter}${together}`;
+  }
+
+  /** @returns why someone else must approve it, or null. */
+  async function whyNeeded(plan: PartialRestoreRecord, userId = plan.byUserId): Promise<string | null> {
+    const cause = await findCause(plan, userId, "you");
+    return cause === null ? null : `This plan ${cause}, so someone else must approve it.`;
   }
 
   return {
     whyNeeded,
+    /** The same for the approver. */
+    async explainRequest(
+      plan: PartialRestoreRecord,
+      requester: Pick<PartialRestoreRecord, "byUserId" | "byName">,
+    ): Promise<string | null> {
+      const cause = await findCause(plan, requester.byUserId, requester.byName);
+      return cause === null ? null : `Approval is required, because this plan ${cause}.`;
+    },
     /** @throws AppError `conflict` if someone else must approve it. */
     async assertNotNeeded(plan: PartialRestoreRecord, userId: string | null): Promise<void> {
       const text = await whyNeeded(plan, userId);

@@ -156,6 +156,28 @@ const missing = z.object({
   todos: z.array(z.string()),
 });
 export type Missing = z.infer<typeof missing>;
+/** The user and the reason are null if the audit log no longer has the entry. */
+const planEvent = z.object({ byName: z.string().nullable(), at: z.string(), reason: z.string().nullable() });
+export type PartialRestoreEvent = z.infer<typeof planEvent>;
+const requestState = z.enum(["waiting", "approved", "declined", "expired"]);
+const approvalRequest = z.object({
+  state: requestState,
+  /** For POST /approvals/{id}/agree and /decline. null once the request was decided or removed. */
+  id: z.string().nullable(),
+  byName: z.string(),
+  /** null if the audit log no longer has the request. */
+  at: z.string().nullable(),
+  reason: z.string(),
+  /** The names of the warnings that the requester accepted. null once the request was decided or removed. */
+  accepted: z.array(z.string()).nullable(),
+  /** Whether the caller requested it, also with an API token. Only known while it has an `id`. */
+  isOwn: z.boolean(),
+  /** Why it needs approval, while it waits. */
+  whyText: z.string().nullable(),
+  /** The approval or the decline. */
+  decision: planEvent.nullable(),
+});
+export type ApprovalRequest = z.infer<typeof approvalRequest>;
 export const partialRestore = z.object({
   id: z.string(),
   state: z.enum(partialRestoreStates),
@@ -179,6 +201,10 @@ export const partialRestore = z.object({
   plannedAt: z.string(),
   appliedAt: z.string().nullable(),
   undoneAt: z.string().nullable(),
+  /** Oldest first. An undo that skipped items can be repeated. */
+  undos: z.array(planEvent),
+  /** The state of the latest request for approval, if there is one that wasn't withdrawn. */
+  requestState: requestState.optional(),
   counts,
   /** What the plan leaves out, and why: locks, sessions, kinds that this Consul doesn't support. */
   notes: z.array(z.string()),
@@ -206,6 +232,8 @@ export type OnePartialRestore = z.infer<typeof onePartialRestore>;
 export const partialRestoreDetail = onePartialRestore.extend({
   /** Why the caller only gets the sizes of its values, or null. */
   withoutValuesText: z.string().nullable(),
+  /** The latest request for approval, unless it was withdrawn. It expires with the plan, at `valuesKeptUntil`. */
+  request: approvalRequest.nullable(),
 });
 export type PartialRestoreDetail = z.infer<typeof partialRestoreDetail>;
 export const partialRestorePage = z.object({
@@ -219,6 +247,19 @@ export const partialRestoreListInput = z.object({
   limit: z.coerce.number().int().min(1).max(200).default(50),
 });
 export type PartialRestoreListInput = z.input<typeof partialRestoreListInput>;
+
+export const latestSnapshotCheck = z.object({
+  /** The target's latest good snapshot, if it is known to lack what the restore wrote. Otherwise null. */
+  outdated: z
+    .object({
+      snapshotId: z.string(),
+      takenAt: z.string(),
+      /** Whether it has a value that the restore replaced. Otherwise, it lacks keys that the restore created. */
+      hasReplacedValues: z.boolean(),
+    })
+    .nullable(),
+});
+export type LatestSnapshotCheck = z.infer<typeof latestSnapshotCheck>;
 
 export const partialRestoreRef = z.object({ id: z.string().min(1).max(60) });
 export const partialRestoreItemsInput = partialRestoreRef.extend({

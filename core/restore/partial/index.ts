@@ -13,3 +13,4 @@ export { toBulkChoice, toKindAndIdentity } from "./selection/selection.ts";
 export { labelOf, selectionNames } from "./selection/selection-names.ts";
 export { createPartialRestoreService, type PartialRestoreService } from "./service.ts";
 export { createPartialRestoreStore, type PartialRestoreStore } from "./store.ts";
+export { listUndos } from "./undos.ts";

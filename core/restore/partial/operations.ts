@@ -12,6 +12,7 @@ import {
   addFoldersInput,
   applyInput,
   countWrites,
+  latestSnapshotCheck,
   type PlanInput,
   partialRestoreDetail,
   partialRestoreItemsInput,
@@ -23,6 +24,7 @@ import {
   requestInput,
   undoInput,
 } from "./contract.ts";
+import { type RequestDeps, readRequests } from "./requests.ts";
 import { assertNotIntended, type FindLoss, readLosses } from "./selection/loss-records.ts";
 import { selectsAcls, toChoice } from "./selection/selection.ts";
 import { labelOf } from "./selection/selection-names.ts";
@@ -36,7 +38,8 @@ export function createPartialRestoreOperations(deps: {
   partialRestores: PartialRestoreService;
   clusters: ClusterService;
   snapshots: SnapshotService;
-  approvals: Pick<ApprovalService, "hold">;
+  approvals: Pick<ApprovalService, "hold" | "listPlanRequests">;
+  audit: RequestDeps["audit"];
   findLoss: FindLoss;
 }) {
   const { partialRestores, clusters, snapshots, approvals } = deps;
@@ -67,7 +70,11 @@ export function createPartialRestoreOperations(deps: {
       audit: "none",
       auditAction: "recovery.list",
       target: () => allPartialRestores,
-      run: (context, input) => partialRestores.page(input, context.reach),
+      run: async (context, input) => {
+        const page = await partialRestores.page(input, context.reach);
+        const findRequest = await readRequests(deps, page.rows, context.caller);
+        return { ...page, rows: page.rows.map((row) => ({ ...row, requestState: findRequest(row)?.state })) };
+      },
     }),
     "recoveries.get": operation({
       api: ["GET /recoveries/{id}", "Get a partial restore"],
@@ -75,10 +82,32 @@ export function createPartialRestoreOperations(deps: {
       input: partialRestoreRef,
       output: partialRestoreDetail,
       auditAction: "recovery.get",
-      run: async (context, { id }) => ({
-        ...(await partialRestores.get(id, context.reach)),
-        withoutValuesText: await whyWithoutValues(context, id),
-      }),
+      run: async (context, { id }) => {
+        const plan = await partialRestores.get(id, context.reach);
+        const request = (await readRequests(deps, [plan], context.caller))(plan);
+        const whyText =
+          request?.state === "waiting"
+            ? await partialRestores.explainRequest(await partialRestores.row(id), request)
+            : null;
+        return {
+          ...plan,
+          requestState: request?.state,
+          request: request && { ...request, whyText },
+          withoutValuesText: await whyWithoutValues(context, id),
+        };
+      },
+    }),
+    "recoveries.latestSnapshot": operation({
+      api: [
+        "GET /recoveries/{id}/latest-snapshot",
+        "Check whether the latest snapshot lacks what a partial restore wrote",
+      ],
+      ...readAccess,
+      uses: "contents",
+      input: partialRestoreRef,
+      output: latestSnapshotCheck,
+      auditAction: "recovery.get",
+      run: (_, { id }) => partialRestores.checkLatestSnapshot(id),
     }),
     "recoveries.items": operation({
       api: ["GET /recoveries/{id}/items", "List the planned change of each key and record"],

@@ -124,6 +124,7 @@ export function toPartialRestore(
     snapshotTakenAt,
     snapshotDatacenter: snapshotDatacenterWithin({ ...row, snapshotDatacenter }, origin, reach),
     selections: parseSelections(row),
+    undos: [],
     counts,
     notes,
     missing,

@@ -1,12 +1,13 @@
 import type { z } from "zod";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { AppError, noSuch } from "#core/kernel/errors.ts";
+import { AppError, noSuch, nullIfNotFound } from "#core/kernel/errors.ts";
 import { newPartialRestoreId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
+import type { RequestedPlan } from "#core/platform/approvals/index.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Prepared, StartedBy } from "#core/platform/jobs/index.ts";
@@ -29,6 +30,7 @@ import type {
 } from "./contract.ts";
 import { createGuard, type RestoresThere } from "./guard.ts";
 import { createPartialRestoreJobs } from "./jobs.ts";
+import { checkLatestSnapshot } from "./outcome/latest-snapshot.ts";
 import { nothingMissing } from "./outcome/missing.ts";
 import { createPartialRestoreFiles } from "./plan-files/files.ts";
 import { readCreatedAcls, readItems } from "./plan-files/items.ts";
@@ -40,10 +42,12 @@ import {
   toFactsJson,
   toPartialRestore,
   undoableStates,
+  valuesKeptUntilMs,
 } from "./rows.ts";
 import type { Choice } from "./selection/selection.ts";
 import { type Choose, withFolders } from "./selection/with-folders.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
+import { listUndos } from "./undos.ts";
 import { createPlanValues } from "./values/service.ts";
 import { noCounts } from "./writing/run.ts";
 
@@ -87,12 +91,18 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
   const view = (stored: PartialRestoreRecord, reach: Reach = null): PartialRestore =>
     toPartialRestore(stored, jobs.get(stored.id)?.progress ?? null, clock.nowMs(), reach);
 
-  async function readRequesters(rows: readonly PartialRestoreRecord[]) {
-    const appliedIds = rows.flatMap(({ id, appliedAt }) => (appliedAt === null ? [] : id));
-    const approvalOf = await deps.audit.approvals.ofPartialRestores(appliedIds);
+  /** Adds the users whom only the audit log names. */
+  async function readUsers(rows: readonly PartialRestoreRecord[]) {
+    const { approvals } = deps.audit;
+    const appliedRows = rows.filter(({ appliedAt }) => appliedAt !== null);
+    const approvalOf = await approvals.ofPartialRestores(appliedRows.map(({ id }) => id));
+    const findUndos = await approvals.readUndos(
+      rows.filter(({ undoneAt }) => undoneAt !== null).map(({ id }) => id),
+    );
     return (shown: PartialRestore): PartialRestore => ({
       ...shown,
       requestedBy: approvalOf(shown.id)?.requestedBy,
+      undos: listUndos(shown.undoneAt === null ? null : new Date(shown.undoneAt), findUndos(shown.id)),
     });
   }
 
@@ -126,19 +136,32 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       const { snapshotId, limit } = input;
       const storedRows = await store.page({ snapshotId, before: readTimeCursor(input.cursor), limit }, reach);
       const { rows, nextCursor } = toTimePage(storedRows, limit, ({ plannedAt }) => plannedAt);
-      return { rows: rows.map((stored) => view(stored, reach)).map(await readRequesters(rows)), nextCursor };
+      return { rows: rows.map((stored) => view(stored, reach)).map(await readUsers(rows)), nextCursor };
     },
 
     async get(id: string, reach: Reach = null): Promise<OnePartialRestore> {
       const stored = await row(id);
       const isPlanned = stored.state === "planned";
       const shown = view(stored, reach);
-      const withRequester = await readRequesters([stored]);
-      return { ...withRequester(shown), approvalText: isPlanned ? await approval.whyNeeded(stored) : null };
+      const withUsers = await readUsers([stored]);
+      return { ...withUsers(shown), approvalText: isPlanned ? await approval.whyNeeded(stored) : null };
     },
     items: (input: z.output<typeof partialRestoreItemsInput>): Promise<PartialRestoreItemsPage> =>
       readItems(files, input),
     row,
+    explainRequest: approval.explainRequest,
+    checkLatestSnapshot: async (id: string) => checkLatestSnapshot({ ...deps, files }, await row(id)),
+    /** @returns null if the plan is gone or was used. */
+    async findRequestedPlan(id: string): Promise<RequestedPlan | null> {
+      const plan = await store.find(id);
+      if (plan?.state !== "planned") return null;
+      const source = await snapshots.scopeOf(plan.snapshotId).catch(nullIfNotFound);
+      const target = { clusterId: plan.clusterId, datacenter: plan.datacenter };
+      return {
+        scopes: source === null ? [target] : [target, source],
+        expiresAt: new Date(valuesKeptUntilMs(plan)),
+      };
+    },
     values: createPlanValues({ ...deps, files, guard }),
     withFolders: async (id: string, choose: Choose) => withFolders(files, await row(id), choose),
     createdAcls: (id: string) => readCreatedAcls(files, id),

@@ -35,7 +35,7 @@ export function createPartialRestoreStore(db: Database) {
           appliedAt: { gte: by.since },
           state: { not: "undone" },
         },
-        select: { countsJson: true, selectionJson: true },
+        select: { id: true, countsJson: true, selectionJson: true },
       }),
     /** The partial restores undone in a datacenter in this period. */
     undoneIn: ({ clusterId, datacenter }: Datacenter, since: Date, until: Date) =>

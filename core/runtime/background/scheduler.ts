@@ -12,6 +12,7 @@ import type { RuntimeOptions } from "../base.ts";
 import { isOnlyMoved } from "../database/moved-database.ts";
 import type { Topic } from "../events.ts";
 import type { ExecuteByName } from "../operations.ts";
+import { createOpenApprovals } from "../services/open-approvals.ts";
 import type { Services } from "../services.ts";
 
 const as = (name: string): Caller => ({ kind: "system", name });
@@ -84,6 +85,11 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     ask: {
       ...services,
       ...stores,
+      approvals: createOpenApprovals({
+        store: stores.approvals,
+        findPlan: services.partialRestores.findRequestedPlan,
+        clock: services.clock,
+      }),
       backups: backups.states,
       databaseUses: backups.uses,
       proxyFault: services.proxy.fault,

@@ -55,7 +55,7 @@ export function ageLine({ ageMs, newerAt, ...since }: Since & { ageMs: number })
     detail: writesSince(since),
     todo:
       newerAt === undefined
-        ? "Review the impact below."
+        ? "Review the impact."
         : `A newer snapshot exists (${moment(newerAt)}). Check whether you chose the right one.`,
     accept,
   });

@@ -7,10 +7,10 @@ import { type ComparisonService, toKeyRow } from "#core/inspect/comparisons/inde
 import { type Impact, type ImpactGroup, impactGroups } from "../contract.ts";
 
 type KindChanges = Pick<KindCounts, "kind" | "typeName" | "added" | "changed" | "removed">;
-type KeyChange = Pick<DifferenceRow, "label" | "change" | "before" | "after" | "closed">;
+type KeyChange = Pick<DifferenceRow, "label" | "name" | "change" | "before" | "after" | "closed">;
 
 /** How many keys are listed by name. */
-const shownKeys = 8;
+const shownKeys = 40;
 
 const groupOf: { readonly [kind in RecordKind]?: ImpactGroup } = {
   kv: "kv",
@@ -129,9 +129,10 @@ function total(rows: readonly Counts[], name: keyof Counts): number {
   return rows.reduce((sum, row) => sum + row[name], 0);
 }
 
-function toKey({ label, change, before, after, closed }: KeyChange): Impact["keys"][number] {
+function toKey({ label, name, change, before, after, closed }: KeyChange): Impact["keys"][number] {
   return {
     label,
+    keyId: name?.keyId,
     change: change === "added" ? "comes_back" : change === "removed" ? "disappears" : "reverts",
     liveBytes: before?.bytes ?? null,
     snapshotBytes: after?.bytes ?? null,

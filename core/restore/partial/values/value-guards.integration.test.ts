@@ -75,7 +75,7 @@ function run(name: "get" | "value" | "reveal", item = plain) {
   const unused = () => expect.unreachable();
   const operations = createPartialRestoreOperations({
     ...services,
-    approvals: { hold: unused },
+    approvals: { hold: unused, listPlanRequests: async () => [] },
     findLoss: unused,
   });
   const execute = createExecute({

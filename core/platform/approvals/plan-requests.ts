@@ -1,0 +1,27 @@
+import { z } from "zod";
+import type { Scope } from "#core/kernel/scope.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
+import type { ApprovalRecord } from "./store.ts";
+
+/** The plan of a partial restore that hasn't been applied. Users need access to all of its scopes to read it. */
+export type RequestedPlan = { scopes: readonly Scope[]; expiresAt: Date };
+
+/** The stored request to apply a plan. */
+export type PlanRequest = Pick<ApprovalRecord, "id" | "byUserId" | "byName" | "at"> & {
+  planId: string;
+  reason: string;
+  accepted: string[];
+};
+
+/** Only these two fields leave a stored input, because the rest of it can contain an ACL token. */
+export const shownInput = storedJson(
+  "a change that waits for approval",
+  z.object({ reason: z.string().default(""), accepted: z.array(z.string()).default([]) }),
+);
+
+/** @returns null if the request isn't for a partial restore. */
+export const findPlanId = ({
+  operation,
+  state,
+}: Pick<ApprovalRecord, "operation" | "state">): string | null =>
+  operation === "recoveries.apply" ? state : null;

@@ -1,0 +1,262 @@
+import { beforeEach, describe, expect, it } from "vitest";
+import { dayMs } from "#core/kernel/durations.ts";
+import { toAppError } from "#core/kernel/errors.ts";
+import { createLimits } from "#core/kernel/limits.ts";
+import type { Caller, RequestContext } from "#core/kernel/operation.ts";
+import type { Scope } from "#core/kernel/scope.ts";
+import type { ApprovalList } from "#core/platform/approvals/contract.ts";
+import { createApprovalOperations, createApprovalStore } from "#core/platform/approvals/index.ts";
+import { createExecute } from "#core/runtime/execution/execute.ts";
+import { createOpenApprovals } from "#core/runtime/services/open-approvals.ts";
+import {
+  type ApprovalFixture,
+  at,
+  dc1,
+  partialRestoreRow,
+  prepareApprovalFixture,
+  request,
+  tokenOf,
+  user,
+  writes,
+} from "#testing/fixtures/approval-fixture.ts";
+import { refusal } from "#testing/refusal.ts";
+import { createPartialRestoreOperations } from "./operations.ts";
+
+const source = { ...dc1, datacenter: "dc2" };
+const ada = user("ada");
+const bob = user("bob");
+const reason = "INC-7731 broke the shop";
+const warning = { name: "sessions", title: "1 selected key is a lock", detail: "", todo: "", accept: "" };
+
+let fixture: ApprovalFixture;
+let planCount = 0;
+let requestCount = 0;
+let id: string;
+prepareApprovalFixture((opened) => {
+  fixture = opened;
+});
+
+/** The audit log outlives a test, so each plan has its own ID. */
+async function addPlan(more: Parameters<typeof partialRestoreRow>[1]): Promise<string> {
+  planCount += 1;
+  return (await fixture.prisma.recovery.create({ data: partialRestoreRow(`v-${planCount}`, more) })).id;
+}
+
+/** A plan from dc2 into dc1 that needs approval. */
+beforeEach(async () => {
+  await fixture.addSnapshot("s-1", source);
+  id = await addPlan({
+    countsJson: JSON.stringify({ update: 50, keys: { written: 50, all: 100 }, warnings: [warning] }),
+  });
+});
+
+function createServices() {
+  const approvals = fixture.createApprovals({
+    users: async () => [],
+    permissionOf: () => "restore.run",
+    perform: (_name, caller, input, context): Promise<unknown> =>
+      run("recoveries.apply", caller, input, context),
+  });
+  const operations = {
+    ...createApprovalOperations({ approvals }),
+    ...createPartialRestoreOperations({
+      ...fixture.services,
+      approvals,
+      findLoss: () => expect.unreachable(),
+    }),
+  };
+  return { approvals, operations };
+}
+type Operations = ReturnType<typeof createApprovalOperations> &
+  ReturnType<typeof createPartialRestoreOperations>;
+
+/** Runs an operation with its permissions and audit entries, but starts no job. */
+function run<Name extends keyof Operations>(
+  name: Name,
+  caller: Caller,
+  input: object,
+  context?: RequestContext,
+) {
+  requestCount += 1;
+  const execute = createExecute({
+    ...fixture.services,
+    limits: createLimits(),
+    logFailure: toAppError,
+    later: () => undefined,
+  });
+  const operations: Operations = createServices().operations;
+  return execute(
+    { ...operations[name], name },
+    caller,
+    input,
+    context ?? { ...request, requestId: `req-${requestCount}` },
+  );
+}
+const requestApproval = async (caller: Caller = ada): Promise<string> =>
+  (await run("recoveries.request", caller, { id, reason, accepted: ["sessions"] })).id;
+const readPlan = (caller: Caller = bob) => run("recoveries.get", caller, { id });
+const listRequests = async (caller: Caller = bob): Promise<ApprovalList["waiting"]> =>
+  (await run("approvals.list", caller, {})).waiting;
+
+/** Everything that the caller can read about the request. */
+async function readEverything(caller: Caller): Promise<string> {
+  const answers = [
+    await listRequests(caller),
+    await run("recoveries.list", caller, {}),
+    await readPlan(caller).catch(() => null),
+  ];
+  return JSON.stringify(answers);
+}
+const createReader = (role: string, ...scopes: Scope[]): Caller => ({
+  ...user("eve", role),
+  grants: scopes.map((scope) => ({ role, ...scope })),
+});
+
+describe("the reason and the accepted warnings of a request", () => {
+  it.each<[string, Caller, boolean]>([
+    ["are shown to a viewer of the source and the target", createReader("viewer", dc1, source), true],
+    ["aren't shown to a restorer of only the target", createReader("restorer", dc1), false],
+    ["aren't shown to a restorer of only the source", createReader("restorer", source), false],
+  ])("%s", async (_, caller, isShown) => {
+    await requestApproval();
+    expect((await listRequests(caller)).some((listed) => listed.reason === reason)).toBe(isShown);
+    const text = await readEverything(caller);
+    expect(text.includes(reason)).toBe(isShown);
+    expect(text.includes('"accepted":["sessions"]')).toBe(isShown);
+  });
+
+  it("are shown without an ACL token that is stored with them", async () => {
+    const input = { id, reason, accepted: ["sessions"], token: "secret-acl-token" };
+    const change = { ...dc1, operation: "recoveries.apply", input, text: "restore", state: id };
+    const { approvals } = createServices();
+    await fixture.act(ada, (context) => approvals.hold(context, change));
+    for (const text of [
+      await readEverything(ada),
+      await readEverything(bob),
+      JSON.stringify(await approvals.listPlanRequests([id])),
+    ]) {
+      expect(text).toContain(reason);
+      expect(text).not.toContain("secret-acl-token");
+    }
+  });
+
+  it("aren't shown for another plan", async () => {
+    await requestApproval();
+    id = await addPlan(writes(50));
+    expect((await readPlan()).request).toBeNull();
+  });
+});
+
+describe("a request", () => {
+  const countAlerting = async (nowMs: number) => {
+    const deps = {
+      store: createApprovalStore(fixture.db),
+      findPlan: fixture.services.partialRestores.findRequestedPlan,
+    };
+    return (await createOpenApprovals({ ...deps, clock: { nowMs: () => at(nowMs).getTime() } }).list(at(0)))
+      .length;
+  };
+
+  it("waits, and is the user's own also if their API token made it", async () => {
+    await requestApproval(tokenOf("ada"));
+    expect((await readPlan(ada)).request).toMatchObject({ state: "waiting", byName: "script", isOwn: true });
+    expect((await readPlan(bob)).request).toMatchObject({
+      isOwn: false,
+      whyText: expect.stringContaining("20% of the keys"),
+    });
+    expect((await run("recoveries.list", bob, {})).rows).toMatchObject([{ id, requestState: "waiting" }]);
+  });
+
+  it("expires with its plan, and can still be declined", async () => {
+    fixture.setTime(dayMs / 2);
+    const requestId = await requestApproval();
+    expect(await listRequests()).toMatchObject([{ expiresAt: at(dayMs).toISOString() }]);
+    expect([await countAlerting(dayMs - 1), await countAlerting(dayMs)]).toEqual([1, 0]);
+    fixture.setTime(dayMs);
+    expect((await readPlan()).request).toMatchObject({ state: "expired", id: requestId });
+    await run("approvals.decline", bob, { id: requestId });
+    expect((await readPlan()).request).toMatchObject({
+      state: "declined",
+      decision: { byName: "bob", reason: null },
+    });
+  });
+
+  it("keeps its own reason beside that of its decline", async () => {
+    await run("approvals.decline", bob, { id: await requestApproval(), reason: "wrong snapshot" });
+    const decision = { byName: "bob", reason: "wrong snapshot" };
+    expect((await readPlan()).request).toMatchObject({ state: "declined", byName: "ada", reason, decision });
+  });
+
+  it("isn't declined by an attempt without the permission", async () => {
+    const requestId = await requestApproval();
+    expect(await refusal(run("approvals.decline", user("eve", "operator"), { id: requestId }))).toMatch(
+      /^forbidden/,
+    );
+    fixture.setTime(8 * dayMs);
+    expect((await readPlan()).request).toMatchObject({ state: "expired", decision: null });
+  });
+
+  it.each<[string, Caller]>([
+    ["its user", ada],
+    ["the creator of its API token", tokenOf("ada")],
+  ])("is gone when %s withdraws it", async (_, requester) => {
+    const token = {
+      id: "t-1",
+      name: "script",
+      prefix: "",
+      hash: "",
+      grantsJson: "[]",
+      makerId: "ada",
+      makerName: "ada",
+      createdAt: at(0),
+    };
+    await fixture.prisma.apiToken.upsert({ where: { id: token.id }, create: token, update: {} });
+    await run("approvals.decline", ada, { id: await requestApproval(requester) });
+    expect((await readPlan()).request).toBeNull();
+  });
+
+  it("no longer waits once another request has applied its plan", async () => {
+    await requestApproval();
+    await run("approvals.agree", bob, { id: await requestApproval() });
+    expect(await listRequests()).toEqual([]);
+    expect((await readPlan()).request).toMatchObject({
+      state: "approved",
+      byName: "ada",
+      decision: { byName: "bob" },
+    });
+  });
+});
+
+describe("an approved restore", () => {
+  beforeEach(async () => {
+    await run("approvals.agree", bob, { id: await requestApproval() });
+    const countsJson = JSON.stringify({ applied: 50, keys: { written: 50, all: 100 } });
+    await fixture.prisma.recovery.update({ where: { id }, data: { state: "applied", countsJson } });
+  });
+
+  it.each([
+    ["requester", ada],
+    ["approver", bob],
+  ])("doesn't use up the daily allowance of its %s", async (_, caller) => {
+    expect(await refusal(run("recoveries.apply", caller, { id: await addPlan(writes(20)), reason }))).toBe(
+      "ok",
+    );
+  });
+
+  it("has an undo with its own user, time and reason", async () => {
+    await fixture.prisma.recovery.update({
+      where: { id },
+      data: { addressesJson: '["http://consul.invalid"]' },
+    });
+    fixture.setTime(60_000);
+    await refusal(run("recoveries.undo", user("eve", "viewer"), { id, reason: "not allowed" }));
+    await run("recoveries.undo", user("cleo"), { id, reason: "it was fine" });
+    const undos = [{ byName: "cleo", at: at(60_000).toISOString(), reason: "it was fine" }];
+    expect(await readPlan()).toMatchObject({ byName: "bob", requestedBy: "ada", reason, undos });
+  });
+
+  it("only has the time of an undo whose audit entry is gone", async () => {
+    await fixture.prisma.recovery.update({ where: { id }, data: { state: "undone", undoneAt: at(1) } });
+    expect((await readPlan()).undos).toEqual([{ byName: null, at: at(1).toISOString(), reason: null }]);
+  });
+});
