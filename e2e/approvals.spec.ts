@@ -2,6 +2,7 @@ import type { ApprovalList } from "#core/platform/approvals/contract.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
+import { expectGoodLooks } from "./support/accessible.ts";
 import { send, stored, take } from "./support/acts.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 import { signInAs } from "./support/users.ts";
@@ -41,11 +42,10 @@ test("a restore that needs an approval waits for another user, and both see its 
   await page.waitForURL(/\/restores\/r-/);
   // The address of the form now leads to the request.
   await page.goto(formUrl);
-  await expect(
-    page.getByRole("heading", { name: "The restore of guarded/dc1 is waiting for approval" }),
-  ).toBeVisible();
+  await expect(page.getByRole("heading", { name: "You requested this restore" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Withdraw request" })).toBeVisible();
   const approve = /^Approve: restore guarded\/dc1 to /;
-  await expect(page.getByRole("button", { name: approve })).toHaveAttribute("aria-disabled", "true");
+  await expect(page.getByRole("button", { name: approve })).toHaveCount(0);
   expect(await readKey(world.dc1, key)).toBeNull();
 
   const storageState = await signInAs(world.snapkeep, "ops-second", ["--role", "restorer"]);
@@ -55,9 +55,13 @@ test("a restore that needs an approval waits for another user, and both see its 
   await second.goto("/");
   await expect(second.getByText("ops-primary wants to restore guarded/dc1.")).toBeVisible();
   await second.getByRole("link", { name: "Review…" }).click();
-  await expect(
-    second.getByText("ops-primary requested a restore of guarded/dc1", { exact: false }),
-  ).toBeVisible();
+  await expect(second.getByRole("region", { name: "Request" })).toContainText(
+    /ops-primary requested this restore.*CHG-4821/,
+  );
+  await expect(second.getByRole("list", { name: "Preflight checks" })).toContainText(
+    "Warning accepted by ops-primary",
+  );
+  await expectGoodLooks(second, "the request for a full restore");
   await second.getByRole("button", { name: approve }).click();
 
   // The requester's page continues without a reload.
@@ -111,28 +115,46 @@ test("a partial restore of an ACL policy waits for an approval, and is applied w
     await page.getByRole("button", { name: "Request approval" }).click();
   }
   await requestApproval();
-  const note =
-    /ops-primary wants to restore 1 key or record from the snapshot of [\d :-]+ UTC, including ACL records, despite/;
-  await expect(page.getByText(note)).toBeVisible();
-  await expect(page.getByRole("button", { name: "Approve" })).toHaveAttribute("aria-disabled", "true");
+  await expect(page.getByRole("heading", { name: "You requested this restore" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Copy link" })).toBeVisible();
+  await expect(page.getByRole("button", { name: /^Approve/ })).toHaveCount(0);
+  await expect(page.getByRole("textbox", { name: "Reason" })).toHaveCount(0);
 
   const storageState = await signInAs(world.snapkeep, "ops-policy", ["--role", "restorer"]);
   const context = await browser.newContext({ baseURL: world.snapkeep.baseUrl, storageState });
   const second = await context.newPage();
   await second.goto("/");
-  await second.getByRole("link", { name: "Review the plan" }).click();
+  await expect(
+    second.getByText(/ops-primary requested a partial restore of half-guarded.*CHG-4822/),
+  ).toBeVisible();
+  await expect(second.getByRole("button", { name: /^Approve/ })).toHaveCount(0);
+  await second.getByRole("link", { name: "Review…" }).click();
+  const request = second.getByRole("region", { name: "Request" });
+  await expect(request).toContainText(
+    /ops-primary requested this restore.*CHG-4822.*accepted by ops-primary/,
+  );
   await second.getByRole("button", { name: /^ACL policy for-two/ }).click();
   await expect(second.getByRole("region", { name: "Plan" })).toContainText('key_prefix "two/"');
+  await expectGoodLooks(second, "the request for a partial restore");
+
   const other = await post("/recoveries", { snapshotId, clusterId, datacenter: "dc1", selections });
   await page.goto(`/recoveries/${other.id}`);
   await requestApproval();
-  await expect(page.getByRole("link", { name: "Review the plan" })).toHaveCount(0);
-  await page.getByRole("button", { name: "Withdraw" }).click();
-  await expect(page.getByRole("button", { name: "Approve" })).toHaveCount(0);
-  await page.goto(`/recoveries/${id}`);
-  await second.getByRole("button", { name: "Approve" }).click();
+  await page.getByRole("button", { name: "Withdraw request" }).click();
+  await requestApproval();
+  await expect(page.getByRole("button", { name: "Withdraw request" })).toBeVisible();
+  await second.goto(`/recoveries/${other.id}`);
+  await second.getByRole("button", { name: "Decline…" }).click();
+  await second.getByRole("dialog").getByLabel("Reason").fill("one request is enough");
+  await second.getByRole("dialog").getByRole("button", { name: "Decline", exact: true }).click();
+  await expect(page.getByText(/^Declined by ops-policy, .*Reason: one request is enough$/)).toBeVisible();
+  await expect(page.getByRole("region", { name: "Plan" })).toContainText("Nothing was written.");
+
+  for (const one of [second, page]) await one.goto(`/recoveries/${id}`);
+  await second.getByRole("button", { name: "Approve and restore 1 record" }).click();
   for (const one of [second, page])
     await expect(one.getByRole("heading", { name: /restored in/ })).toBeVisible();
+  await expect(request).toContainText(/ops-primary requested this restore.*CHG-4822.*Approved by ops-policy/);
   // Consul creates it with a new ID.
   await callConsul(world.dc1, "GET", "/v1/acl/policy/name/for-two");
   await context.close();

@@ -87,7 +87,7 @@ test("an archive without a proof can be drilled from its preflight, which then s
   const lines = page.getByRole("list", { name: "Passed checks" });
   await expect(prove).toBeEnabled();
   await expect(page.getByRole("button", { name: /^Restore dc1 to / })).toBeVisible();
-  await page.getByText("Passed checks").click();
+  await page.getByText(/^\d+ passed$/).click();
   await expect(lines.getByText(/The target is reachable and has a leader/)).toBeVisible();
   await page.waitForURL(/preflight=p-/);
   const beforeDrill = page.url();
@@ -105,7 +105,7 @@ test("an archive without a proof can be drilled from its preflight, which then s
   });
   await page.route("**/_next/static/chunks/**/*.js", (route) => released.then(() => route.continue()));
   await page.goto(beforeDrill, { waitUntil: "commit" });
-  await page.getByText("Passed checks").click();
+  await page.getByText(/^\d+ passed$/).click();
   await expect(proven).toHaveCount(0);
   release();
   await expect(proven).toBeVisible();

@@ -84,10 +84,13 @@ test("a deleted key is back after a restore in the browser, and gone again after
   await ways.filter({ hasText: "Restore everything…" }).click();
   await page.waitForURL(/preflight=p-/);
   await expect(page.getByText(/no blockers/).first()).toBeVisible();
-  await expect(page.getByRole("table", { name: "Impact" })).toContainText("Keys");
+  const impact = page.getByRole("region", { name: "Impact" });
+  await expect(impact.getByRole("heading")).toHaveText(/^\d+ (key|record)s? comes? back/);
   await expect(page.getByRole("row", { name: / 0 0 0$/ })).toHaveCount(0);
   await expect(page.getByRole("switch", { name: /safety snapshot/ })).toHaveCount(0);
   await expect(page.getByRole("list", { name: "Keys that change" })).toContainText(key);
+  await impact.getByRole("button", { name: key }).click();
+  await expect(impact).toContainText(/Before the restore.*After the restore.*before the accident/);
   const confirm = page.getByRole("button", { name: /^Restore dc1 to / });
   await page.setViewportSize({ width: 1280, height: 720 });
   await expect(confirm).toBeInViewport({ ratio: 1 });
@@ -120,7 +123,7 @@ test("a deleted key is back after a restore in the browser, and gone again after
   await page.getByRole("button", { name: "Roll back…" }).click();
   const dialog = page.getByRole("dialog", { name: "Roll back dc1 to the safety snapshot" });
   await expect(dialog.getByRole("button", { name: "Cancel" })).toBeFocused();
-  await expect(dialog.getByRole("list", { name: "Keys that change" })).toContainText(`${key}removed`);
+  await expect(dialog.getByRole("list", { name: "Keys that change" })).toContainText(`${key}Removed`);
   await expect(dialog.getByRole("status")).toHaveText(/^The rollback removes [1-9]\d* record/);
   await expect(dialog.getByLabel(/^Type .* to confirm$/)).toBeInViewport();
   await dialog.getByLabel("Reason").fill("it was the wrong one");

@@ -83,11 +83,15 @@ test("a deleted prefix is selected, planned, restored unchanged, and the restore
 
   const restorePart = page.getByRole("button", { name: "Restore 5 keys in dc1" });
   await expect(restorePart).toHaveAttribute("aria-disabled", "true");
+  await expect(page.getByLabel("Reason")).toBeFocused();
   await page.getByLabel("Reason").fill("the shop was deleted, CHG-4821");
   await page.getByLabel("Reason").press("Tab");
   await restorePart.click();
   await expect(page.getByRole("heading", { name: "5 keys restored in dc1" })).toBeVisible();
-  await expect(page.getByRole("region", { name: "Result" })).toContainText(/shop\/.*Applied by .*CHG-4821/);
+  await expect(page.getByRole("region", { name: "Request" })).toContainText(
+    /ops-primary restored 5 keys.*CHG-4821/,
+  );
+  await expect(page.getByRole("region", { name: "Result" })).toContainText("shop/name");
   expect(await below(world.dc1, "shop/")).toEqual(wanted);
   expect(await readKey(world.dc1, "shopping/list")).toBe("changed since");
   expect(await partialRestoreOf(page)).toMatchObject({ state: "applied", counts: { create: 5, applied: 5 } });
@@ -102,6 +106,52 @@ test("a deleted prefix is selected, planned, restored unchanged, and the restore
   await expect(page.getByRole("heading", { name: "5 keys undone" })).toBeVisible();
   expect(await below(world.dc1, "shop/")).toEqual({});
   expect(await partialRestoreOf(page)).toMatchObject({ state: "undone", counts: { undone: 5 } });
+  await expect(page.getByRole("region", { name: "Result" })).toContainText(
+    /Undone by ops-primary, .*Reason: it was deleted on purpose/,
+  );
+  await page.getByRole("link", { name: "Back to dc1" }).click();
+  await expect(page.getByRole("main")).toContainText(
+    /ops-primary undid the restore of shop\/.{0,5}it was deleted on purpose/,
+  );
+});
+
+test("a result links to a comparison, and offers a snapshot while the latest one has the replaced value", async ({
+  page,
+  world,
+}) => {
+  await writeKey(world.dc1, "steps/timeout", "2500");
+  const snapshotId = await take(page, { datacenter: "dc1" });
+  const input = {
+    snapshotId,
+    clusterId: "c-environment",
+    datacenter: "dc1",
+    selections: [{ prefix: "steps/" }],
+  };
+  async function restore(): Promise<unknown> {
+    await page.goto(`/recoveries/${(await send<{ id: string }>(page, "post", "/recoveries", input)).id}`);
+    await page.getByLabel("Reason").fill("a bad deploy");
+    await page.getByRole("button", { name: "Restore 1 key in dc1" }).click();
+    await expect(page.getByRole("heading", { name: "1 key restored in dc1" })).toBeVisible();
+    return stored(page, `/api/v1/recoveries/${idOf(page)}/latest-snapshot`);
+  }
+  // This snapshot has the right value, although it isn't the restored one.
+  await take(page, { datacenter: "dc1" });
+  await writeKey(world.dc1, "steps/timeout", "25");
+  expect(await restore()).toEqual({ outdated: null });
+
+  await writeKey(world.dc1, "steps/timeout", "25");
+  const badId = await take(page, { datacenter: "dc1" });
+  expect(await restore()).toMatchObject({ outdated: { snapshotId: badId, hasReplacedValues: true } });
+  await expect(page.getByRole("link", { name: "Compare with now" })).toHaveAttribute(
+    "href",
+    new RegExp(snapshotId),
+  );
+  const notice = page.getByText("still has values that this restore replaced");
+  await expect(notice).toBeVisible();
+  await expectGoodLooks(page, "the result of a partial restore");
+  await page.getByRole("button", { name: "Take snapshot…" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: /^Take/ }).click();
+  await expect(notice).toHaveCount(0);
 });
 
 test("keys written after the plan was created aren't changed, and the page shows it", async ({

@@ -98,7 +98,7 @@ test("a download of production is restored into staging and rolled back, and pro
   const decisions = page.getByRole("group", { name: "Warnings to accept" });
   await expect(decisions).toContainText("replace staging/dc1 with data from production/dc1");
   await expect(decisions).not.toContainText("losing the last");
-  await expect(page.getByRole("link", { name: "Restore selected…" })).toHaveAttribute(
+  await expect(page.getByRole("link", { name: "Compare with now" })).toHaveAttribute(
     "href",
     new RegExp(stagingId),
   );

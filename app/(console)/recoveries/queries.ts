@@ -3,6 +3,7 @@ import { pollInterval } from "#app/_client/changes.ts";
 import { neverRefetch } from "#app/_client/never-refetch.ts";
 import type {
   ItemValues,
+  LatestSnapshotCheck,
   PartialRestoreDetail,
   PartialRestoreItemsPage,
   PartialRestoreListInput,
@@ -24,6 +25,10 @@ export const partialRestoreQuery = (id: string) =>
   apiQuery<PartialRestoreDetail>("recoveries", apiPath`/recoveries/${id}`, {
     every: (row) => (row === undefined || isMoving(row) ? busyMs : pollInterval(quietMs)),
   });
+
+/** Asked again when a snapshot is taken. */
+export const latestSnapshotQuery = (id: string) =>
+  apiQuery<LatestSnapshotCheck>("snapshots", apiPath`/recoveries/${id}/latest-snapshot`, { every: quietMs });
 
 /** @param show the action or result to list; empty for all. */
 export const partialRestoreItemsQuery = (id: string, show: string) =>

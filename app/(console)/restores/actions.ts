@@ -5,6 +5,7 @@ import { followedAction } from "#app/_server/followed-action.ts";
 import { preflightQuery } from "./queries.ts";
 
 export const startPreflight = followedAction("restores.startPreflight", { query: preflightQuery });
+export const revealImpactValue = action("comparisons.reveal");
 export const checkToken = action("restores.checkToken");
 export const startRestore = action("restores.start");
 export const requestRestore = action("restores.request");

@@ -1,6 +1,8 @@
 import { apiPath, apiQuery } from "#app/_client/api-query.ts";
 import { pollInterval } from "#app/_client/changes.ts";
+import { neverRefetch } from "#app/_client/never-refetch.ts";
 import { isMoving, isWatched } from "#app/_client/restore-facts.ts";
+import type { ValueDifference } from "#core/inspect/comparisons/contract.ts";
 import type { AuthMethodsCheck, Preflight, RestoreDetail } from "#core/restore/full/contract.ts";
 
 const movingMs = 1_000;
@@ -27,6 +29,15 @@ export const preflightQuery = (id: string) =>
       return preflight.progress === null ? pollInterval(movingMs) : movingMs;
     },
   });
+
+/** A key before and after a full restore, from the comparison of its preflight. */
+export const impactValueQuery = (comparisonId: string, keyId: string) => ({
+  ...apiQuery<ValueDifference>("comparisons", apiPath`/comparisons/${comparisonId}/value`, {
+    input: { keyId, masked: true },
+    every: false,
+  }),
+  ...neverRefetch,
+});
 
 /** Asked again each time its dialog opens, because the user may have added an address. */
 export const authMethodsCheckQuery = (id: string) => ({

@@ -1,13 +1,13 @@
 import type { ReactNode } from "react";
 import css from "./restore-page.module.css";
 
-type Props = { label: string; className: string | undefined; children: ReactNode };
+type Props = { label: string; children: ReactNode };
 
 /** What a form will change. It scrolls on narrow screens, where the form comes after it. */
-export function LongList({ label, className, children }: Props) {
+export function LongList({ label, children }: Props) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to be reachable by the keyboard
-    <ul className={`lines ${css.longList} ${className}`} aria-label={label} tabIndex={0}>
+    <ul className={`lines ${css.longList}`} aria-label={label} tabIndex={0}>
       {children}
     </ul>
   );

@@ -1,3 +1,4 @@
+import type { ReactNode } from "react";
 import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
 import { CliStrip } from "#app/_ui/layout/cli-strip.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
@@ -8,15 +9,19 @@ import classes from "./restore-page.module.css";
 export function NextSteps({
   steps,
   isUnproven = false,
+  children,
 }: {
   steps: readonly ExplainedStep[];
   isUnproven?: boolean;
+  /** Items that come before the steps. */
+  children?: ReactNode;
 }) {
-  if (steps.length === 0) return null;
+  if (steps.length === 0 && children === undefined) return null;
   return (
     <Panel>
       <PanelHeader title={isUnproven ? "If the data was replaced" : "Next steps"} />
       <ol className={`lines ${classes.nextSteps}`}>
+        {children}
         {steps.map((step) => (
           <li key={step.title}>
             <div className="med">{step.title}</div>

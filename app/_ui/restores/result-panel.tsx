@@ -9,7 +9,7 @@ type Props = {
   label: string;
   state: Pick<Shown, "name" | "tone">;
   title: string;
-  meaning: string;
+  meaning: ReactNode;
   /** The exact error, for a bug report. */
   errorText: string | null;
   /** Warnings and progress. */

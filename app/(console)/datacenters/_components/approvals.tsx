@@ -6,7 +6,6 @@ import { newestRestoresQuery } from "#app/_client/restore-queries.ts";
 import { useCanIn, useViewer } from "#app/_client/viewer.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { Ago } from "#app/_ui/text/time.tsx";
 import { PendingApproval, useChangesToApprove } from "#app/(console)/schedules/index.ts";
 import type { RestoreRow } from "#core/restore/full/contract.ts";
 
@@ -27,7 +26,7 @@ export function Approvals() {
             </Button>
           }
         >
-          Waiting for approval. Requested <Ago at={row.startedAt} suffix=" ago" />.
+          Reason: <bdi>{row.reason}</bdi>
         </Note>
       ))}
       {changes.map((one) => (

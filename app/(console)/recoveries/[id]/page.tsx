@@ -1,9 +1,10 @@
 import type { Metadata } from "next";
-import { Prefetch } from "#app/_server/prefetch.tsx";
+import { Prefetch, prefetched } from "#app/_server/prefetch.tsx";
 import { getRuntime } from "#app/_server/runtime.ts";
-import { approvalsQuery } from "../../schedules/index.ts";
 import { PartialRestoreDetail } from "../_components/partial-restore-detail.tsx";
-import { partialRestoreItemsQuery, partialRestoreQuery } from "../queries.ts";
+import { findDefaultFilter } from "../_lib/item-words.ts";
+import { isInEffect } from "../_lib/partial-restore-words.ts";
+import { latestSnapshotQuery, partialRestoreItemsQuery, partialRestoreQuery } from "../queries.ts";
 
 type Props = { params: Promise<{ id: string }> };
 
@@ -13,8 +14,14 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 
 export default async function PartialRestorePage({ params }: Props) {
   const { id } = await params;
+  const row = await prefetched(partialRestoreQuery(id));
+  const queries = [
+    partialRestoreQuery(id),
+    partialRestoreItemsQuery(id, (row && findDefaultFilter(row)) ?? ""),
+    ...(row && isInEffect(row) ? [latestSnapshotQuery(id)] : []),
+  ];
   return (
-    <Prefetch queries={[partialRestoreQuery(id), partialRestoreItemsQuery(id, ""), approvalsQuery]}>
+    <Prefetch queries={queries}>
       <PartialRestoreDetail id={id} demo={getRuntime().demo} />
     </Prefetch>
   );

@@ -5,15 +5,15 @@ import { useInfiniteQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { textParam } from "#app/_client/url-params.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
-import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { ChangeRow } from "#app/_ui/restores/change-row.tsx";
 import { LongList } from "#app/_ui/restores/long-list.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
+import { ChangeSymbol } from "#app/_ui/values/change-symbol.tsx";
 import type { PartialRestoreDetail, PartialRestoreItem } from "#core/restore/partial/contract.ts";
 import { countWrites } from "#core/restore/partial/names.ts";
-import { type Filter, filtersOf, isShow, type Show } from "../_lib/item-words.ts";
-import { countOfSelected } from "../_lib/partial-restore-words.ts";
+import { type Filter, filtersOf, findDefaultFilter, isShow, type Show } from "../_lib/item-words.ts";
 import { partialRestoreItemsQuery } from "../queries.ts";
 import { ItemRow } from "./item-row.tsx";
 import classes from "./partial-restores.module.css";
@@ -25,22 +25,29 @@ const unfilteredMax = 20;
 
 const countItems = ({ counts }: PartialRestoreDetail): number => countWrites(counts) + counts.unchanged;
 
-export function ItemsPanel({ row }: { row: PartialRestoreDetail }) {
-  return (
-    <Panel aria-label="Plan">
-      <PanelHeader title="Plan" sub={countOfSelected(row, countItems(row))} />
-      <ItemList row={row} />
-    </Panel>
-  );
-}
+/** Reading a value is audited, so the rows of a longer plan only open with a click. */
+const openForApproverMax = 5;
+
+type Props = { row: PartialRestoreDetail; isApprover: boolean };
 
 /** Every key and record of the plan, with its action and result. */
-export function ItemList({ row }: { row: PartialRestoreDetail }) {
+export function ItemList({ row, isApprover }: Props) {
   const [{ show: asked }, setParams] = useUrlState(params);
   const show = asked !== null && isShow(asked) ? asked : null;
   const total = countItems(row);
-  // Reading a value is audited, so no other row opens without a click.
-  const startsOpen = total === 1 && row.state === "planned";
+  const startsOpen = isApprover
+    ? countWrites(row.counts) <= openForApproverMax
+    : total === 1 && row.state === "planned" && row.request === null;
+  const filter = show ?? findDefaultFilter(row);
+  // Open values have the headings of the earlier state, so the rows start again with each state.
+  const toRow = (item: PartialRestoreItem) => (
+    <ItemRow
+      key={`${row.state} ${isApprover} ${item.key}`}
+      plan={row}
+      item={item}
+      startsOpen={startsOpen && item.kind === "kv"}
+    />
+  );
   return (
     <div className={classes.list}>
       {(total > unfilteredMax || show !== null) && (
@@ -50,14 +57,18 @@ export function ItemList({ row }: { row: PartialRestoreDetail }) {
           onChoose={(next) => setParams({ show: next })}
         />
       )}
-      <Items
-        id={row.id}
-        show={show}
-        hasItems={total > 0}
-        toRow={(item) => (
-          <ItemRow key={item.key} plan={row} item={item} startsOpen={startsOpen && item.kind === "kv"} />
-        )}
-      />
+      <Items id={row.id} show={filter} hasItems={total > 0} toRow={toRow} />
+      {show === null && filter !== null && (
+        <ul className={classes.unchanged}>
+          <ChangeRow
+            symbol={<ChangeSymbol sign="=" tone="idle" />}
+            name={<span className="t2">{formatNumber(row.counts.unchanged)} unchanged</span>}
+            outcome={null}
+          >
+            <Items id={row.id} show="unchanged" label="Unchanged items" hasItems toRow={toRow} />
+          </ChangeRow>
+        </ul>
+      )}
       {total > 0 && row.withoutValuesText !== null && (
         <p className={`t3 fs12 ${classes.more}`}>Only sizes are shown. {row.withoutValuesText}</p>
       )}
@@ -101,12 +112,14 @@ function Filters({ filters, chosen, onChoose }: FiltersProps) {
 
 type ItemsProps = {
   id: string;
-  show: Show | null;
+  /** A list with commas of actions and results. */
+  show: string | null;
+  label?: string;
   hasItems: boolean;
   toRow: (item: PartialRestoreItem) => ReactNode;
 };
 
-export function Items({ id, show, hasItems, toRow }: ItemsProps) {
+export function Items({ id, show, label = "Planned changes", hasItems, toRow }: ItemsProps) {
   const query = useInfiniteQuery({
     ...partialRestoreItemsQuery(id, show ?? ""),
     // A page that was opened during the planning came with an empty list.
@@ -135,9 +148,7 @@ export function Items({ id, show, hasItems, toRow }: ItemsProps) {
   }
   return (
     <>
-      <LongList className={classes.items} label="Planned changes">
-        {rows.map(toRow)}
-      </LongList>
+      <LongList label={label}>{rows.map(toRow)}</LongList>
       {query.hasNextPage && (
         <div className={classes.more}>
           {query.isFetchNextPageError && <ErrorNote title="Could not load more." error={query.error} />}

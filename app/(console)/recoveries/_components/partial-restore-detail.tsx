@@ -1,14 +1,18 @@
 "use client";
 
+import { Button } from "@mantine/core";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
-import { useEffect, useRef } from "react";
+import { lazy, useEffect, useRef, useState } from "react";
 import { isGone } from "#app/_client/api.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { useCan } from "#app/_client/use-viewer.ts";
+import { Link } from "#app/_ui/controls/link.tsx";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { Fold } from "#app/_ui/layout/fold.tsx";
+import { LazyContent, LazyControl } from "#app/_ui/layout/lazy.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
+import type { ApprovalRole } from "#app/_ui/restores/approval-rail.tsx";
 import { withDataFrom } from "#app/_ui/restores/foreign-source.ts";
-import { NextSteps } from "#app/_ui/restores/next-steps.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
 import { pointInTime } from "#app/_ui/restores/restore-words.ts";
@@ -18,7 +22,6 @@ import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { PartialRestoreState, PartialRestoreDetail as Row } from "#core/restore/partial/contract.ts";
 import { LateTryIt } from "../../datacenters/index.ts";
-import { PendingApprovals } from "../../schedules/index.ts";
 import {
   isMoving,
   partialRestoreMeaning,
@@ -26,10 +29,18 @@ import {
   partialRestoreVerdict,
 } from "../_lib/partial-restore-words.ts";
 import { partialRestoreItemsQuery, partialRestoreQuery } from "../queries.ts";
-import { ItemList, ItemsPanel } from "./items-panel.tsx";
+import { ItemList } from "./items-panel.tsx";
 import { PartialRestoreFacts } from "./partial-restore-facts.tsx";
 import { PartialRestoreRail } from "./partial-restore-rail.tsx";
 import { PartialRestoreVerdict } from "./partial-restore-verdict.tsx";
+
+const PlanApproval = lazy(() =>
+  import("./plan-approval.tsx").then((module) => ({ default: module.PlanApproval })),
+);
+const PlanRequest = lazy(() =>
+  import("./plan-request.tsx").then((module) => ({ default: module.PlanRequest })),
+);
+const ResultRail = lazy(() => import("./result-rail.tsx").then((module) => ({ default: module.ResultRail })));
 
 /** A partial restore: the plan, its result, and how to undo it. */
 export function PartialRestoreDetail({ id, demo }: { id: string; demo: string | null }) {
@@ -65,16 +76,49 @@ export function PartialRestoreDetail({ id, demo }: { id: string; demo: string | 
 
 function Detail({ row }: { row: Row }) {
   const times = useTimes();
-  const shown = partialRestoreState(row.state);
+  const shown = partialRestoreState(row.state, row.requestState);
+  const viewerRole = useApprovalRole(row);
+  const isApprover = viewerRole === "approver" && row.requestState === "waiting";
   useItemsAfter(row.id, row.state);
   return (
     <>
       <PageHead
         title={`Partial restore of ${datacenterLabel(row)}`}
         badge={<StateBadge state={shown.name} word={shown.word} size="lg" />}
-        sub={`Snapshot from ${pointInTime(row.snapshotTakenAt, times)}${withDataFrom(row.origin)}`}
+        sub={
+          <>
+            Snapshot from{" "}
+            <Link className="link" href={`/snapshots/${row.snapshotId}`}>
+              {pointInTime(row.snapshotTakenAt, times)}
+            </Link>
+            {withDataFrom(row.origin)}
+          </>
+        }
       />
-      {row.state === "planned" ? <Plan row={row} /> : <Result row={row} />}
+      <div className={layout.grid}>
+        <div className={layout.column}>
+          {(row.request !== null || row.appliedAt !== null) && (
+            <LazyContent>
+              <PlanRequest row={row} />
+            </LazyContent>
+          )}
+          <PartialRestoreVerdict
+            row={row}
+            list={row.state !== "planning" && <ItemList row={row} isApprover={isApprover} />}
+          />
+        </div>
+        {row.state === "planned" && <PlanRail row={row} viewerRole={viewerRole} />}
+        {row.appliedAt !== null && (
+          <LazyContent>
+            <ResultRail row={row} />
+          </LazyContent>
+        )}
+      </div>
+      <Fold title="Details" look="section">
+        <div className={layout.grid}>
+          <PartialRestoreFacts row={row} />
+        </div>
+      </Fold>
       <Announcement
         goesOn={isMoving(row) || row.state === "planned"}
         words={`${partialRestoreVerdict(row)}. ${partialRestoreMeaning(row)}`}
@@ -83,39 +127,28 @@ function Detail({ row }: { row: Row }) {
   );
 }
 
-function Plan({ row }: { row: Row }) {
-  return (
-    <>
-      <div className={layout.grid}>
-        <div className={layout.column}>
-          {row.approvalText !== null && <PendingApprovals planId={row.id} />}
-          <PartialRestoreVerdict row={row} list={<ItemList row={row} />} />
-        </div>
-        <PartialRestoreRail row={row} />
-      </div>
-      <Fold title="Details" look="section">
-        <div className={layout.grid}>
-          <PartialRestoreFacts row={row} />
-        </div>
-      </Fold>
-    </>
-  );
+function useApprovalRole(row: Row): ApprovalRole {
+  const { allowed } = useCan("restore.run", row);
+  if (!allowed) return "reader";
+  return row.request?.isOwn ? "requester" : "approver";
 }
 
-/** The list is collapsed, unless it names what went wrong. */
-function Result({ row }: { row: Row }) {
-  const isIncomplete = !isMoving(row) && row.state !== "applied" && row.state !== "undone";
+/** While a request waits, nobody sees the form. After a decline, it only returns if the user asks for it. */
+function PlanRail({ row, viewerRole }: { row: Row; viewerRole: ApprovalRole }) {
+  const { request } = row;
+  const [reopenedAfter, setReopenedAfter] = useState<string | null>(null);
+  if (request?.id)
+    return (
+      <LazyControl>
+        <PlanApproval row={row} request={request} id={request.id} viewerRole={viewerRole} />
+      </LazyControl>
+    );
+  if (request === null || reopenedAfter === request.at) return <PartialRestoreRail row={row} />;
+  if (!row.canApply || viewerRole === "reader") return null;
   return (
-    <>
-      <PartialRestoreVerdict row={row} />
-      <NextSteps steps={row.nextSteps} />
-      <Fold title="Details" look="section" mustOpen={isIncomplete}>
-        <div className={layout.grid}>
-          {row.state !== "planning" && <ItemsPanel row={row} />}
-          <PartialRestoreFacts row={row} />
-        </div>
-      </Fold>
-    </>
+    <div>
+      <Button onClick={() => setReopenedAfter(request.at)}>Request again…</Button>
+    </div>
   );
 }
 

@@ -30,34 +30,12 @@ export function PartialRestoreFacts({ row }: { row: PartialRestore }) {
   ];
   return (
     <Panel>
-      <PanelHeader title="Request" />
+      <PanelHeader title="Snapshot and selection" />
       <Facts className={layout.facts} facts={facts} />
-      {row.appliedAt === null && (
-        <div className={classes.message}>
-          <Selections row={row} />
-        </div>
-      )}
+      <div className={classes.message}>
+        <Selections row={row} />
+      </div>
     </Panel>
-  );
-}
-
-/** What was selected, who restored it, and why. */
-export function AppliedRequest({ row }: { row: PartialRestore }) {
-  if (row.appliedAt === null) return null;
-  return (
-    <>
-      <Selections row={row} />
-      <p className="t2" style={{ overflowWrap: "anywhere" }}>
-        {row.requestedBy === undefined ? (
-          "Applied"
-        ) : (
-          <>
-            Requested by <bdi>{row.requestedBy}</bdi>, approved
-          </>
-        )}{" "}
-        by <bdi>{row.byName}</bdi>, <Time at={row.appliedAt} />. Reason: <bdi>{row.reason}</bdi>
-      </p>
-    </>
   );
 }
 

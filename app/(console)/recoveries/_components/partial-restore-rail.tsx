@@ -3,9 +3,10 @@
 import { Button, Textarea } from "@mantine/core";
 import { IconArrowBackUp } from "@tabler/icons-react";
 import { useSearchParams } from "next/navigation";
-import { useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import type { ActionResult } from "#app/_client/action-result.ts";
 import { useAction } from "#app/_client/use-action.ts";
+import { useCan } from "#app/_client/use-viewer.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { OwnToken } from "#app/_ui/controls/own-token.tsx";
@@ -17,7 +18,7 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { reasonCharsMax, reasonCharsMin } from "#core/restore/full/names.ts";
 import type { OnePartialRestore } from "#core/restore/partial/contract.ts";
 import { countWrites } from "#core/restore/partial/names.ts";
-import { partialRestoreSentence } from "../_lib/partial-restore-words.ts";
+import { describeDeletions, partialRestoreSentence } from "../_lib/partial-restore-words.ts";
 import { applyPartialRestore, requestPartialRestore } from "../actions.ts";
 
 /** The last step. Not a form on purpose: Enter never writes to a datacenter. */
@@ -35,8 +36,14 @@ export function PartialRestoreRail({ row }: { row: OnePartialRestore }) {
       ? requestPartialRestore(input)
       : applyPartialRestore({ ...input, ...(token === "" ? {} : { token }) });
   });
-  const isRequested = needsApproval && apply.isSuccess;
-  const missing = isRequested ? "Waiting for approval" : missingFor(row, reason, accepted);
+  const missing = missingFor(row, reason, accepted);
+  const reasonField = useRef<HTMLTextAreaElement>(null);
+  const { allowed } = useCan("restore.run", row);
+  useEffect(() => {
+    // The plan can become ready while the user types elsewhere. Scrolling would hide its warnings.
+    if (allowed && !document.activeElement?.closest('input, textarea, [role="dialog"]'))
+      reasonField.current?.focus({ preventScroll: true });
+  }, [allowed]);
   return (
     <Panel aria-label="Confirm" className={layout.rail}>
       <PanelHeader title="Confirm" />
@@ -47,6 +54,7 @@ export function PartialRestoreRail({ row }: { row: OnePartialRestore }) {
           </PlainCheckbox>
         ))}
         <Textarea
+          ref={reasonField}
           label="Reason"
           description="Saved in the audit log."
           rows={2}
@@ -57,7 +65,7 @@ export function PartialRestoreRail({ row }: { row: OnePartialRestore }) {
           onChange={(event) => setReason(event.currentTarget.value)}
         />
         {needsApproval ? (
-          <Note tone="warn" title="Requires approval">
+          <Note tone="warn" title="Requires approval.">
             {row.approvalText} The plan is applied with the cluster's saved token.
           </Note>
         ) : (
@@ -93,10 +101,8 @@ export function PartialRestoreRail({ row }: { row: OnePartialRestore }) {
           </div>
         </div>
         <p className="fs12 t3">
-          {row.counts.delete === 0 && !row.warnings.some(({ name }) => name === "deleted_items")
-            ? "This plan deletes nothing."
-            : "Snapkeep keeps a copy of everything that this plan deletes."}{" "}
-          You can undo the restore afterwards. Locks are only restored if you select them by name.
+          {describeDeletions(row)} You can undo the restore afterwards. Locks are only restored if you select
+          them by name.
         </p>
       </div>
     </Panel>

@@ -6,9 +6,8 @@ import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
 import { ResultPanel } from "#app/_ui/restores/result-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
-import { checkHref } from "#core/kernel/manual.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
-import type { PartialRestore } from "#core/restore/partial/contract.ts";
+import type { PartialRestore, PartialRestoreDetail } from "#core/restore/partial/contract.ts";
 import {
   isMoving,
   missingIn,
@@ -16,40 +15,43 @@ import {
   partialRestoreState,
   partialRestoreVerdict,
 } from "../_lib/partial-restore-words.ts";
+import { findWarningDocs } from "../_lib/warning-docs.ts";
 import { AddFolders } from "./add-folders.tsx";
-import { AppliedRequest } from "./partial-restore-facts.tsx";
+import { EventText } from "./event-text.tsx";
 import classes from "./partial-restores.module.css";
 import { TokensPanel } from "./tokens-panel.tsx";
-import { Undo } from "./undo.tsx";
 
 /** Says first what the plan does or did, and what it skips. */
-export function PartialRestoreVerdict({ row, list }: { row: PartialRestore; list?: ReactNode }) {
+export function PartialRestoreVerdict({ row, list }: { row: PartialRestoreDetail; list?: ReactNode }) {
   const isLacking = row.state === "planned" && missingIn(row) !== null;
   const shown = partialRestoreState(isLacking ? "partial" : row.state);
   const percent = row.progress === null ? null : row.progress * 100;
+  const undo = row.state === "undone" ? row.undos.at(-1) : undefined;
+  // An open request lists the warnings itself, and its plan must stay as it was requested.
+  const isRequested = row.request !== null && row.request.id !== null;
   return (
     <ResultPanel
       label={row.state === "planned" ? "Plan" : "Result"}
       list={list}
       state={shown}
       title={partialRestoreVerdict(row)}
-      meaning={row.waitingText ?? partialRestoreMeaning(row)}
-      errorText={saysItAll(row) ? null : row.outcomeText}
-      actions={
-        <>
-          <BackToDatacenter row={row} />
-          <Undo row={row} />
-        </>
+      meaning={
+        undo === undefined ? (
+          (row.waitingText ?? partialRestoreMeaning(row))
+        ) : (
+          <EventText verb="Undone" event={undo} />
+        )
       }
+      errorText={saysItAll(row) ? null : row.outcomeText}
+      actions={<BackToDatacenter row={row} />}
     >
-      <AppliedRequest row={row} />
       {isMoving(row) && <ProgressBar percent={percent} label={partialRestoreVerdict(row)} />}
-      {row.warnings.length > 0 && (
+      {!isRequested && row.warnings.length > 0 && (
         <ul className={classes.warnings} aria-label="Warnings">
           {row.warnings.map(({ name, title, detail, todo, folders = [] }) => (
             <li key={name}>
               <Note tone="warn" title={`${row.state === "planned" ? "" : "Before the restore: "}${title}.`}>
-                {detail} {todo} <ManualLink href={docsOf(name)} about={title} />
+                {detail} {todo} <ManualLink href={findWarningDocs(name)} about={title} />
                 {row.canApply && folders.length > 0 && <AddFolders row={row} />}
               </Note>
             </li>
@@ -63,7 +65,7 @@ export function PartialRestoreVerdict({ row, list }: { row: PartialRestore; list
           ))}
         </ul>
       )}
-      {row.canApply && <TokensPanel row={row} />}
+      {!isRequested && row.canApply && <TokensPanel row={row} />}
     </ResultPanel>
   );
 }
@@ -78,9 +80,6 @@ function BackToDatacenter({ row }: { row: PartialRestore }) {
     </Button>
   );
 }
-
-const docsOf = (warning: string): string =>
-  warning === "vault" ? "/manual/partial-restores#secrets-engines" : checkHref("warnings-of-a-plan", warning);
 
 /** In these states, the verdict already contains the counts. */
 function saysItAll({ state }: PartialRestore): boolean {

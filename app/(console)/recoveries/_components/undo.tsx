@@ -5,6 +5,8 @@ import { lazy } from "react";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
+import { Panel } from "#app/_ui/layout/panel.tsx";
+import layout from "#app/_ui/restores/restore-page.module.css";
 import { Note } from "#app/_ui/status/note.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
@@ -17,7 +19,7 @@ export function Undo({ row }: { row: PartialRestore }) {
   return (
     <>
       {row.canUndo && (
-        <>
+        <Panel aria-label="Undo" className={layout.confirm}>
           <GuardedButton
             permission="restore.run"
             scopes={[row]}
@@ -29,7 +31,7 @@ export function Undo({ row }: { row: PartialRestore }) {
           <span className="fs12 t3">
             You can undo this restore until <Time at={row.valuesKeptUntil} as="day" />.
           </span>
-        </>
+        </Panel>
       )}
       {!row.canUndo && row.withoutUndoText !== null && (
         <Note tone="warn" title="This restore can't be undone.">

@@ -1,6 +1,10 @@
 import type { StateName } from "#app/_ui/status/states.ts";
 import { formatBytes } from "#app/_ui/text/format.ts";
-import type { PartialRestoreCounts, PartialRestoreItem } from "#core/restore/partial/contract.ts";
+import type {
+  PartialRestoreCounts,
+  PartialRestoreDetail,
+  PartialRestoreItem,
+} from "#core/restore/partial/contract.ts";
 
 type Action = PartialRestoreItem["action"];
 type Result = NonNullable<PartialRestoreItem["result"]>;
@@ -54,6 +58,13 @@ export function filtersOf(counts: PartialRestoreCounts): Filter[] {
   ];
   return filters.filter(({ count }) => count > 0);
 }
+
+/** The list of a request leaves out the unchanged items, which get one row at its end. null: it lists everything. */
+export const findDefaultFilter = ({
+  request,
+  counts,
+}: Pick<PartialRestoreDetail, "request" | "counts">): string | null =>
+  request !== null && counts.unchanged > 0 ? "create,update,delete" : null;
 
 const shows: readonly string[] = [...Object.keys(actionWords), ...Object.keys(resultStates)];
 

@@ -26,9 +26,21 @@ const stateNames = {
   "undone-partial": ["warning", "Partly undone"],
 } as const satisfies Record<PartialRestoreState, readonly [StateName, string]>;
 
-/** The state of a partial restore as shown in a row. */
-export function partialRestoreState(state: PartialRestoreState): Shown {
-  const [name, word] = stateNames[state];
+const requestStateNames = {
+  waiting: ["waiting", "Waiting for approval"],
+  declined: ["declined", "Declined"],
+  expired: ["expired", "Expired"],
+} as const;
+
+/** The state of a partial restore as shown in a row. A plan has the state of its request, if there is one. */
+export function partialRestoreState(
+  state: PartialRestoreState,
+  requestState?: PartialRestore["requestState"],
+): Shown {
+  const [name, word] =
+    requestState === undefined || requestState === "approved"
+      ? stateNames[state]
+      : requestStateNames[requestState];
   return { name, word, tone: states[name].tone };
 }
 
@@ -36,6 +48,10 @@ export function partialRestoreState(state: PartialRestoreState): Shown {
 export function isMoving(row: Pick<PartialRestore, "state">): boolean {
   return row.state === "planning" || row.state === "applying" || row.state === "undoing";
 }
+
+/** Whether it has ended, and the datacenter still has what it wrote. */
+export const isInEffect = ({ state, undoneAt }: Pick<PartialRestore, "state" | "undoneAt">): boolean =>
+  undoneAt === null && (state === "applied" || state === "partial" || state === "interrupted");
 
 /** "Keys" if only keys are selected, "records" if there are none. */
 function nounOf(selections: readonly PlannedSelection[]): readonly [one: string, many: string] {
@@ -83,11 +99,36 @@ export function partialRestoreSentence(row: Plan): string {
   return `Restore ${what} in ${datacenterLabel(row)}`;
 }
 
+/** The text of the approver's button: everything that it does. */
+export function describeApproval(row: Chosen): string {
+  const { create, update, delete: deleted } = row.counts;
+  const restored = countOfSelected(row, create + update);
+  if (deleted === 0) return `Approve and restore ${restored}`;
+  if (create + update === 0) return `Approve and delete ${countOfSelected(row, deleted)}`;
+  return `Approve: restore ${restored}, delete ${formatNumber(deleted)}`;
+}
+
+/** What the user did who applied a plan without an approval: `restored 2 keys`. */
+export function describeApplying(row: Chosen & Pick<PartialRestore, "state">): string {
+  const { applied, undone, undoConflict, delete: deleted } = row.counts;
+  const restored = applied + undone + undoConflict;
+  if (row.state === "applying" || restored === 0) return "started this restore";
+  return deleted > 0 ? "applied this plan" : `restored ${countOfSelected(row, restored)}`;
+}
+
+export const describeDeletions = ({
+  counts,
+  warnings,
+}: Pick<PartialRestore, "counts" | "warnings">): string =>
+  counts.delete === 0 && !warnings.some(({ name }) => name === "deleted_items")
+    ? "This plan deletes nothing."
+    : "Snapkeep keeps a copy of everything that this plan deletes.";
+
 export function undoSentence(row: Plan): string {
   return `Undo the restore of ${countOfSelected(row, row.counts.applied)} in ${datacenterLabel(row)}`;
 }
 
-type Row = Plan & Pick<PartialRestore, "state"> & Partial<Pick<PartialRestore, "missing">>;
+type Row = Plan & Pick<PartialRestore, "state"> & Partial<Pick<PartialRestore, "missing" | "requestState">>;
 
 /** What the plan or its result lacks of the selection. null: nothing, or the state is about something else. */
 export function missingIn({ state, missing }: Row): Missing | null {
@@ -141,6 +182,7 @@ function stateVerdict(row: Row): string {
 
 /** What the state means for the datacenter, and what to do if something is missing. Empty if the title says it all. */
 export function partialRestoreMeaning(row: Row): string {
+  if (row.requestState === "declined" || row.requestState === "expired") return "Nothing was written.";
   const todo = missingIn(row)?.todos.join(" ");
   if (todo === undefined) return stateMeaning(row);
   if (row.state === "planned") return `${planWords(row)}. Nothing has been written yet. ${todo}`;
@@ -154,6 +196,8 @@ function stateMeaning(row: Row): string {
     case "planning":
       return `Comparing the archive with ${datacenter}. Nothing has been written yet.`;
     case "planned":
+      if (row.requestState === "waiting")
+        return "Nothing has been written yet. If an item has changed in Consul since the plan, Snapkeep skips it.";
       if (countWrites(counts) > 0)
         return "Nothing has been written yet. If an item changes in Consul before you confirm, Snapkeep skips it.";
       return counts.unchanged > 0

@@ -36,7 +36,7 @@ export function SafetyField({ draft, onChange, name, lastBytes, lastMs, without 
     lastMs === null ? "" : formatDuration(lastMs),
   ].filter((part) => part !== "");
   const mayLeaveOut = without?.allowed ?? false;
-  const description = `The safety snapshot backs up the current data${estimate.length === 0 ? "" : ` (about ${estimate.join(", ")})`}. If it fails, Snapkeep stops without changing anything.`;
+  const description = `It backs up the current data${estimate.length === 0 ? "" : ` (about ${estimate.join(", ")})`}. If it fails, Snapkeep stops without changing anything.`;
   // A user who turned it off can always turn it on again.
   if (draft.safety && !mayLeaveOut)
     return (

@@ -105,8 +105,7 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
         )}
         {preflight?.impact && (
           <p className="fs12 t2">
-            Anything written since the preflight (<Ago at={preflight.impact.readAt} suffix=" ago" />) will
-            also be lost.
+            Writes since the preflight (<Ago at={preflight.impact.readAt} suffix=" ago" />) will also be lost.
           </p>
         )}
         {start.isError && (

@@ -13,11 +13,10 @@ export function DrillOffer({ proof }: { proof: Proof }) {
     <div className={classes.drill}>
       {proof.running === null ? (
         <div className="row between">
-          <p className="fs12 t2">
-            This snapshot hasn't been tested. A drill restores it into a temporary Consul server.
-          </p>
+          <p className="fs12 t2">This snapshot hasn't been tested in a restore drill.</p>
           <Button
             size="xs"
+            variant="ghost"
             flex="none"
             leftSection={<IconFlask2 size={14} aria-hidden />}
             loading={proof.isStarting}

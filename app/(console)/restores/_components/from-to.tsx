@@ -5,16 +5,17 @@ import { IconArrowRight } from "@tabler/icons-react";
 import { lazy, Suspense, useState } from "react";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
+import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { foreignSource } from "#app/_ui/restores/foreign-source.ts";
 import { pointInTime } from "#app/_ui/restores/restore-words.ts";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { type StateName, states } from "#app/_ui/status/states.ts";
-import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import { noteText } from "#app/_ui/text/snapshot-note.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Preflight } from "#core/restore/full/contract.ts";
+import { describeSnapshot, describeTarget } from "../_lib/side-facts.ts";
 import classes from "./restores.module.css";
 import type { ReviewState } from "./use-review.ts";
 
@@ -24,46 +25,41 @@ const DatacenterSelect = lazy(() =>
   })),
 );
 
-type Props = { review: ReviewState; onTarget: (to: DatacenterChoice) => void };
+type Props = {
+  review: Pick<ReviewState, "preflight" | "snapshot" | "target" | "isCopy">;
+  /** null: the target can't be changed. */
+  onTarget: ((to: DatacenterChoice) => void) | null;
+};
 
-/** The snapshot on the left, the target on the right. */
+/** The snapshot and the target, in one line if there is room. */
 export function FromTo({ review, onTarget }: Props) {
   return (
     <Panel className={classes.fromTo} aria-label="Snapshot and target">
       <From review={review} />
-      <div className={classes.arrow}>
-        <IconArrowRight size={20} aria-hidden />
-      </div>
+      <IconArrowRight size={16} className="t3 from-768" aria-hidden />
       <To review={review} onTarget={onTarget} />
     </Panel>
   );
 }
 
-function From({ review }: { review: ReviewState }) {
+function From({ review }: Pick<Props, "review">) {
   const times = useTimes();
   const snapshot = review.preflight?.snapshot ?? review.snapshot;
-  if (snapshot === undefined) return <div className={classes.side} />;
+  if (snapshot === undefined) return null;
   // The archive can contradict its label.
   const { origin, target } = review.preflight ?? {};
   const name =
     origin?.kind === "other"
       ? foreignSource(origin)
       : datacenterOf((origin?.kind === "same" ? target : review.snapshot) ?? snapshot);
-  const facts = [
-    snapshot.note && `“${noteText(review.snapshot ?? snapshot, times)}”`,
-    snapshot.raftIndex === null ? "" : `index ${formatNumber(snapshot.raftIndex)}`,
-    formatBytes(snapshot.archiveBytes),
-  ].filter((part) => part !== "");
   return (
-    <div className={classes.side}>
-      <div className="t3 fs12">Snapshot</div>
-      <div className={classes.name}>
-        <b className="med">
-          {name}, <span className="tn nowrap">{pointInTime(snapshot.takenAt, times)}</span>
-        </b>
-        {isStateName(snapshot.state) && <StateText state={snapshot.state} />}
-      </div>
-      <div className="fs12 t3">{facts.join(", ")}</div>
+    <div className={classes.side} title={describeSnapshot(snapshot)}>
+      <span className="t3">Snapshot</span>
+      <Link className="med" href={`/snapshots/${snapshot.id}`}>
+        {name}, <span className="tn nowrap">{pointInTime(snapshot.takenAt, times)}</span>
+      </Link>
+      {snapshot.note !== "" && <span className="t3">“{noteText(review.snapshot ?? snapshot, times)}”</span>}
+      {isStateName(snapshot.state) && <StateText state={snapshot.state} />}
     </div>
   );
 }
@@ -77,7 +73,7 @@ function To({ review, onTarget }: Props) {
   const [changing, setChanging] = useState(false);
   if (target === null || changing) {
     return (
-      <div className={classes.side}>
+      <div className={classes.targetSelect}>
         <Suspense fallback={<div className={classes.selectSpace} />}>
           <DatacenterSelect
             label="Target"
@@ -85,7 +81,7 @@ function To({ review, onTarget }: Props) {
             except={target === null && review.isCopy ? review.snapshot : undefined}
             onChange={(to) => {
               setChanging(false);
-              if (to !== null) onTarget(to);
+              if (to !== null) onTarget?.(to);
             }}
           />
         </Suspense>
@@ -93,23 +89,18 @@ function To({ review, onTarget }: Props) {
     );
   }
   return (
-    <div className={classes.side}>
-      <div className="row between">
-        <span className="t3 fs12">Target (live)</span>
-        {review.can.allowed && (
-          <UnstyledButton className={classes.change} onClick={() => setChanging(true)}>
-            Change<span className="sr-only"> target</span>
-          </UnstyledButton>
-        )}
-      </div>
-      <div className={classes.name}>
+    <>
+      <div className={classes.side} title={preflight && describeTarget(preflight.target)}>
+        <span className="t3">Target</span>
         <b className="med">{datacenterLabel(target)}</b>
         {preflight !== undefined && <Health target={preflight.target} />}
       </div>
-      <div className="fs12 t3">
-        {preflight === undefined ? <>&nbsp;</> : <Live target={preflight.target} />}
-      </div>
-    </div>
+      {onTarget !== null && (
+        <UnstyledButton className={classes.change} onClick={() => setChanging(true)}>
+          Change<span className="sr-only"> target</span>
+        </UnstyledButton>
+      )}
+    </>
   );
 }
 
@@ -136,20 +127,4 @@ function Health({ target }: { target: Preflight["target"] }) {
     default:
       return target.state satisfies never;
   }
-}
-
-function Live({ target }: { target: Preflight["target"] }) {
-  const rest = [
-    target.raftIndex === null ? "" : `index ${formatNumber(target.raftIndex)}`,
-    target.consulVersion === null ? "" : `Consul ${target.consulVersion}`,
-  ].filter((part) => part !== "");
-  if (target.leader === null) return <>{target.problem ?? "no leader"}</>;
-  return (
-    <>
-      leader <span className="mono">{target.leaderName ?? target.leader}</span>
-      {/* Two clusters can have the same node names, so the address says where the restore goes. */}
-      {target.leaderName !== undefined && ` (${target.leader})`}
-      {rest.length > 0 && `, ${rest.join(", ")}`}
-    </>
-  );
 }

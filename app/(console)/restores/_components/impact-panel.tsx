@@ -1,141 +1,115 @@
 "use client";
 
-import { Button } from "@mantine/core";
-import { IconLock } from "@tabler/icons-react";
-import { useState } from "react";
+import { IconAlertTriangle } from "@tabler/icons-react";
+import { differencesHref } from "#app/_client/restore-url.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import { LongList } from "#app/_ui/restores/long-list.tsx";
-import layout from "#app/_ui/restores/restore-page.module.css";
-import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { Tag } from "#app/_ui/status/state-badge.tsx";
-import type { Column } from "#app/_ui/table/column.ts";
-import { DataTable } from "#app/_ui/table/data-table.tsx";
-import { formatNumber } from "#app/_ui/text/format.ts";
-import { Time } from "#app/_ui/text/time.tsx";
-import { ChangeSymbol } from "#app/_ui/values/change-symbol.tsx";
-import { KeyName } from "#app/_ui/values/key-name.tsx";
-import { kindTitle } from "#core/engine/archive/names.ts";
-import { countOf } from "#core/kernel/words.ts";
-import type { Impact, Preflight } from "#core/restore/full/contract.ts";
-import {
-  comparisonHref,
-  groupNames,
-  impactWords,
-  keyChanges,
-  keyChangeWords,
-} from "../_lib/preflight-words.ts";
-import classes from "./restores.module.css";
+import { Panel } from "#app/_ui/layout/panel.tsx";
+import { foreignSource } from "#app/_ui/restores/foreign-source.ts";
+import { pointInTime } from "#app/_ui/restores/restore-words.ts";
+import { Note } from "#app/_ui/status/note.tsx";
+import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
+import { formatNumber, formatSentence } from "#app/_ui/text/format.ts";
+import { useTimes } from "#app/_ui/text/time.tsx";
+import type { Times } from "#app/_ui/text/times.ts";
+import type { Preflight } from "#core/restore/full/contract.ts";
+import { describeImpact } from "../_lib/impact-text.ts";
+import { isTargetEmpty, preflightDoing } from "../_lib/preflight-words.ts";
+import classes from "./impact.module.css";
+import { ImpactRows } from "./impact-rows.tsx";
 
-type Props = { preflight: Preflight | undefined; name: string };
+type Props = {
+  preflight: Preflight | undefined;
+  /** The target. */
+  name: string;
+  /** The time of the snapshot. */
+  takenAt: string | null;
+  /** Whether a missing preflight is on its way. */
+  isStarting: boolean;
+};
 
-/** The snapshot compared with the live state: which records come back, change or are removed. */
-export function ImpactPanel({ preflight, name }: Props) {
-  const [byType, setByType] = useState(false);
+/** What a full restore does to the target. It is red even without differences, because all data is replaced. */
+export function ImpactPanel({ preflight, name, takenAt, isStarting }: Props) {
+  const times = useTimes();
+  const source = foreignSource(preflight?.origin);
+  const time = pointInTime(takenAt, times);
+  const from = source === null ? time : `${source}, as of ${time}`;
+  if (isTargetEmpty(preflight))
+    return (
+      <Note title={`The preflight found ${name} empty.`}>
+        The restore fills it with all data from {from}.
+      </Note>
+    );
   const impact = preflight?.impact ?? null;
-  if (preflight === undefined || impact === null) return <NoImpact preflight={preflight} name={name} />;
-  return (
-    <Panel>
-      <PanelHeader
-        title={`Impact on ${name}`}
-        sub={
-          <span className="from-768">
-            as of <Time at={impact.readAt} />
-          </span>
-        }
-        actions={
-          <>
-            <Button
-              size="xs"
-              variant="ghost"
-              className="from-768"
-              aria-pressed={byType}
-              onClick={() => setByType(!byType)}
-            >
-              By record type
-            </Button>
-            <Button size="xs" variant="ghost" component={Link} href={comparisonHref(preflight, impact)}>
-              Compare with now
-            </Button>
-          </>
-        }
-      />
-      <DataTable
-        label="Impact"
-        density="compact"
-        narrow
-        empty={null}
-        columns={columnsOf(preflight)}
-        rows={rowsOf(impact, byType)}
-        rowKey={({ key }) => key}
-      />
-      <Keys impact={impact} isCopy={preflight.isCopy} />
-    </Panel>
+  const isChecking =
+    impact === null && (preflight === undefined ? isStarting : preflight.state === "running");
+  const comparison = preflight !== undefined && (
+    <span className={classes.partial}>
+      To restore only some keys:{" "}
+      <Link className="link" href={differencesHref(preflight.snapshot.id, preflight.target)}>
+        Compare with now
+      </Link>
+    </span>
   );
-}
-
-function NoImpact({ preflight, name }: Props) {
-  const pending = preflight === undefined || preflight.state === "running";
   return (
-    <Panel aria-busy={pending}>
-      <PanelHeader title={`Impact on ${name}`} sub={pending ? "checking…" : "unknown"} />
-      {pending ? (
-        <SkeletonList rows={6} />
-      ) : (
-        <p className={`t2 ${layout.facts}`}>
-          Could not compare with the live data. See the preflight above for the reason.
-        </p>
+    <Panel aria-label="Impact" aria-busy={isChecking} className={classes.impact}>
+      <div className={classes.head}>
+        <span className={classes.glyph}>
+          <IconAlertTriangle aria-hidden />
+        </span>
+        <div className="grow">
+          <h2>{isChecking ? "Checking the impact…" : describeHeading(preflight, times)}</h2>
+          <p>
+            <b>A restore replaces all data in {name}.</b> KV, catalog, ACLs, sessions, prepared queries and
+            config entries are all {source === null ? "reset to" : "replaced by those from"} {from}.
+            {impact !== null &&
+              impact.replicated > 0 &&
+              ` The primary datacenter will replicate ${formatNumber(impact.replicated)} of the changed records again.`}
+          </p>
+        </div>
+      </div>
+      {isChecking && <Progress preflight={preflight} />}
+      {!isChecking && impact === null && (
+        <footer className={classes.footer}>
+          <span className="t2">{explainUnknown(preflight)}</span>
+          {comparison}
+        </footer>
+      )}
+      {preflight !== undefined && impact !== null && (
+        <ImpactRows preflight={preflight} impact={impact}>
+          {comparison}
+        </ImpactRows>
       )}
     </Panel>
   );
 }
 
-type Row = { key: string; label: string; comesBack: number; reverts: number; disappears: number };
-
-function rowsOf(impact: Impact, byType: boolean): Row[] {
-  const rows = byType
-    ? impact.kinds.map((kind) => ({ ...kind, key: `${kind.kind} ${kind.typeName}`, label: kindTitle(kind) }))
-    : impact.groups.map((group) => ({ ...group, key: group.group, label: groupNames[group.group] }));
-  return rows.filter((row) => row.comesBack + row.reverts + row.disappears > 0);
+function describeHeading(preflight: Preflight | undefined, times: Times): string {
+  if (!preflight?.impact) return "The impact is unknown";
+  return (
+    describeImpact(preflight.impact, preflight.isCopy) ||
+    `No differences as of ${times.exact(preflight.impact.readAt)}`
+  );
 }
 
-const count = (head: string, of: "comesBack" | "reverts" | "disappears", tone: string): Column<Row> => ({
-  head,
-  numeric: true,
-  columnClass: classes.count,
-  cell: (row) => <span className={row[of] === 0 ? "t3" : tone}>{formatNumber(row[of])}</span>,
-});
+function explainUnknown(preflight: Preflight | undefined): string {
+  if (preflight === undefined) return "The preflight hasn't run yet.";
+  const { lines, failureText } = preflight;
+  const cause =
+    lines.find(({ name, result }) => name === "impact" && result !== "pass") ??
+    lines.find(({ result }) => result === "block");
+  const reason = failureText ?? cause?.title;
+  return `Could not compare with the live data.${reason === undefined ? "" : ` ${formatSentence(reason)}`}`;
+}
 
-const columnsOf = ({ isCopy }: Preflight): Column<Row>[] => [
-  { head: "Records", cell: ({ label }) => label },
-  count(isCopy ? "Added" : "Restored", "comesBack", "c-good"),
-  count(isCopy ? "Replaced" : "Reverted", "reverts", "c-warn"),
-  count("Removed", "disappears", "c-bad"),
-];
-
-function Keys({ impact, isCopy }: { impact: Impact; isCopy: boolean }) {
-  const more = impact.keysTotal - impact.keys.length;
+function Progress({ preflight }: Pick<Props, "preflight">) {
+  const percent = preflight?.progress == null ? null : preflight.progress * 100;
   return (
-    <LongList className={classes.keys} label="Keys that change">
-      {impact.keys.map((key) => (
-        <li key={`${key.change} ${key.label}`}>
-          <ChangeSymbol sign={keyChanges[key.change].sign} tone={keyChanges[key.change].tone} />
-          <KeyName text={key.label} className="grow" />
-          {key.closed && (
-            <Tag>
-              <IconLock size={12} aria-hidden />
-              redacted
-            </Tag>
-          )}
-          <span className="t3 fs12 nowrap">{keyChangeWords(key, isCopy)}</span>
-        </li>
-      ))}
-      <li className="t3 fs12">
-        {impactWords(impact)}
-        {impact.replicated > 0 &&
-          `, ${formatNumber(impact.replicated)} of which the primary datacenter will replicate again`}
-        {more > 0 && `. To see ${countOf(more, "more key")}, use Compare with now.`}
-      </li>
-    </LongList>
+    <div className={classes.progress}>
+      <div className="row between fs12 t2">
+        <span>{preflight === undefined ? "Starting the preflight" : preflightDoing(preflight)}</span>
+        {percent !== null && <span className="tn">{Math.floor(percent)}%</span>}
+      </div>
+      <ProgressBar percent={percent} label="Preflight" />
+    </div>
   );
 }

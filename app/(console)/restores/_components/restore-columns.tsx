@@ -24,7 +24,9 @@ const started = startColumn<ListedRestore>("Started", (row) => ({
   href: `${isPartial(row) ? "/recoveries" : "/restores"}/${row.id}`,
   name: `${isPartial(row) ? "partial restore" : "restore"} of ${datacenterLabel(row)}`,
 }));
-const partialState = stateColumn<PartialRestore>(({ state }) => partialRestoreState(state));
+const partialState = stateColumn<PartialRestore>(({ state, requestState }) =>
+  partialRestoreState(state, requestState),
+);
 
 export const restoreColumns: readonly Column<ListedRestore>[] = [
   {
@@ -57,13 +59,20 @@ function Users({ row }: { row: ListedRestore }) {
   const [requestedBy, approvedBy] = isPartial(row)
     ? [row.requestedBy, row.byName]
     : [row.byName, row.approvedByName];
-  if (!requestedBy || !approvedBy) return row.byName;
+  const undoneBy = isPartial(row) ? row.undos.at(-1)?.byName : null;
   return (
     <>
-      <bdi>{requestedBy}</bdi>{" "}
-      <small>
-        approved by <bdi>{approvedBy}</bdi>
-      </small>
+      <bdi>{requestedBy || row.byName}</bdi>{" "}
+      {requestedBy && approvedBy && (
+        <small>
+          approved by <bdi>{approvedBy}</bdi>
+        </small>
+      )}{" "}
+      {undoneBy && (
+        <small>
+          undo by <bdi>{undoneBy}</bdi>
+        </small>
+      )}
     </>
   );
 }

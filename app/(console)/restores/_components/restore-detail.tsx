@@ -27,9 +27,10 @@ import { LogPanel } from "./log-panel.tsx";
 import { RemovedNote } from "./removed-note.tsx";
 import { RepairsPanel } from "./repairs-panel.tsx";
 import { RestoreFacts } from "./restore-facts.tsx";
+import { RestoreRequest } from "./restore-request.tsx";
 import { NoRollbackNote } from "./rollback.tsx";
 import { SincePanel } from "./since-panel.tsx";
-import { EarlierPreflight, UsedPreflight } from "./used-preflight.tsx";
+import { EarlierPreflight } from "./used-preflight.tsx";
 import { VerdictPanel } from "./verdict-panel.tsx";
 
 /** A restore in progress or after its end. All state is on the server, so the page can be reloaded. */
@@ -58,7 +59,8 @@ export function RestoreDetail({ id }: { id: string }) {
           goesOn="This doesn't affect the restore if it is running."
         />
       )}
-      {row !== undefined && (
+      {row?.state === "waiting" && <RestoreRequest row={row} />}
+      {row !== undefined && row.state !== "waiting" && (
         <>
           <PageHead
             title={`${row.returnOf === null ? "Restore" : "Roll back"} ${datacenterLabel(row)}`}
@@ -68,35 +70,12 @@ export function RestoreDetail({ id }: { id: string }) {
                 . Reason: {row.reason}
               </>
             }
-            actions={
-              isMoving(row) || row.state === "waiting" ? (
-                <Stepper steps={restoreStages} active={stageOf(row)} />
-              ) : undefined
-            }
+            actions={isMoving(row) ? <Stepper steps={restoreStages} active={stageOf(row)} /> : undefined}
           />
-          {row.state === "waiting" ? <Request row={row} /> : <Result row={row} />}
+          <Result row={row} />
         </>
       )}
     </>
-  );
-}
-
-/** What the approver needs to decide. */
-function Request({ row }: { row: Detail }) {
-  return (
-    <div className={layout.grid}>
-      <div className={layout.column}>
-        <VerdictPanel row={row} />
-        <NoRollbackNote row={row} />
-        {row.preflightId !== null && (
-          <UsedPreflight preflightId={row.preflightId} name={datacenterLabel(row)} />
-        )}
-      </div>
-      <div className={layout.column}>
-        <ApprovalPanel row={row} />
-        <RestoreFacts row={row} />
-      </div>
-    </div>
   );
 }
 

@@ -9,7 +9,7 @@ import layout from "#app/_ui/restores/restore-page.module.css";
 import { formatDuration } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
-import { acceptedWords } from "../_lib/preflight-words.ts";
+import { acceptedWords } from "../_lib/check-names.ts";
 
 /** Includes the ID that the audit log uses. */
 export function RestoreFacts({ row }: { row: RestoreDetail }) {

@@ -54,9 +54,12 @@ type PageProps = {
   onCursor: (cursor: string | null) => void;
 };
 
+const isWaiting = (row: ListedRestore): boolean =>
+  (isPartial(row) ? row.requestState : row.state) === "waiting";
+
 function Page({ lists, cursor, onCursor }: PageProps) {
   const page = mergePages(lists, createdAtOf);
-  const waiting = page.rows.filter((row) => row.state === "waiting").length;
+  const waiting = page.rows.filter(isWaiting).length;
   return (
     <>
       {waiting > 0 && (
@@ -71,8 +74,12 @@ function Page({ lists, cursor, onCursor }: PageProps) {
         onCursor={onCursor}
         columns={restoreColumns}
         density="tall"
-        actions={waiting === 0 ? undefined : (row) => !isPartial(row) && <WaitingAct row={row} />}
-        look={({ state }) => ({ tone: state === "waiting" ? "waiting" : undefined })}
+        actions={
+          page.rows.some(({ state }) => state === "waiting")
+            ? (row) => !isPartial(row) && <WaitingAct row={row} />
+            : undefined
+        }
+        look={(row) => ({ tone: isWaiting(row) ? "waiting" : undefined })}
         empty={
           <NothingYet title="No restores yet">
             To restore a datacenter or single keys, open a snapshot. To test a snapshot without touching a

@@ -165,7 +165,12 @@ function Impact({ preflight, problem, name }: RollbackCheck & { name: string }) 
           {detail} <b>{todo}</b>
         </Note>
       ))}
-      <ImpactPanel preflight={preflight} name={name} />
+      <ImpactPanel
+        preflight={preflight}
+        name={name}
+        takenAt={preflight?.snapshot.takenAt ?? null}
+        isStarting
+      />
     </>
   );
 }

@@ -1,22 +1,21 @@
 "use client";
 
-import { Button } from "@mantine/core";
-import { IconRefresh } from "@tabler/icons-react";
 import { useRouter } from "next/navigation";
 import { lazy, Suspense, useEffect, useRef, useState } from "react";
-import { ApiError } from "#app/_client/api.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
-import { Link } from "#app/_ui/controls/link.tsx";
+import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
+import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
 import { restoreStages } from "#app/_ui/restores/restore-words.ts";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { RemoteArchiveNote } from "#app/_ui/status/remote-archive-note.tsx";
 import { Stepper } from "#app/_ui/status/stepper.tsx";
 import { useProof } from "#app/(console)/drills/index.ts";
+import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { troubleOf } from "#core/platform/clusters/names.ts";
 import { emptyDraft } from "../_lib/confirm-draft.ts";
 import { hasBlocker, isTargetEmpty } from "../_lib/preflight-words.ts";
@@ -24,22 +23,34 @@ import { ConfirmRail } from "./confirm-rail.tsx";
 import { DrillOffer } from "./drill-offer.tsx";
 import { FromTo } from "./from-to.tsx";
 import { ImpactPanel } from "./impact-panel.tsx";
-import { LossNote } from "./loss-note.tsx";
-import { PassedPanel, PreflightPanel } from "./preflight-panel.tsx";
+import { Obstacles } from "./obstacles.tsx";
+import { PreflightPanel } from "./preflight-panel.tsx";
 import { type ReviewParams, type ReviewState, useReview } from "./use-review.ts";
 import { WhichSnapshot } from "./which-snapshot.tsx";
 
 const NewServers = lazy(() => import("./new-servers.tsx").then((module) => ({ default: module.NewServers })));
+const TokenDialog = lazy(() =>
+  import("./token-dialog.tsx").then((module) => ({ default: module.TokenDialog })),
+);
+const RemoteArchiveNote = lazy(() =>
+  import("#app/_ui/status/remote-archive-note.tsx").then((module) => ({ default: module.RemoteArchiveNote })),
+);
+const Unreadable = lazy(() => import("./unreadable.tsx").then((module) => ({ default: module.Unreadable })));
 
 const stageOfTarget = 0;
 const stageOfReview = 1;
 
-/** Shows the target first, then the losses, then the red button. */
+/** Shows the target and the blockers first, then the impact and the warnings, then the red button. */
 export function Review(params: ReviewParams) {
   const review = useReview(params);
   useRestoreInstead(review.preflight?.restoreId ?? null);
   const facts = review.preflight?.snapshot ?? review.snapshot;
-  if (review.error !== null) return <Unreadable error={review.error} params={params} />;
+  if (review.error !== null)
+    return (
+      <LazyContent>
+        <Unreadable error={review.error} params={params} />
+      </LazyContent>
+    );
   if (facts === undefined || (review.target === null && review.isLoading)) return <RestoreWaiting />;
   const unchosenName = review.isCopy ? "another cluster" : "a datacenter";
   const name = review.target === null ? unchosenName : datacenterLabel(review.target);
@@ -83,9 +94,14 @@ function Body({ review, facts, name }: BodyProps) {
     review.run(to);
   }
   const again = review.can.allowed ? () => review.run(undefined, draft.token.trim()) : null;
+  const tokenDialog = useDialog<string>();
+  const onToken = again === null || preflight === undefined ? null : () => tokenDialog.open(preflight.id);
   const proof = useProof(review.snapshot, again === null ? undefined : preflight?.startedAt, () => again?.());
   // A drill protects the data of the target, and new servers have none.
   const isDrillUseful = !review.hasNewServers && !isTargetEmpty(preflight) && !hasBlocker(preflight);
+  const hasPreflight = preflight !== undefined || review.starting;
+  const startsAlone = review.can.allowed && !review.hasNewServers && review.startError === null;
+  const isStarting = review.starting || review.isLoading || startsAlone;
   return (
     <div className={layout.grid}>
       <div className={layout.column}>
@@ -94,9 +110,10 @@ function Body({ review, facts, name }: BodyProps) {
             {review.can.reason}.
           </Note>
         )}
-        {!(review.isCopy && review.target === null) && (
-          <LossNote review={review} snapshot={facts} name={name} />
-        )}
+        <FromTo
+          review={review}
+          onTarget={review.can.allowed || review.target === null ? changeTarget : null}
+        />
         {clusterId && datacenter && (
           <WhichSnapshot
             dc={{ clusterId, datacenter }}
@@ -106,7 +123,6 @@ function Body({ review, facts, name }: BodyProps) {
             hasNewServers={review.hasNewServers}
           />
         )}
-        <FromTo review={review} onTarget={changeTarget} />
         {health !== undefined && review.can.allowed && (review.hasNewServers || isOutOfReach) && (
           <Suspense>
             <NewServers
@@ -133,54 +149,31 @@ function Body({ review, facts, name }: BodyProps) {
             The preflight starts once you select the datacenter whose data you want to replace.
           </Note>
         )}
-        {(preflight !== undefined || review.starting) && (
-          <>
+        {hasPreflight && review.snapshot !== undefined && isRemoteOnly(review.snapshot) && (
+          <LazyContent>
             <RemoteArchiveNote snapshotId={facts.id} />
-            <PreflightPanel
-              preflight={preflight}
-              again={again}
-              starting={review.starting}
-              onTokenFound={(tokenAfter) => setDraft((current) => ({ ...current, tokenAfter }))}
-            >
-              {isDrillUseful && <DrillOffer proof={proof} />}
-            </PreflightPanel>
-            {!isTargetEmpty(preflight) && <ImpactPanel preflight={preflight} name={name} />}
-          </>
+          </LazyContent>
         )}
-        <PassedPanel preflight={preflight} />
+        {preflight !== undefined && <Obstacles preflight={preflight} again={again} onToken={onToken} />}
+        {review.target !== null && (
+          <ImpactPanel preflight={preflight} name={name} takenAt={facts.takenAt} isStarting={isStarting} />
+        )}
+        {hasPreflight && (
+          <PreflightPanel preflight={preflight} again={again} onToken={onToken} starting={review.starting}>
+            {isDrillUseful && <DrillOffer proof={proof} />}
+          </PreflightPanel>
+        )}
+        <DialogSlot dialog={tokenDialog}>
+          {(common, preflightId) => (
+            <TokenDialog
+              preflightId={preflightId}
+              onFound={(tokenAfter) => setDraft((current) => ({ ...current, tokenAfter }))}
+              {...common}
+            />
+          )}
+        </DialogSlot>
       </div>
       <ConfirmRail review={review} facts={facts} reasonRef={reason} draft={draft} onChange={setDraft} />
     </div>
-  );
-}
-
-/** The preflight may have expired. Its snapshot still exists, so a new one can run. */
-function Unreadable({ error, params }: { error: Error; params: ReviewParams }) {
-  const { snapshotId, preflightId, onPreflight } = params;
-  const isGone = error instanceof ApiError && error.code === "not_found";
-  const what = preflightId === null ? "snapshot" : "preflight";
-  return (
-    <ErrorPanel
-      title={isGone ? `This ${what} doesn't exist` : `Could not load the ${what}`}
-      error={error}
-      actions={
-        <>
-          {preflightId !== null && snapshotId !== null && (
-            <Button
-              size="xs"
-              leftSection={<IconRefresh size={14} aria-hidden />}
-              onClick={() => onPreflight(snapshotId, null)}
-            >
-              Run a new preflight
-            </Button>
-          )}
-          <Button size="xs" component={Link} href="/">
-            Choose a snapshot
-          </Button>
-        </>
-      }
-    >
-      No data was changed.
-    </ErrorPanel>
   );
 }

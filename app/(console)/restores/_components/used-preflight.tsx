@@ -4,14 +4,18 @@ import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Note } from "#app/_ui/status/note.tsx";
+import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { preflightQuery } from "../queries.ts";
+import type { Acceptance } from "./check-line.tsx";
+import { FromTo } from "./from-to.tsx";
 import { ImpactPanel } from "./impact-panel.tsx";
-import { PassedPanel, PreflightPanel } from "./preflight-panel.tsx";
+import { Obstacles } from "./obstacles.tsx";
+import { PreflightPanel } from "./preflight-panel.tsx";
 
-type Props = { preflightId: string; name: string };
+type Props = { preflightId: string; name: string; acceptance?: Acceptance };
 
 /** The preflight that a restore or request is bound to. */
-export function UsedPreflight({ preflightId, name }: Props) {
+export function UsedPreflight({ preflightId, name, acceptance }: Props) {
   const { data, error } = useQuery(preflightQuery(preflightId));
   if (data === undefined && error !== null) {
     return (
@@ -20,11 +24,16 @@ export function UsedPreflight({ preflightId, name }: Props) {
       </Note>
     );
   }
+  if (data === undefined) return <SkeletonList rows={5} />;
   return (
     <>
-      <PreflightPanel preflight={data} again={null} />
-      <ImpactPanel preflight={data} name={name} />
-      <PassedPanel preflight={data} />
+      <FromTo
+        review={{ preflight: data, snapshot: undefined, target: data.target, isCopy: data.isCopy }}
+        onTarget={null}
+      />
+      <Obstacles preflight={data} again={null} onToken={null} />
+      <ImpactPanel preflight={data} name={name} takenAt={data.snapshot.takenAt} isStarting={false} />
+      <PreflightPanel preflight={data} again={null} onToken={null} acceptance={acceptance} />
     </>
   );
 }

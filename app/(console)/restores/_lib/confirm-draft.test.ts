@@ -10,7 +10,7 @@ import {
   toStartInput,
   unconfirmed,
 } from "./confirm-draft.ts";
-import { comparisonHref, keyChangeWords, lineAct, preflightSummary } from "./preflight-words.ts";
+import { comparisonHref, countChecks, lineAct, preflightSummary } from "./preflight-words.ts";
 
 const now = Date.parse("2026-07-23T03:14:22Z");
 const line = (name: PreflightLine["name"], result: PreflightLine["result"]): PreflightLine => ({
@@ -100,8 +100,9 @@ describe("confirming a restore", () => {
 
 describe("the preflight in words", () => {
   it("counts passed checks, warnings and blockers", () => {
-    expect(preflightSummary(preflight.lines)).toBe("1 passed, 2 warnings, no blockers");
-    expect(preflightSummary([line("target", "block")])).toBe("0 passed, 0 warnings, 1 blocker");
+    expect(preflightSummary(preflight.lines)).toBe("2 warnings, no blockers");
+    expect(countChecks(preflight.lines, "pass")).toBe(1);
+    expect(preflightSummary([line("target", "block")])).toBe("0 warnings, 1 blocker");
   });
   it("offers a solution", () => {
     expect(lineAct(line("token", "warning"))).toBe("check-token");
@@ -109,15 +110,6 @@ describe("the preflight in words", () => {
     expect(lineAct(line("drill", "warning"))).toBe("run-drill");
     expect(lineAct(line("age", "warning"))).toBeNull();
     expect(lineAct(line("token", "pass"))).toBeNull();
-  });
-  it("shows the current value of a key and the restored one", () => {
-    const key = { label: "a", closed: false };
-    expect(keyChangeWords({ ...key, change: "reverts", liveBytes: 72, snapshotBytes: 64 })).toBe(
-      "reverted, 72 B to 64 B",
-    );
-    expect(keyChangeWords({ ...key, change: "disappears", liveBytes: 0, snapshotBytes: null })).toBe(
-      "removed, 0 B",
-    );
   });
   it("links to the comparison that the preflight made", () => {
     const impact = { comparisonId: "x-1" } as Parameters<typeof comparisonHref>[1];

@@ -1,6 +1,5 @@
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { withQuery } from "#app/_client/with-query.ts";
-import { formatBytes } from "#app/_ui/text/format.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type {
   Impact,
@@ -8,7 +7,6 @@ import type {
   Preflight,
   PreflightLine,
   preflightNames,
-  RestoreDetail,
 } from "#core/restore/full/contract.ts";
 
 export type PreflightName = (typeof preflightNames)[number];
@@ -30,17 +28,30 @@ export const isTargetEmpty = (preflight: Preflight | undefined): boolean =>
 export const safetyBytesOf = (preflight: Preflight | undefined): number | null =>
   preflight?.impact?.archiveBytes ?? preflight?.target.lastSnapshotBytes ?? null;
 
-/** `4 passed, 2 warnings, no blockers` */
+export const countChecks = (lines: readonly PreflightLine[], result: PreflightLine["result"]): number =>
+  lines.filter((line) => line.result === result && !line.isExpected && !line.isFolded).length;
+
+/** `2 warnings, no blockers` */
 export function preflightSummary(lines: readonly PreflightLine[]): string {
-  const count = (result: PreflightLine["result"]) =>
-    lines.filter((line) => line.result === result && !line.isExpected && !line.isFolded).length;
-  const blocks = count("block");
-  return [
-    `${count("pass")} passed`,
-    countOf(count("warning"), "warning"),
-    blocks === 0 ? "no blockers" : countOf(blocks, "blocker"),
-  ].join(", ");
+  const blocks = countChecks(lines, "block");
+  return `${countOf(countChecks(lines, "warning"), "warning")}, ${blocks === 0 ? "no blockers" : countOf(blocks, "blocker")}`;
 }
+
+/** The warnings about another cluster's data, about ACL tokens and about losing access. */
+const openWarnings: readonly PreflightName[] = [
+  "same_cluster",
+  "origin",
+  "datacenter_name",
+  "shared_servers",
+  "address",
+  "peering",
+  "token",
+  "administrators",
+  "deleted_tokens",
+  "auth_methods",
+];
+
+export const startsOpen = ({ name }: PreflightLine): boolean => openWarnings.includes(name);
 
 /** Names the current step of a preflight. */
 export function preflightDoing({ phase, target }: Pick<Preflight, "phase" | "target">): string {
@@ -81,34 +92,6 @@ export const groupNames: Record<ImpactGroup, string> = {
   other: "Other records",
 };
 
-type ImpactKey = Impact["keys"][number];
-
-export const keyChanges = {
-  comes_back: { sign: "+", word: "restored", tone: "good" },
-  reverts: { sign: "~", word: "reverted", tone: "warn" },
-  disappears: { sign: "−", word: "removed", tone: "bad" },
-} as const satisfies Record<ImpactKey["change"], { sign: string; word: string; tone: string }>;
-
-const copiedWords = { comes_back: "added", reverts: "replaced", disappears: "removed" };
-
-/** `reverted, 72 B to 64 B`: the live size, then the size after the restore. */
-export function keyChangeWords({ change, liveBytes, snapshotBytes }: ImpactKey, isCopy = false): string {
-  const sizes = [liveBytes, snapshotBytes]
-    .filter((bytes) => bytes !== null)
-    .map((bytes) => formatBytes(bytes));
-  return [isCopy ? copiedWords[change] : keyChanges[change].word, sizes.join(" to ")]
-    .filter((part) => part !== "")
-    .join(", ");
-}
-
-/** Summarizes the impact in one line. */
-export function impactWords({ total }: Impact): string {
-  const changed = total.comesBack + total.reverts + total.disappears;
-  return changed === 0
-    ? "No changes. The live data already matches the snapshot."
-    : `${countOf(changed, "record")} will change`;
-}
-
 /** Links to the comparison made by the preflight. If it has expired, the page offers a new one. */
 export function comparisonHref(preflight: Preflight, impact: Impact): string {
   const { clusterId: cluster, datacenter } = preflight.target;
@@ -119,44 +102,4 @@ export function comparisonHref(preflight: Preflight, impact: Impact): string {
     cluster,
     datacenter,
   });
-}
-
-/** Names of the checks for the record of a restore, which lists the accepted warnings. */
-const lineNames: Record<PreflightName, string> = {
-  archive: "Archive",
-  edition: "Edition",
-  version: "Version",
-  records: "Records",
-  target: "Target",
-  servers: "Servers",
-  token: "Token",
-  administrators: "Management tokens",
-  same_cluster: "Different cluster",
-  age: "Snapshot age",
-  vault: "Vault",
-  sessions: "Sessions and locks",
-  nodes: "Nodes",
-  others: "Other jobs",
-  room: "Disk space",
-  way_back: "Rollback",
-  impact: "Impact",
-  drill: "Drill",
-  auth_methods: "Auth methods",
-  primary: "Primary datacenter",
-  fewer: "Fewer records",
-  node_ids: "Node IDs",
-  datacenter_name: "Datacenter name",
-  workloads: "Workloads",
-  peering: "Cluster peering",
-  lost_peering: "Removed peerings",
-  ca_provider: "CA provider",
-  deleted_tokens: "Deleted tokens",
-  origin: "Origin",
-  address: "Address",
-  writes: "Write access",
-  shared_servers: "Shared servers",
-};
-
-export function acceptedWords(accepted: RestoreDetail["accepted"]): string {
-  return accepted.length === 0 ? "None" : accepted.map((name) => lineNames[name]).join(", ");
 }

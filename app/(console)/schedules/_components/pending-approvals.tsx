@@ -1,46 +1,71 @@
 "use client";
+import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { usePathname } from "next/navigation";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { useMay } from "#app/_client/viewer.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { Ago, Time } from "#app/_ui/text/time.tsx";
+import { Ago, Time, useNow } from "#app/_ui/text/time.tsx";
 import type { ApprovalList } from "#core/platform/approvals/contract.ts";
 import { approveChange, declineChange } from "../actions.ts";
 import { approvalsQuery } from "../queries.ts";
 
 type Waiting = ApprovalList["waiting"][number];
 
-/** Changes that wait for an approval. A plan only shows its own request, so that users approve what they see. */
-export function PendingApprovals({ planId }: { planId?: string }) {
+/** Changes that wait for an approval. */
+export function PendingApprovals() {
   const { data } = useQuery(approvalsQuery);
-  return data?.waiting
-    .filter(({ recoveryId }) => planId === undefined || recoveryId === planId)
-    .map((one) => <PendingApproval key={one.id} one={one} />);
+  return data?.waiting.map((one) => <PendingApproval key={one.id} one={one} />);
 }
 
 /** The changes that this user can approve. */
 export function useChangesToApprove(): Waiting[] {
   const { data } = useQuery(approvalsQuery);
   const may = useMay();
+  const now = useNow(10_000);
   return (data?.waiting ?? []).filter(
-    ({ isOwn, permission, places: scopes }) => !isOwn && scopes.every((scope) => may(permission, scope)),
+    ({ isOwn, permission, places: scopes, expiresAt }) =>
+      !isOwn && Date.parse(expiresAt) > now && scopes.every((scope) => may(permission, scope)),
   );
 }
 
-export function PendingApproval({
-  one: { id, text, byName, at, expiresAt, isOwn, permission, places: scopes, recoveryId },
-}: {
-  one: Waiting;
-}) {
+/** A partial restore is only approved on its own page, so that users approve what they see. */
+export function PendingApproval({ one }: { one: Waiting }) {
+  return one.reason === undefined ? <PendingChange change={one} /> : <PendingPlan request={one} />;
+}
+
+function PendingPlan({ request }: { request: Waiting }) {
+  const { id, byName, reason, recoveryId, datacenter, expiresAt } = request;
+  const name = datacenterLabel({ ...request, datacenter: datacenter ?? "" });
+  const isExpired = Date.parse(expiresAt) <= useNow(10_000);
+  return (
+    <div id={id}>
+      <Note
+        tone={isExpired ? "idle" : "warn"}
+        title={`${byName} requested a partial restore of ${name}.`}
+        action={
+          <Button size="xs" component={Link} href={`/recoveries/${recoveryId}`}>
+            Review…
+          </Button>
+        }
+      >
+        {isExpired && "Nobody approved it in time. "}
+        Reason: <bdi>{reason}</bdi>
+      </Note>
+    </div>
+  );
+}
+
+/** Also for the request of a partial restore whose plan the user can't read, which they can only decline. */
+function PendingChange({ change }: { change: Waiting }) {
+  const { id, text, byName, at, expiresAt, isOwn, permission, places: scopes, recoveryId } = change;
+  const isExpired = Date.parse(expiresAt) <= useNow(10_000);
   const end = useAction((isApproved: boolean) =>
     isApproved ? approveChange({ id }) : declineChange({ id }),
   );
-  const planHref = `/recoveries/${recoveryId}`;
-  const isOnPlan = usePathname() === planHref;
   const common = { permission, scopes, size: "xs" } as const;
   return (
     <div id={id}>
@@ -49,26 +74,23 @@ export function PendingApproval({
         title={`${byName} wants to ${text}.`}
         action={
           <span className="row">
-            <GuardedButton
-              {...common}
-              reason={isOwn ? "You can't approve your own request" : null}
-              onClick={() => end.mutate(true)}
-            >
-              Approve
-            </GuardedButton>
+            {recoveryId === undefined && (
+              <GuardedButton
+                {...common}
+                reason={isOwn ? "You can't approve your own request" : null}
+                onClick={() => end.mutate(true)}
+              >
+                Approve
+              </GuardedButton>
+            )}
             <GuardedButton {...common} onClick={() => end.mutate(false)}>
               {isOwn ? "Withdraw" : "Decline"}
             </GuardedButton>
           </span>
         }
       >
-        Waiting for approval. Requested <Ago at={at} suffix=" ago" />, expires{" "}
-        <Time at={expiresAt} as="short" />.{" "}
-        {recoveryId !== undefined && !isOnPlan && (
-          <Link className="link" href={planHref}>
-            Review the plan
-          </Link>
-        )}
+        {isExpired ? "Nobody approved it in time." : "Waiting for approval."} Requested{" "}
+        <Ago at={at} suffix=" ago" />, {isExpired ? "expired" : "expires"} <Time at={expiresAt} as="short" />.
       </Note>
       {end.isError && <ErrorNote title="Could not complete the request." error={end.error} />}
     </div>

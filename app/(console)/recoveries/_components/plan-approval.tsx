@@ -1,0 +1,33 @@
+"use client";
+
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { ApprovalRail, type ApprovalRole } from "#app/_ui/restores/approval-rail.tsx";
+import type { ApprovalRequest, PartialRestoreDetail } from "#core/restore/partial/contract.ts";
+import { describeApproval, describeDeletions } from "../_lib/partial-restore-words.ts";
+import { approvePartialRestore, declinePartialRestore } from "../actions.ts";
+
+type Props = { row: PartialRestoreDetail; request: ApprovalRequest; id: string; viewerRole: ApprovalRole };
+
+/** The rail of a plan whose request nobody has decided. */
+export function PlanApproval({ row, request, id, viewerRole }: Props) {
+  const name = datacenterLabel(row);
+  const isExpired = request.state === "expired";
+  return (
+    <ApprovalRail
+      viewerRole={viewerRole}
+      name={name}
+      requester={request.byName}
+      expiresAt={row.valuesKeptUntil}
+      isExpired={isExpired}
+      facts={isExpired ? [] : [{ label: "ACL token", value: "The cluster's saved token" }]}
+      approveText={describeApproval(row)}
+      consequences={`Approving writes to ${name} at once. ${describeDeletions(row)} You can undo the restore afterwards.`}
+      onApprove={() => approvePartialRestore({ id })}
+      onDecline={(reason) => declinePartialRestore({ id, reason })}
+      onWithdraw={() => declinePartialRestore({ id })}
+    >
+      {isExpired && <p className="t2">The plan has expired, so nobody can approve it. Create a new plan.</p>}
+      {request.whyText !== null && <p className="t2">{request.whyText}</p>}
+    </ApprovalRail>
+  );
+}

@@ -1,0 +1,5 @@
+import { checkHref } from "#core/kernel/manual.ts";
+
+/** The section of the manual about a plan's warning. */
+export const findWarningDocs = (warning: string): string =>
+  warning === "vault" ? "/manual/partial-restores#secrets-engines" : checkHref("warnings-of-a-plan", warning);

@@ -1,0 +1,110 @@
+"use client";
+
+import { Button } from "@mantine/core";
+import { IconKey } from "@tabler/icons-react";
+import { Link } from "#app/_ui/controls/link.tsx";
+import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
+import { runDrillHash } from "#app/_ui/restores/run-drill-hash.ts";
+import { describeAcceptance, takeFirstSentence, WarningLine } from "#app/_ui/restores/warning-line.tsx";
+import { StateText } from "#app/_ui/status/state-text.tsx";
+import { LocalTimes, WrittenAt } from "#app/_ui/text/local-times.tsx";
+import { useTimes } from "#app/_ui/text/time.tsx";
+import { checkHref } from "#core/kernel/manual.ts";
+import type { PreflightLine } from "#core/restore/full/contract.ts";
+import { isStanding, lineAct, startsOpen } from "../_lib/preflight-words.ts";
+import classes from "./restores.module.css";
+
+export type CheckActions = {
+  /** Runs the preflight again. null: the user may only look. */
+  again: (() => void) | null;
+  onToken: (() => void) | null;
+};
+/** The warnings that the requester of a restore has accepted. */
+export type Acceptance = { byName: string; names: readonly string[] };
+type LineProps = CheckActions & { line: PreflightLine; snapshotId: string };
+
+/** A blocker or a passed check, which is always open. */
+export function CheckLine({ line, ...actions }: LineProps) {
+  return (
+    <li data-one={line.result === "pass" || undefined}>
+      <StateText state={line.result} />
+      <div data-words>
+        <div className="med">{line.title}</div>
+        <div className={classes.why}>
+          <Explanation line={line} />
+        </div>
+      </div>
+      <Act line={line} {...actions} />
+    </li>
+  );
+}
+
+export function CheckWarning({
+  line,
+  acceptance,
+  ...actions
+}: LineProps & { acceptance: Acceptance | undefined }) {
+  const isAccepted = acceptance?.names.includes(line.name) ?? false;
+  // The advice about the age names a newer snapshot, which matters more than the count of raft entries.
+  const fact = takeFirstSentence(line.name === "age" ? line.todo : line.detail);
+  return (
+    <WarningLine
+      title={line.title}
+      fact={<CheckText text={fact} />}
+      note={acceptance && describeAcceptance(isAccepted, acceptance.byName)}
+      startsOpen={startsOpen(line)}
+    >
+      <p>
+        <Explanation line={line} />
+      </p>
+      {isAccepted && line.accept !== "" && <p>Accepted: “{line.accept}.”</p>}
+      <Act line={line} {...actions} />
+    </WarningLine>
+  );
+}
+
+function Explanation({ line }: { line: PreflightLine }) {
+  const why = [line.detail, line.isExpected ? "" : line.todo].filter((part) => part !== "").join(" ");
+  return (
+    <>
+      <CheckText text={why} />{" "}
+      {isStanding(line) && <ManualLink href={checkHref("preflight", line.name)} about={line.title} />}
+    </>
+  );
+}
+
+function CheckText({ text }: { text: string }) {
+  return (
+    <WrittenAt value={useTimes().now}>
+      <LocalTimes text={text} />
+    </WrittenAt>
+  );
+}
+
+function Act({ line, snapshotId, again, onToken }: LineProps) {
+  const act = lineAct(line);
+  switch (act) {
+    case null:
+      return null;
+    case "check-token":
+      return onToken === null ? null : (
+        <Button size="xs" leftSection={<IconKey size={14} aria-hidden />} onClick={onToken}>
+          Check token…
+        </Button>
+      );
+    case "run-drill":
+      return again === null ? null : (
+        <Button size="xs" component={Link} href={`/snapshots/${snapshotId}${runDrillHash}`}>
+          Run drill…
+        </Button>
+      );
+    case "run-again":
+      return again === null ? null : (
+        <Button size="xs" aria-label={`Run again: ${line.title}`} onClick={again}>
+          Run again
+        </Button>
+      );
+    default:
+      return act satisfies never;
+  }
+}

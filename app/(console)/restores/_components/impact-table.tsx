@@ -1,0 +1,48 @@
+import type { Column } from "#app/_ui/table/column.ts";
+import { DataTable } from "#app/_ui/table/data-table.tsx";
+import { formatNumber } from "#app/_ui/text/format.ts";
+import { kindTitle } from "#core/engine/archive/names.ts";
+import type { Impact } from "#core/restore/full/contract.ts";
+import { countChanges } from "../_lib/impact-text.ts";
+import { groupNames } from "../_lib/preflight-words.ts";
+import classes from "./impact.module.css";
+
+type Props = { impact: Impact; isCopy: boolean; isByType: boolean };
+
+/** The counts of an impact, for each group or type of records. */
+export function ImpactTable({ impact, isCopy, isByType }: Props) {
+  return (
+    <DataTable
+      label="Impact"
+      density="compact"
+      narrow
+      empty={null}
+      columns={columnsOf(isCopy)}
+      rows={rowsOf(impact, isByType)}
+      rowKey={({ key }) => key}
+    />
+  );
+}
+
+type Row = { key: string; label: string; comesBack: number; reverts: number; disappears: number };
+
+function rowsOf(impact: Impact, byType: boolean): Row[] {
+  const rows = byType
+    ? impact.kinds.map((kind) => ({ ...kind, key: `${kind.kind} ${kind.typeName}`, label: kindTitle(kind) }))
+    : impact.groups.map((group) => ({ ...group, key: group.group, label: groupNames[group.group] }));
+  return rows.filter((row) => countChanges(row) > 0);
+}
+
+const count = (head: string, of: "comesBack" | "reverts" | "disappears", tone: string): Column<Row> => ({
+  head,
+  numeric: true,
+  columnClass: classes.count,
+  cell: (row) => <span className={row[of] === 0 ? "t3" : tone}>{formatNumber(row[of])}</span>,
+});
+
+const columnsOf = (isCopy: boolean): Column<Row>[] => [
+  { head: "Records", cell: ({ label }) => label },
+  count(isCopy ? "Added" : "Restored", "comesBack", "c-good"),
+  count(isCopy ? "Replaced" : "Reverted", "reverts", "c-warn"),
+  count("Removed", "disappears", "c-bad"),
+];

@@ -1,0 +1,49 @@
+"use client";
+
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
+import { formatSentence } from "#app/_ui/text/format.ts";
+import { useNow } from "#app/_ui/text/time.tsx";
+import { countOf } from "#core/kernel/words.ts";
+import type { Preflight } from "#core/restore/full/contract.ts";
+import { isOutdated } from "../_lib/preflight-words.ts";
+import { type CheckActions, CheckLine } from "./check-line.tsx";
+import classes from "./restores.module.css";
+
+/** What prevents the restore: a failed or outdated preflight, and its blockers. */
+export function Obstacles({ preflight, again, onToken }: CheckActions & { preflight: Preflight }) {
+  const now = useNow(10_000);
+  const blockers = preflight.lines.filter(({ result }) => result === "block");
+  return (
+    <>
+      {preflight.state === "failed" && (
+        <Note tone="bad" role="alert" title="The preflight failed.">
+          {formatSentence(preflight.failureText ?? "")} No data was changed. Run the preflight again.
+        </Note>
+      )}
+      {preflight.state === "ready" && isOutdated(preflight, now) && (
+        <Note tone="warn" role="status" title="This preflight is out of date.">
+          {datacenterLabel(preflight.target)} may have changed since then.
+          {preflight.restoreId === null && " Run the preflight again."}
+        </Note>
+      )}
+      {blockers.length > 0 && (
+        <Panel className={classes.blockers}>
+          <PanelHeader title={countOf(blockers.length, "blocker")} />
+          <ul className={`lines ${classes.checks}`} aria-label="Blockers">
+            {blockers.map((line) => (
+              <CheckLine
+                key={line.name}
+                line={line}
+                snapshotId={preflight.snapshot.id}
+                again={preflight.state === "running" ? null : again}
+                onToken={onToken}
+              />
+            ))}
+          </ul>
+        </Panel>
+      )}
+    </>
+  );
+}

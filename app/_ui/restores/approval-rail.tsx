@@ -1,0 +1,120 @@
+"use client";
+
+import { Button } from "@mantine/core";
+import { IconCheck, IconLink } from "@tabler/icons-react";
+import { lazy, type ReactNode } from "react";
+import type { ActionResult } from "#app/_client/action-result.ts";
+import { useAction } from "#app/_client/use-action.ts";
+import { useCopy } from "../controls/copy-button.tsx";
+import { DialogSlot } from "../dialogs/dialog-slot.tsx";
+import { useDialog } from "../dialogs/use-dialog.ts";
+import { type Fact, Facts } from "../layout/facts.tsx";
+import { Panel, PanelHeader } from "../layout/panel.tsx";
+import { ErrorNote } from "../status/error-panel.tsx";
+import { Time, useNow } from "../text/time.tsx";
+import { timeLeft } from "./job-words.ts";
+import layout from "./restore-page.module.css";
+
+const DeclineDialog = lazy(() =>
+  import("./decline-dialog.tsx").then((module) => ({ default: module.DeclineDialog })),
+);
+
+type Result = Promise<ActionResult<unknown>>;
+export type ApprovalRole = "approver" | "requester" | "reader";
+type Props = {
+  viewerRole: ApprovalRole;
+  /** The datacenter. */
+  name: string;
+  requester: string;
+  expiresAt: string | null;
+  /** An expired request can only be declined or withdrawn. */
+  isExpired?: boolean;
+  facts?: readonly Fact[];
+  /** Says everything that approving does. */
+  approveText: string;
+  /** What the approver reads below the buttons. */
+  consequences: string;
+  onApprove: () => Result;
+  onDecline: (reason: string) => Result;
+  onWithdraw: () => Result;
+  /** Why the restore needs approval. */
+  children: ReactNode;
+};
+
+/** The decision about a full or partial restore. Nothing in it takes the focus, because approving writes at once. */
+export function ApprovalRail(props: Props) {
+  const { viewerRole, name, expiresAt, isExpired = false, facts = [], consequences, children } = props;
+  const left = timeLeft(expiresAt, useNow(10_000));
+  const expiry = (
+    <>
+      <Time at={expiresAt} as="short" />
+      {left !== "" && <span className="t3"> · {left}</span>}
+    </>
+  );
+  return (
+    <Panel aria-label="Approval" className={`${layout.rail} ${layout.approval}`}>
+      <PanelHeader title="Approval" />
+      <div className={layout.confirm}>
+        {children}
+        <Facts align="left" facts={[{ label: isExpired ? "Expired" : "Expires", value: expiry }, ...facts]} />
+        {!isExpired && viewerRole === "reader" && (
+          <p>A restorer or administrator of {name} must approve it.</p>
+        )}
+        {!isExpired && viewerRole === "requester" && <p>Someone else must approve it.</p>}
+        {viewerRole === "requester" && <RequesterButtons {...props} />}
+        {viewerRole === "approver" && <ApproverButtons {...props} />}
+        {!isExpired && viewerRole === "approver" && <p className="fs12 t3">{consequences}</p>}
+      </div>
+    </Panel>
+  );
+}
+
+function ApproverButtons({ name, requester, isExpired, approveText, onApprove, onDecline }: Props) {
+  const dialog = useDialog<string>();
+  const approve = useAction(onApprove);
+  return (
+    <div className={layout.submit}>
+      {approve.isError && <ErrorNote title="Could not approve the restore." error={approve.error} />}
+      {isExpired !== true && (
+        <Button
+          fullWidth
+          size="md"
+          variant="danger"
+          leftSection={<IconCheck aria-hidden />}
+          loading={approve.isPending}
+          onClick={() => approve.mutate()}
+        >
+          {approveText}
+        </Button>
+      )}
+      <Button fullWidth onClick={() => dialog.open(name)}>
+        Decline…
+      </Button>
+      <DialogSlot dialog={dialog}>
+        {(common) => <DeclineDialog name={name} requester={requester} onDecline={onDecline} {...common} />}
+      </DialogSlot>
+    </div>
+  );
+}
+
+function RequesterButtons({ isExpired, onWithdraw }: Props) {
+  const [isCopied, copy] = useCopy();
+  const withdraw = useAction(onWithdraw);
+  return (
+    <div className={layout.submit}>
+      {withdraw.isError && <ErrorNote title="Could not withdraw the request." error={withdraw.error} />}
+      {isExpired !== true && (
+        <Button
+          fullWidth
+          leftSection={isCopied ? <IconCheck aria-hidden /> : <IconLink aria-hidden />}
+          onClick={() => copy(`${window.location.origin}${window.location.pathname}`)}
+        >
+          <span aria-live="polite">{isCopied ? "Copied" : "Copy link"}</span>
+        </Button>
+      )}
+      <Button fullWidth loading={withdraw.isPending} onClick={() => withdraw.mutate()}>
+        Withdraw request
+      </Button>
+    </div>
+  );
+}

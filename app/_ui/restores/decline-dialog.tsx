@@ -1,0 +1,36 @@
+"use client";
+
+import { useState } from "react";
+import type { ActionResult } from "#app/_client/action-result.ts";
+import { useAction } from "#app/_client/use-action.ts";
+import { ActionDialog } from "../dialogs/action-dialog.tsx";
+import { missingReason, ReasonField } from "./reason-field.tsx";
+
+type Props = {
+  /** The datacenter. */
+  name: string;
+  requester: string;
+  onDecline: (reason: string) => Promise<ActionResult<unknown>>;
+  opened: boolean;
+  onClose: () => void;
+};
+
+/** Asks the approver for the reason, which the requester reads. */
+export function DeclineDialog({ name, requester, onDecline, ...common }: Props) {
+  const [reason, setReason] = useState("");
+  const decline = useAction(onDecline, common.onClose);
+  return (
+    <ActionDialog
+      {...common}
+      title={`Decline restore of ${name}`}
+      act={decline}
+      verb="Decline"
+      failed="Could not decline the request."
+      blocked={missingReason(reason)}
+      onAct={() => decline.mutate(reason.trim())}
+    >
+      <p className="t2">Nothing is sent to Consul. {requester} can submit a new request.</p>
+      <ReasonField value={reason} onChange={setReason} />
+    </ActionDialog>
+  );
+}

@@ -1,0 +1,42 @@
+import type { ReactNode } from "react";
+import { Panel } from "../layout/panel.tsx";
+import { Ago, Time } from "../text/time.tsx";
+import css from "./request-panel.module.css";
+
+type Props = {
+  byName: string;
+  /** What the user did: "requested this restore". */
+  action: string;
+  at: string | null;
+  reason: string;
+  /** Lists of accepted warnings and of later events. */
+  children?: ReactNode;
+};
+
+/** Who wanted a restore, when and why. */
+export function RequestPanel({ byName, action, at, reason, children }: Props) {
+  return (
+    <Panel aria-label="Request" className={css.request}>
+      <header className={css.head}>
+        <h2>
+          <b>
+            <bdi>{byName}</bdi>
+          </b>{" "}
+          {action}
+        </h2>
+        {at !== null && (
+          <span className="t3 fs12">
+            <Ago at={at} suffix=" ago" />, <Time at={at} />
+          </span>
+        )}
+      </header>
+      {reason !== "" && (
+        <blockquote className={css.reason} dir="auto">
+          <span className="sr-only">Reason: </span>
+          {reason}
+        </blockquote>
+      )}
+      {children}
+    </Panel>
+  );
+}
