@@ -59,10 +59,12 @@ async function restoreOverwrittenValue(page: Page): Promise<void> {
   await openHistory();
   await rows.filter({ hasText: /Latest\s+In Consul/ }).click();
   await expect(selected.locator("mark")).toHaveText([/^\d{4}$/, "2"]);
+  await expect(selected).toContainText(/secrets? (?:is|are) redacted/);
+  await expect(selected).not.toContainText(/password: [\w-]{16}/);
   const goodSize = await rows
     .nth(2)
     .getByText(/^\d+\sB$/)
-    .innerText();
+    .textContent();
   await rows.nth(2).click();
   await selected.getByRole("button", { name: "Restore this version…" }).click();
   await expect(page.getByRole("region", { name: "Plan" }).locator("mark")).toHaveText(["2", /^\d{4}$/]);
@@ -71,7 +73,7 @@ async function restoreOverwrittenValue(page: Page): Promise<void> {
   await expect(page.getByRole("heading", { name: "1 key restored in dc1" })).toBeVisible();
   await openHistory();
   // A scheduled snapshot may have added a version meanwhile, so the good one is recognized by its size.
-  await expect(rows.filter({ hasText: "In Consul" })).toContainText(goodSize);
+  await expect(rows.filter({ hasText: "In Consul" })).toContainText(goodSize ?? "no size");
 }
 
 async function followLinks(page: Page): Promise<void> {
