@@ -131,7 +131,7 @@ test("a text that starts no key is found inside names, and isn't offered as a pr
   await search.fill("checkout/con");
   await expect(detail).toContainText("All keys with this prefix");
   await search.fill("provider_key");
-  await expect(page.getByText("No key starts with this text. It is inside 1 key")).toBeVisible();
+  await expect(page.getByText("No key starts with this text. It is in the name of 1 key")).toBeVisible();
   await expect(matches).toHaveText([/checkout\/config\/payment_provider_key/]);
   await expect(detail).toContainText("Select a key or folder.");
   await matches.click();

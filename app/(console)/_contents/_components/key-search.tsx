@@ -62,7 +62,7 @@ export function KeySearch({ id, pattern, isInsideNames, keys, selected, onSelect
   return (
     <>
       <p role="status" className={css.found}>
-        {isInsideNames && entries.length > 0 && "No key starts with this text. It is inside "}
+        {isInsideNames && entries.length > 0 && "No key starts with this text. It is in the name of "}
         {foundWords(entries.length, hasNextPage)}
         {paused &&
           `, still searching: ${formatNumber(scanned)}${keys === null ? "" : ` of ${formatNumber(keys)}`} keys scanned`}
