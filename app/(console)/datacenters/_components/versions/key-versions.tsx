@@ -48,6 +48,9 @@ export function KeyVersions({
   const rows = isOutdated ? [] : toVersionRows(versions.rows, live);
   // An ID is `change:snapshot`, and the change can become another one if the snapshot before is damaged or deleted.
   const selected = rows.find(({ id }) => id.split(":").at(-1) === selectedId?.split(":").at(-1));
+  // While the key is unchanged, "Now" has the value of the latest version.
+  const isUnchangedNow = selected?.version === null && live?.state === "unchanged";
+  const shownRow = (isUnchangedNow && rows.find(({ isLive }) => isLive)) || selected;
   return (
     <Panel className={`${pageFill} ${css.panel}`}>
       <div className={panes.panes} data-open={selected && true}>
@@ -64,15 +67,15 @@ export function KeyVersions({
           </p>
         </section>
         <section className={panes.detail} aria-label="Selected version">
-          {selected === undefined ? (
+          {shownRow === undefined ? (
             <p className={panes.hint}>Select a version to see its value.</p>
           ) : (
             <LazyControl>
               <SelectedVersion
-                key={`${versions.keyId} ${selected.id}`}
+                key={`${versions.keyId} ${shownRow.id}`}
                 dc={dc}
                 keyId={versions.keyId}
-                row={selected}
+                row={shownRow}
                 live={live}
                 onSelect={onSelect}
               />
