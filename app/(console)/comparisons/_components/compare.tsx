@@ -6,26 +6,22 @@ import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { LazyContent, LazyControl } from "#app/_ui/layout/lazy.tsx";
 import { pageFill } from "#app/_ui/layout/page-fill.ts";
 import { Panel } from "#app/_ui/layout/panel.tsx";
-import { ErrorNote, ErrorPanel } from "#app/_ui/status/error-panel.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import { type ChangeParams, type CompareParams, compareParams, live, pairOf } from "../_lib/params.ts";
 import css from "./compare.module.css";
 import { CompareHead } from "./compare-head.tsx";
-import { DatacenterField, DifferencesPanel } from "./later.ts";
+import { DatacenterField } from "./later.ts";
+import { DifferencesPanel } from "./panel/differences-panel.tsx";
 import { RestoreOptions } from "./restore-options.tsx";
 import { SideNotes } from "./side-notes.tsx";
 import { Sides } from "./sides.tsx";
-import { type ComparisonState, useComparison } from "./use-comparison.ts";
+import { useComparison } from "./use-comparison.ts";
 import { type Differences, useDifferences } from "./use-differences.ts";
 import { type Restore, useRestore } from "./use-restore.ts";
 
-const RunningPanel = lazy(() =>
-  import("./running-panel.tsx").then((module) => ({ default: module.RunningPanel })),
-);
-const FailedPanel = lazy(() =>
-  import("./failed-panel.tsx").then((module) => ({ default: module.FailedPanel })),
-);
+const NotReady = lazy(() => import("./not-ready.tsx").then((module) => ({ default: module.NotReady })));
 const OtherSide = lazy(() => import("./other-side.tsx").then((module) => ({ default: module.OtherSide })));
 const NothingDiffers = lazy(() =>
   import("./nothing-differs.tsx").then((module) => ({ default: module.NothingDiffers })),
@@ -88,7 +84,9 @@ export function Compare() {
         </LazyContent>
       ) : differences === null ? (
         <LazyContent fallback={<Waiting />}>
-          <NotReady params={params} state={state} onAgain={again} />
+          <NotReady params={params} state={state} onAgain={again}>
+            <Waiting />
+          </NotReady>
         </LazyContent>
       ) : (
         <>
@@ -131,42 +129,6 @@ function Ready(props: ReadyProps) {
       )}
     </LazyContent>
   );
-}
-
-type NotReadyProps = { params: CompareParams; state: ComparisonState; onAgain: () => void };
-
-function NotReady({ params, state, onAgain }: NotReadyProps) {
-  const { comparison } = state;
-  if (comparison?.state === "running") return <RunningPanel comparison={comparison} />;
-  if (comparison?.state === "failed")
-    return <FailedPanel comparison={comparison} isLive={params.b === live} onAgain={onAgain} />;
-  const gone = state.a.error ?? state.b.error;
-  if (gone !== null) {
-    return (
-      <ErrorPanel title="Could not load the snapshot" error={gone}>
-        Choose another snapshot above.
-      </ErrorPanel>
-    );
-  }
-  if (params.b === live && params.id === null && state.a.side !== null && state.liveDc === null)
-    return (
-      <p className="t2">This file isn't assigned to a cluster, so you can compare it with any datacenter.</p>
-    );
-  if (state.error !== null) {
-    const wasLive = params.b === live && params.id !== null;
-    return (
-      <ErrorPanel
-        title={wasLive ? "This comparison has expired" : "Could not start the comparison"}
-        error={state.error}
-        onRetry={onAgain}
-      >
-        {wasLive
-          ? "It used the live data of that time. Try again to compare with the current data."
-          : "No Consul data or archives were changed."}
-      </ErrorPanel>
-    );
-  }
-  return <Waiting />;
 }
 
 function Waiting() {

@@ -3,7 +3,7 @@ import strip from "#app/_ui/layout/cli-strip.module.css";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { countOf } from "#core/kernel/words.ts";
 import type { DifferenceList } from "#core/restore/differences/contract.ts";
-import { leftOutWritesWords } from "../_lib/difference-words.ts";
+import { leftOutWritesWords } from "../_lib/left-out-writes.ts";
 import css from "./compare.module.css";
 import { RecordsToCheck } from "./records-to-check.tsx";
 
@@ -29,7 +29,7 @@ export function LostWritesNotes({ list, onShowAll }: { list: DifferenceList; onS
         )}
         <p>
           {describePreselection(list)}{" "}
-          {newer > 0 && (
+          {newer > 0 && list.accident === undefined && (
             <span className="t2">
               {countOf(newer, "newer change isn't", "newer changes aren't")} listed.{" "}
               <button type="button" className={`link ${css.textButton}`} onClick={onShowAll}>

@@ -1,6 +1,6 @@
 "use client";
 
-import { type ReactNode, Suspense, useCallback, useState } from "react";
+import { lazy, type ReactNode, Suspense, useCallback, useState } from "react";
 import { withQuery } from "#app/_client/with-query.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
@@ -8,9 +8,12 @@ import { RemoteArchiveNote } from "#app/_ui/status/remote-archive-note.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
 import { type ChangeParams, type CompareParams, pairOf } from "../_lib/params.ts";
 import css from "./compare.module.css";
-import { DifferencesPanel } from "./later.ts";
 import { useComparison } from "./use-comparison.ts";
 import { useDifferences } from "./use-differences.ts";
+
+const DifferencesPanel = lazy(() =>
+  import("./panel/differences-panel.tsx").then((module) => ({ default: module.DifferencesPanel })),
+);
 
 type Props = {
   /** The earlier snapshot and the later one. Other snapshots need another React `key`. */

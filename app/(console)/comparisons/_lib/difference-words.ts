@@ -14,26 +14,6 @@ import type {
 import { countChosen, type DifferenceChoice } from "./difference-choice.ts";
 import { formatMinute, formatSideTimes } from "./side-words.ts";
 
-const leftOutNouns: Record<LeftOutReason, readonly [one: string, many: string]> = {
-  locks: ["lock or session", "locks and sessions"],
-  vault: ["Vault key", "Vault keys"],
-  catalog: ["catalog record", "catalog records"],
-  issuedTokens: ["issued token", "issued tokens"],
-  replicated: ["record from the primary datacenter", "records from the primary datacenter"],
-  added: ["added ACL record, query or intention", "added ACL records, queries or intentions"],
-  unsupported: ["record that needs a full restore", "records that need a full restore"],
-  newer: ["change that is newer than the snapshot", "changes that are newer than the snapshot"],
-  returned: ["record that isn't in the snapshot", "records that aren't in the snapshot"],
-};
-
-/** `2 Vault keys: vault/a, vault/b` */
-export const leftOutWritesWords = ({ leftOut }: DifferenceList): string[] =>
-  leftOut.flatMap(({ reason, lost }) =>
-    lost === undefined
-      ? []
-      : `${countOf(lost.count, ...leftOutNouns[reason])}: ${[...new Set(lost.names)].join(", ")}${lost.count > lost.names.length ? ", …" : ""}`,
-  );
-
 /** The word at the end of a row that a partial restore leaves out. */
 const reasonTexts: Record<LeftOutReason, string> = {
   locks: "lock",

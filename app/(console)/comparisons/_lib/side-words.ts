@@ -6,7 +6,6 @@ import type { SnapshotDetail, SnapshotRow } from "#core/backup/snapshots/contrac
 import { isTakenForLoss, lossCheckLabel } from "#core/backup/snapshots/names.ts";
 import type { Comparison, ComparisonSide } from "#core/inspect/comparisons/contract.ts";
 import { parseRestoreNote } from "#core/kernel/restore-note.ts";
-import { keyOf } from "#core/kernel/scope.ts";
 
 export type Side = Omit<ComparisonSide, "state"> & { state: StateName };
 
@@ -70,36 +69,3 @@ export function formatSideTimes({ a, b }: Pick<Comparison, "a" | "b">, times: Ti
 /** `The 00:52:42 UTC snapshot` */
 export const describeSnapshot = ({ takenAt }: Pick<Side, "takenAt">, times: Times): string =>
   `The ${times.exact(takenAt)} snapshot`;
-
-/** The two columns of a value. A restore replaces the left one with the right one. */
-export type Columns = {
-  /** Whether side B is on the left. */
-  isSwapped: boolean;
-  headings: readonly [string, string];
-  /** The same inside a sentence. */
-  phrases: readonly [string, string];
-};
-
-export function describeColumns(comparison: Comparison, isForRestore: boolean, times: Times): Columns {
-  const { a, b } = comparison;
-  if (a.snapshotId === null || b.snapshotId === null)
-    return {
-      isSwapped: isForRestore,
-      headings: ["Now", "In the snapshot"],
-      phrases: ["now", "in the snapshot"],
-    };
-  const describeSide = (side: ComparisonSide) =>
-    keyOf(a) === keyOf(b) ? times.exact(side.takenAt) : sideName(side, times);
-  if (!isForRestore)
-    return {
-      isSwapped: false,
-      headings: [describeSide(a), describeSide(b)],
-      phrases: [`at ${describeSide(a)}`, `at ${describeSide(b)}`],
-    };
-  const restored = `the ${formatSideTimes(comparison, times)[0]} snapshot`;
-  return {
-    isSwapped: true,
-    headings: [describeSide(b), `In ${restored}`],
-    phrases: [`at ${describeSide(b)}`, `in ${restored}`],
-  };
-}

@@ -1,6 +1,42 @@
 import { formatNumber } from "#app/_ui/text/format.ts";
+import type { Times } from "#app/_ui/text/times.ts";
+import type { Comparison, ComparisonSide } from "#core/inspect/comparisons/contract.ts";
 import type { KeyEntry } from "#core/inspect/contents/contract.ts";
-import type { Columns } from "./side-words.ts";
+import { keyOf } from "#core/kernel/scope.ts";
+import { formatSideTimes, sideName } from "./side-words.ts";
+
+/** The two columns of a value. A restore replaces the left one with the right one. */
+export type Columns = {
+  /** Whether side B is on the left. */
+  isSwapped: boolean;
+  headings: readonly [string, string];
+  /** The same inside a sentence. */
+  phrases: readonly [string, string];
+};
+
+export function describeColumns(comparison: Comparison, isForRestore: boolean, times: Times): Columns {
+  const { a, b } = comparison;
+  if (a.snapshotId === null || b.snapshotId === null)
+    return {
+      isSwapped: isForRestore,
+      headings: ["Now", "In the snapshot"],
+      phrases: ["now", "in the snapshot"],
+    };
+  const describeSide = (side: ComparisonSide) =>
+    keyOf(a) === keyOf(b) ? times.exact(side.takenAt) : sideName(side, times);
+  if (!isForRestore)
+    return {
+      isSwapped: false,
+      headings: [describeSide(a), describeSide(b)],
+      phrases: [`at ${describeSide(a)}`, `at ${describeSide(b)}`],
+    };
+  const restored = `the ${formatSideTimes(comparison, times)[0]} snapshot`;
+  return {
+    isSwapped: true,
+    headings: [describeSide(b), `In ${restored}`],
+    phrases: [`at ${describeSide(b)}`, `in ${restored}`],
+  };
+}
 
 /** Differences in lock and session of a key that is on both sides. */
 export function entryNotes(

@@ -4,7 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import { lazy, Suspense, useMemo } from "react";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import type { Columns } from "../../_lib/side-words.ts";
+import type { Columns } from "../../_lib/value-words.ts";
 import { recordQuery } from "../../queries.ts";
 import css from "./panel.module.css";
 
