@@ -1,6 +1,6 @@
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, fetchArchive, readKey, writeKey } from "#testing/consul-http.ts";
-import { expectGoodLooks } from "./support/accessible.ts";
+import { desktop, expectGoodLooks } from "./support/accessible.ts";
 import { takeCompared } from "./support/acts.ts";
 import { partsOf } from "./support/datacenter-page.ts";
 import { findDifferences } from "./support/differences-page.ts";
@@ -62,8 +62,11 @@ test("a restore from the command line is noticed, and its lost writes come back 
     await expect.poll(readList).toMatch(/Written again since the snapshot, 1 \| web\//);
     await expect.poll(readList).toMatch(/May have been changed or deleted since, 1 \| [^|]*password/);
     await expect.poll(readList).toMatch(/Lost, but not preselected, 12 \| [^|]*12 deleted/);
+    await page.setViewportSize(desktop);
     await line("12 deleted").click();
     await expect(value).toContainText(/flag-0.*flag-1.*flag-10.*flag-11.*flag-2/);
+    await page.keyboard.press("ArrowLeft");
+    await expect(line("12 deleted")).toHaveAttribute("aria-expanded", "false");
     await expect(list).toContainText(`consul acl token delete -id ${AccessorID}`);
     await expect(list).toContainText("1 Vault key: vault/logical/shop");
     await expect(list).not.toContainText("orders/");
