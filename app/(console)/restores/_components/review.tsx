@@ -99,7 +99,8 @@ function Body({ review, facts, name }: BodyProps) {
   const proof = useProof(review.snapshot, again === null ? undefined : preflight?.startedAt, () => again?.());
   // A drill protects the data of the target, and new servers have none.
   const isDrillUseful = !review.hasNewServers && !isTargetEmpty(preflight) && !hasBlocker(preflight);
-  const hasPreflight = preflight !== undefined || review.starting;
+  // Its panel stays while the next preflight loads, so that the passed checks stay open.
+  const hasPreflight = preflight !== undefined || review.starting || review.isLoading;
   const startsAlone = review.can.allowed && !review.hasNewServers && review.startError === null;
   const isStarting = review.starting || review.isLoading || startsAlone;
   return (
