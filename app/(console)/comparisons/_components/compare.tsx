@@ -12,16 +12,20 @@ import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import { type ChangeParams, type CompareParams, compareParams, live, pairOf } from "../_lib/params.ts";
 import css from "./compare.module.css";
 import { CompareHead } from "./compare-head.tsx";
-import { DatacenterField } from "./later.ts";
 import { DifferencesPanel } from "./panel/differences-panel.tsx";
-import { RestoreOptions } from "./restore-options.tsx";
-import { SideNotes } from "./side-notes.tsx";
 import { Sides } from "./sides.tsx";
-import { useComparison } from "./use-comparison.ts";
+import { type ComparisonState, useComparison } from "./use-comparison.ts";
 import { type Differences, useDifferences } from "./use-differences.ts";
 import { type Restore, useRestore } from "./use-restore.ts";
 
 const NotReady = lazy(() => import("./not-ready.tsx").then((module) => ({ default: module.NotReady })));
+const DatacenterField = lazy(() =>
+  import("./datacenter-field.tsx").then((module) => ({ default: module.DatacenterField })),
+);
+const RestoreOptions = lazy(() =>
+  import("./restore-options.tsx").then((module) => ({ default: module.RestoreOptions })),
+);
+const SideNotes = lazy(() => import("./side-notes.tsx").then((module) => ({ default: module.SideNotes })));
 const OtherSide = lazy(() => import("./other-side.tsx").then((module) => ({ default: module.OtherSide })));
 const NothingDiffers = lazy(() =>
   import("./nothing-differs.tsx").then((module) => ({ default: module.NothingDiffers })),
@@ -76,7 +80,11 @@ export function Compare() {
             />
           </LazyControl>
         )}
-        {restore !== null && <RestoreOptions restore={restore} isLive={params.b === live} />}
+        {restore !== null && (params.b !== live || restore.hasOwnTarget || restore.token !== "") && (
+          <LazyControl>
+            <RestoreOptions restore={restore} isLive={params.b === live} />
+          </LazyControl>
+        )}
       </Sides>
       {params.a === null || params.b === null ? (
         <LazyContent>
@@ -90,7 +98,11 @@ export function Compare() {
         </LazyContent>
       ) : (
         <>
-          <SideNotes state={state} target={restore?.hasOwnTarget ? restore.target : null} />
+          {(restore?.hasOwnTarget || !areUsualSides(state)) && (
+            <LazyContent>
+              <SideNotes state={state} target={restore?.hasOwnTarget ? restore.target : null} />
+            </LazyContent>
+          )}
           {restore?.error && <ErrorNote title="Could not create the plan." error={restore.error} />}
           <Ready differences={differences} restore={restore} params={params} onChange={change} />
         </>
@@ -98,6 +110,13 @@ export function Compare() {
     </>
   );
 }
+
+/** Two good sides of one datacenter need no note. */
+const areUsualSides = ({ a: { side: a }, b: { side: b } }: ComparisonState): boolean =>
+  a?.state === "verified" &&
+  b?.state === "verified" &&
+  a.clusterId === b.clusterId &&
+  a.datacenter === b.datacenter;
 
 type ReadyProps = {
   differences: Differences;

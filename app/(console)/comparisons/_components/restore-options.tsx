@@ -2,8 +2,7 @@
 
 import { ActionIcon } from "@mantine/core";
 import { IconX } from "@tabler/icons-react";
-import { LazyControl } from "#app/_ui/layout/lazy.tsx";
-import { DatacenterField } from "./later.ts";
+import { DatacenterField } from "./datacenter-field.tsx";
 import type { Restore } from "./use-restore.ts";
 
 /** The target and the token of the plan. A comparison with the live data only names them if the user has chosen them. */
@@ -12,9 +11,8 @@ export function RestoreOptions({ restore, isLive }: { restore: Restore; isLive: 
     <>
       {(!isLive || restore.hasOwnTarget) && (
         <div className="row">
-          <LazyControl>
-            <DatacenterField label="Target datacenter" value={restore.target} onChange={restore.setTarget} />
-          </LazyControl>
+          <DatacenterField label="Target datacenter" value={restore.target} onChange={restore.setTarget} />
+
           {isLive && (
             <RemoveButton
               label="Restore into the compared datacenter"
