@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import type { Comparison, DifferencesPage } from "#core/inspect/comparisons/contract.ts";
+import type { Preflight } from "#core/restore/full/contract.ts";
 import { type ConsulTarget, callConsul, writeKey } from "#testing/consul-http.ts";
 import { expectGoodLooks, expectGoodLooksOnPhone } from "./support/accessible.ts";
 import { chooseAction, ended, moreAction, send, stored, take } from "./support/acts.ts";
@@ -209,8 +210,10 @@ test("a snapshot of the live cluster is taken for the comparison and not stored"
 test("the comparison of a preflight reads like any with now, and is repeated for a restore", async ({
   page,
 }) => {
-  await page.goto(`/restores/new?snapshot=${a}`);
-  await page.getByRole("link", { name: "Compare with now" }).click();
+  const input = { snapshotId: a, clusterId: "c-environment", datacenter: "dc1" };
+  const { id } = await send<{ id: string }>(page, "post", "/restores/preflights", input);
+  const { impact } = await ended<Preflight>(page, `/restores/preflights/${id}`);
+  await page.goto(`/comparisons?a=${a}&b=live&id=${impact?.comparisonId}`);
   await search(page).fill(`${root}/config/gone`);
   await expect(options(page)).toHaveCount(1);
   await expect(option(page, "/gone, Deleted")).toBeVisible();
