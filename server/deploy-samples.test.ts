@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
-import { unknownVariables } from "#core/kernel/env.ts";
+import { listUnknownVariables } from "#core/kernel/env.ts";
 
 const folder = path.join(import.meta.dirname, "..", "deploy");
 const samples = readdirSync(folder, { recursive: true, withFileTypes: true })
@@ -12,7 +12,7 @@ const sample = (name: string) => samples.find(([file]) => file === name)?.[1] ??
 
 it.each(samples)("%s sets nothing that Snapkeep doesn't know", (_name, text) => {
   const names = text.match(/\bSNAPKEEP_[A-Z_]+\b/g) ?? [];
-  expect(unknownVariables(Object.fromEntries(names.map((name) => [name, "x"])))).toEqual([]);
+  expect(listUnknownVariables(Object.fromEntries(names.map((name) => [name, "x"])))).toEqual([]);
 });
 
 it.each([

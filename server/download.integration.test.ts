@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { systemClock } from "#core/kernel/clock.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import { bytesText } from "#core/kernel/words.ts";
+import { formatByteSize } from "#core/kernel/words.ts";
 import { runConsul } from "#testing/consul/consul-cli.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
@@ -112,7 +112,7 @@ describe("the download of a folder", () => {
     writeFileSync(file, answer.body);
     await runConsul(["kv", "import", `@${file}`], consul.target());
     expect(await consulExport()).toBe(before);
-    const detail = `folder shop/ with 3 keys, downloaded as ${bytesText(answer.body.length)}`;
+    const detail = `folder shop/ with 3 keys, downloaded as ${formatByteSize(answer.body.length)}`;
     const [intent, outcome] = await entriesOf(id);
     expect(intent).toMatchObject({ outcome: "intent", actorName: "grace", reason, detail: "folder shop/" });
     expect(outcome).toMatchObject({
@@ -173,7 +173,7 @@ describe("a download", () => {
     const outcome = await waitForOutcome(await lastIntent(small.id));
     expect(outcome).toMatchObject({
       outcome: "ok",
-      detail: bytesText(bytes.length),
+      detail: formatByteSize(bytes.length),
       actorName: "grace",
     });
   });
@@ -334,7 +334,7 @@ describe("a download that broke off", () => {
       const rows = (await snapkeep.auditRows()).filter((row) => row.correlationId === correlationId);
       return rows.length === 3 ? rows.map((row) => `${row.outcome} ${row.detail}`) : null;
     });
-    const restText = bytesText(bytes.length - 100);
+    const restText = formatByteSize(bytes.length - 100);
     expect(details.slice(1)).toEqual(["ok 100 B", `ok resumed: ${restText}`]);
   });
 

@@ -3,9 +3,15 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import next from "next";
-import { type Env, keptOddPaths, readEnv, serviceLinks, unknownVariables } from "#core/kernel/env.ts";
+import {
+  type Env,
+  listExistingOddPaths,
+  listServiceLinks,
+  listUnknownVariables,
+  readEnv,
+} from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import { createLogger, sharedOutput } from "#core/kernel/logger.ts";
+import { createLogger, getSharedStdout } from "#core/kernel/logger.ts";
 import { commit } from "#core/kernel/release.ts";
 import {
   buildRuntime,
@@ -76,11 +82,11 @@ async function preparePages(env: Env, dev: boolean): Promise<PreparedPages> {
 async function main(): Promise<void> {
   const env = readEnv();
   const dev = env.NODE_ENV !== "production" && env.SNAPKEEP_DEV === true;
-  const log = createLogger(env.SNAPKEEP_LOG_LEVEL, env.SNAPKEEP_AUDIT_STDOUT ? sharedOutput() : undefined);
-  for (const name of unknownVariables()) log.warn({ name }, "unknown setting; check the spelling");
-  for (const name of keptOddPaths())
+  const log = createLogger(env.SNAPKEEP_LOG_LEVEL, env.SNAPKEEP_AUDIT_STDOUT ? getSharedStdout() : undefined);
+  for (const name of listUnknownVariables()) log.warn({ name }, "unknown setting; check the spelling");
+  for (const name of listExistingOddPaths())
     log.warn({ name }, "path contains a comment, quotes, ~ or a variable, and is used as it is written");
-  const names = serviceLinks();
+  const names = listServiceLinks();
   if (names.length > 0)
     log.warn(
       { names },

@@ -1,6 +1,6 @@
 import http, { type Agent, type ClientRequest, type IncomingMessage, type ServerResponse } from "node:http";
 import https from "node:https";
-import { secureContextOf } from "#core/kernel/trust.ts";
+import { loadSecureContext } from "#core/kernel/trust.ts";
 import { tunnelMarks } from "#core/runtime/index.ts";
 import { forwardedHeader, type Sign } from "./forwarded.ts";
 import { endWhenSent } from "./problem.ts";
@@ -29,7 +29,7 @@ export function createPeer(address: string, sign: Sign, onPlain: () => void): Pe
   if (url.hash === tunnelMarks.preferred)
     return { address: url, agent: createTunnelAgent(sign, connectMs, onPlain) };
   if (url.protocol !== "https:") return { address: url, agent: new http.Agent({ keepAlive: true }) };
-  return { address: url, agent: new https.Agent({ keepAlive: true, secureContext: secureContextOf() }) };
+  return { address: url, agent: new https.Agent({ keepAlive: true, secureContext: loadSecureContext() }) };
 }
 
 /**

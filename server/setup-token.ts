@@ -1,6 +1,6 @@
 import { fstatSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { reachable } from "#core/kernel/command-access.ts";
+import { toReachableAddress } from "#core/kernel/command-access.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { setupLink } from "#core/platform/access/contract.ts";
 import type { Runtime } from "#core/runtime/index.ts";
@@ -27,7 +27,7 @@ export function setupTokenLines(
   if (!inFile)
     return [
       "Snapkeep isn't set up yet. Open this one-time link, and create the first administrator:",
-      `Setup link: ${setupLink(reachable(baseUrl), token)}`,
+      `Setup link: ${setupLink(toReachableAddress(baseUrl), token)}`,
       `Setup token: ${token}`,
     ];
   writeFileSync(file, `${token}\n`, { mode: 0o600 });

@@ -1,7 +1,7 @@
 import { maxHeaderSize, type ServerResponse, STATUS_CODES } from "node:http";
 import type { Duplex } from "node:stream";
 import { newRequestId } from "#core/kernel/ids.ts";
-import { problemOf } from "#core/kernel/problem.ts";
+import { buildHttpProblem } from "#core/kernel/problem.ts";
 import { lingerMs } from "./problem.ts";
 
 /** The statuses that Node sends for its errors. All others get 400. */
@@ -32,7 +32,7 @@ export function answerUnreadable(
   // Each further piece of the request causes the error again.
   if (!socket.writable) return;
   const message = `The URL and the headers of a request can have at most ${maxHeaderSize / 1024} KB together.`;
-  const { status, headers, body } = problemOf(431, {
+  const { status, headers, body } = buildHttpProblem(431, {
     code: "too_large",
     message,
     retryable: false,

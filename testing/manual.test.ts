@@ -5,7 +5,7 @@ import { expect, it } from "vitest";
 import { maxStaleMsDefault } from "#core/backup/snapshots/names.ts";
 import { commandTable } from "#core/cli/commands/index.ts";
 import { archiveFindingCodes } from "#core/engine/archive/contract.ts";
-import { unknownVariables } from "#core/kernel/env.ts";
+import { listUnknownVariables } from "#core/kernel/env.ts";
 import { errorTable } from "#core/kernel/errors.ts";
 import { conditions } from "#core/monitoring/alerts/conditions.ts";
 import { renderMetrics } from "#core/monitoring/metrics/index.ts";
@@ -111,7 +111,7 @@ it("lists every setting, and no other", () => {
     [],
   );
   const named = [...manual.matchAll(/`(SNAPKEEP_\w+)`/g)].map(([, name = ""]) => [name, "1"]);
-  expect(unknownVariables(Object.fromEntries(named))).toEqual([]);
+  expect(listUnknownVariables(Object.fromEntries(named))).toEqual([]);
 });
 
 it.each([

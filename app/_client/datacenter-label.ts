@@ -1,4 +1,4 @@
-import { type LabelOf, labelsAmong } from "#core/kernel/datacenter-label.ts";
+import { createDatacenterLabeler, type LabelOf } from "#core/kernel/datacenter-label.ts";
 
 type LabelStore = { labelOf?: LabelOf; lastNames?: Map<string | null | undefined, string> };
 const inThisBrowser: LabelStore = {};
@@ -27,7 +27,7 @@ export function noteClusters({ clusters, hasOthers, removed }: KnownClusters): v
   store.lastNames ??= new Map(removed.map(({ clusterId, clusterName }) => [clusterId, clusterName]));
   const { lastNames } = store;
   for (const { clusterId, clusterName } of clusters) lastNames.set(clusterId, clusterName);
-  const labelOf = labelsAmong(clusters, hasOthers);
+  const labelOf = createDatacenterLabeler(clusters, hasOthers);
   store.labelOf = (dc) =>
     labelOf({ ...dc, clusterName: lastNames.get(dc.clusterId) ?? dc.clusterName ?? "" });
 }

@@ -1,4 +1,4 @@
-import { editsOf, isRecord } from "#core/kernel/edits.ts";
+import { isRecord, listFieldEdits } from "#core/kernel/edits.ts";
 import { editText } from "#core/platform/audit/names.ts";
 
 /** A form's values: those it started with, those it has now, and those that are saved now. */
@@ -12,8 +12,8 @@ export function findConflict<Values extends Record<string, unknown>>(
   versions: Versions<Values>,
 ): { error: Error; merged: Values } | null {
   const { opened, typed, saved } = versions;
-  const overwritten = editsOf({ changes: { before: typed, after: saved } }).map(({ field }) => field);
-  const undone = editsOf({ changes: { before: opened, after: saved } }).filter(({ field }) =>
+  const overwritten = listFieldEdits({ changes: { before: typed, after: saved } }).map(({ field }) => field);
+  const undone = listFieldEdits({ changes: { before: opened, after: saved } }).filter(({ field }) =>
     overwritten.includes(field),
   );
   if (undone.length === 0) return null;

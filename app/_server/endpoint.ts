@@ -1,6 +1,6 @@
 import "server-only";
 import { AppError } from "#core/kernel/errors.ts";
-import { problemOf } from "#core/kernel/problem.ts";
+import { buildHttpProblem } from "#core/kernel/problem.ts";
 import { requestCaller } from "./caller.ts";
 import { answer, json, problemResponse, readBody } from "./route.ts";
 import { getRuntime } from "./runtime.ts";
@@ -37,8 +37,8 @@ export function serveEndpoint(request: Request): Promise<Response> {
 function noSuchEndpoint(allowed: string[], requestId: string): Response {
   const rest = { retryable: false, requestId };
   if (allowed.length === 0)
-    return problemResponse(problemOf(404, { code: "not_found", message: "Not found.", ...rest }));
+    return problemResponse(buildHttpProblem(404, { code: "not_found", message: "Not found.", ...rest }));
   const allow = allowed.join(", ");
   const message = `Method not allowed. Use ${allow}.`;
-  return problemResponse(problemOf(405, { code: "invalid_input", message, ...rest }, { allow }));
+  return problemResponse(buildHttpProblem(405, { code: "invalid_input", message, ...rest }, { allow }));
 }

@@ -3,7 +3,7 @@ import { cookies, headers } from "next/headers";
 import { cache } from "react";
 import { zoneCookie } from "#app/_ui/text/zone-cookie.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
-import { usableZone } from "#core/kernel/zone.ts";
+import { normalizeTimeZone } from "#core/kernel/zone.ts";
 
 /** The client's address and the request ID, which server/main.ts put into the headers. */
 export async function requestContext(door: RequestContext["door"]): Promise<RequestContext> {
@@ -27,4 +27,4 @@ export async function requestUrl(): Promise<URL> {
 }
 
 /** The time zone in which this browser has last shown a page. */
-export const requestZone = cache(async () => usableZone((await cookies()).get(zoneCookie)?.value));
+export const requestZone = cache(async () => normalizeTimeZone((await cookies()).get(zoneCookie)?.value));

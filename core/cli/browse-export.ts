@@ -1,5 +1,5 @@
 import { exportKeys, mixedPartitionsFault } from "#core/engine/archive/index.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { type ExitCode, exitCodes } from "./exit.ts";
 import { complainOfFindings } from "./findings-text.ts";
@@ -43,11 +43,11 @@ export async function writeExport(archive: ArchiveFile, prefix: string, io: Comm
     await complain(io, `The export ${visible(mixed)}. ${todo}`);
   }
   if (counts.refused > 0) {
-    const warning = `The export has ${countOf(counts.refused, "key")} that Consul 1.22 and later reject, as do recent patch releases of earlier versions. The import stops at the first such key, unless the agent has disable_kv_key_validation.`;
+    const warning = `The export has ${pluralize(counts.refused, "key")} that Consul 1.22 and later reject, as do recent patch releases of earlier versions. The import stops at the first such key, unless the agent has disable_kv_key_validation.`;
     await complain(io, withNames(warning, refusedLines, counts.refused));
   }
   if (counts.leftOut === 0) return exitCodes.fine;
-  const problem = `Left out ${countOf(counts.leftOut, "key")} that consul kv import can't write. Use a partial restore, or --get-id.`;
+  const problem = `Left out ${pluralize(counts.leftOut, "key")} that consul kv import can't write. Use a partial restore, or --get-id.`;
   await complain(io, withNames(problem, leftOutLines, counts.leftOut));
   return exitCodes.found;
 }

@@ -7,7 +7,7 @@ import type {
 import { ContentsQueryError } from "#core/engine/archive/contents-index/index.ts";
 import { credentialRule } from "#core/engine/archive/redaction/index.ts";
 import { isElsewhere, isOneOfSeveral, namespaceWords } from "#core/inspect/contents/names.ts";
-import { countOf, formatCount } from "#core/kernel/words.ts";
+import { formatCount, pluralize } from "#core/kernel/words.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { openContents } from "./contents.ts";
 import { type ExitCode, exitCodes, UsageError } from "./exit.ts";
@@ -45,7 +45,7 @@ export async function listChildren(
       return table.add([{ right: formatCount(keys) }, { right: formatBytes(valueBytes) }, label]);
     });
     await table.end();
-    await io.out.write(`\n${countOf(totals.keys, "key")}, ${formatBytes(totals.valueBytes)} of values\n`);
+    await io.out.write(`\n${pluralize(totals.keys, "key")}, ${formatBytes(totals.valueBytes)} of values\n`);
   });
 }
 
@@ -86,7 +86,7 @@ export async function listMatches(
       return table.add([{ right: formatBytes(valueBytes) }, { right: String(modifyIndex) }, name]);
     });
     await table.end();
-    await io.out.write(`\n${countOf(count, "key")}\n`);
+    await io.out.write(`\n${pluralize(count, "key")}\n`);
   });
 }
 

@@ -5,7 +5,7 @@ import {
   toConsulInspectTable,
   type VerifyReport,
 } from "#core/engine/archive/index.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { writeLoadProblem } from "./load-text.ts";
 import { formatBytes } from "./numbers.ts";
 import { type Row, writeTable } from "./table.ts";
@@ -30,7 +30,7 @@ export async function writeInspection(write: Write, inspected: Inspected, kvDeta
   await write("\n");
   const { unlisted } = inspection.kv;
   if (kvDetails && unlisted.count > 0) {
-    await write(` ${countOf(unlisted.count, "key")} in prefixes that are not listed\n\n`);
+    await write(` ${pluralize(unlisted.count, "key")} in prefixes that are not listed\n\n`);
   }
   await writeTable(write, [" What", "Details"], toFacts(inspection));
   await writeLoadProblem(write, inspection);
@@ -60,30 +60,30 @@ function toFacts(inspection: Inspection): Row[] {
     [" Server versions", list(inspection.serverVersions)],
     [" Consul versions", list(inspection.consulVersions)],
     [" Cluster ID", visible(inspection.clusterId ?? "-")],
-    [" Keys", `${countOf(kv.count, "key")}, ${formatBytes(kv.valueBytes)} of values${largest}`],
+    [" Keys", `${pluralize(kv.count, "key")}, ${formatBytes(kv.valueBytes)} of values${largest}`],
     [
       " Catalog",
       [
-        countOf(counts.nodes, "node"),
-        countOf(counts.services, "service instance"),
-        countOf(counts.checks, "check"),
-        countOf(counts.sessions, "session"),
+        pluralize(counts.nodes, "node"),
+        pluralize(counts.services, "service instance"),
+        pluralize(counts.checks, "check"),
+        pluralize(counts.sessions, "session"),
       ].join(", "),
     ],
     [
       " ACL",
       [
-        countOf(counts.aclTokens, "token"),
-        countOf(counts.aclPolicies, "policy", "policies"),
-        countOf(counts.aclRoles, "role"),
+        pluralize(counts.aclTokens, "token"),
+        pluralize(counts.aclPolicies, "policy", "policies"),
+        pluralize(counts.aclRoles, "role"),
       ].join(", "),
     ],
     [
       " Mesh",
       [
-        countOf(counts.configEntries, "config entry", "config entries"),
-        countOf(counts.intentions, "intention"),
-        countOf(counts.peerings, "peering"),
+        pluralize(counts.configEntries, "config entry", "config entries"),
+        pluralize(counts.intentions, "intention"),
+        pluralize(counts.peerings, "peering"),
       ].join(", "),
     ],
   ];

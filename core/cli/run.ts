@@ -1,6 +1,6 @@
-import { fullText, isAppError } from "#core/kernel/errors.ts";
+import { formatFullMessage, isAppError } from "#core/kernel/errors.ts";
 import { fullVersion } from "#core/kernel/release.ts";
-import { sentence } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { type ExitCode, exitCodes, OutputFailed, PipeClosed, RequestFailed, UsageError } from "./exit.ts";
 import { type CommandIo, complain } from "./io.ts";
 import { visible } from "./visible-text.ts";
@@ -87,7 +87,7 @@ async function reportError(error: unknown, command: string, io: CommandIo): Prom
   } else if (error instanceof OutputFailed || error instanceof RequestFailed) {
     await complain(io, error.message);
   } else if (isAppError(error) || (error instanceof Error && "syscall" in error)) {
-    await complain(io, visible(isAppError(error) ? fullText(error) : sentence(error.message)));
+    await complain(io, visible(isAppError(error) ? formatFullMessage(error) : ensureFullStop(error.message)));
   } else {
     // For bugs, the stack trace helps with a report.
     await complain(io, visible(error instanceof Error ? error.message : String(error)));

@@ -1,7 +1,7 @@
 import { Writable } from "node:stream";
 import { describe, expect, it } from "vitest";
 import { toPlainJson } from "#core/engine/archive/index.ts";
-import { countOf, formatCount } from "#core/kernel/words.ts";
+import { formatCount, pluralize } from "#core/kernel/words.ts";
 import { PipeClosed } from "./exit.ts";
 import { createHeldOutput } from "./held-output.ts";
 import { createJsonList } from "./json-list.ts";
@@ -45,7 +45,7 @@ describe("numbers", () => {
       "5.0 TB",
     ]);
     expect([1, 999, 1000, 1234567].map(formatCount)).toEqual(["1", "999", "1,000", "1,234,567"]);
-    expect([countOf(1, "policy", "policies"), countOf(2, "key")]).toEqual(["1 policy", "2 keys"]);
+    expect([pluralize(1, "policy", "policies"), pluralize(2, "key")]).toEqual(["1 policy", "2 keys"]);
   });
 });
 

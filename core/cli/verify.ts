@@ -1,5 +1,5 @@
 import { type Inspection, inspectArchive, type VerifyReport } from "#core/engine/archive/index.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { unreadable } from "./archive-file.ts";
 import { formatOf, names, parseArguments } from "./arguments.ts";
 import { verify } from "./commands/files.ts";
@@ -62,7 +62,7 @@ async function writeReport(
   }
   const extent = report.ok ? "" : " before the first error";
   await out.write(
-    `  ${formatBytes(report.archiveBytes)}; ${countOf(records.total, "record")} in ${formatBytes(report.stateBytes)} of state${extent}\n` +
+    `  ${formatBytes(report.archiveBytes)}; ${pluralize(records.total, "record")} in ${formatBytes(report.stateBytes)} of state${extent}\n` +
       `  SHA-256 ${digests.archiveSha256}\n`,
   );
   await writeLoadProblem(out.write, inspection);

@@ -4,7 +4,7 @@ export type Changes = { before: Record<string, unknown> | null; after: Record<st
 /** All that the audit log says about a secret. */
 export const changedSecret = "changed";
 
-const secretsOf = (setting: object): Map<string, unknown> =>
+const extractSecrets = (setting: object): Map<string, unknown> =>
   new Map(Object.entries(("secrets" in setting && setting.secrets) || {}));
 
 /** Picks the named fields. Of the field `secrets`, it only marks those that an edit has set, replaced or removed. */
@@ -16,7 +16,7 @@ export function toChanges(fields: readonly string[], before: object | null, afte
           fields.filter((field) => field in from).map((field) => [field, from[field as never]]),
         );
   if (before === null || after === null) return { before: pick(before), after: pick(after) };
-  const [old, now] = [secretsOf(before), secretsOf(after)];
+  const [old, now] = [extractSecrets(before), extractSecrets(after)];
   const changed = [...old.keys(), ...now.keys()]
     .filter((name) => (old.get(name) || "") !== (now.get(name) || ""))
     .map((name) => [name, changedSecret]);

@@ -1,4 +1,4 @@
-import { conflict } from "./errors.ts";
+import { createConflictError } from "./errors.ts";
 
 /** Returns the reason why an object can't be changed or removed now, or null. */
 export type ChangeGuard = (id: string) => Promise<string | null>;
@@ -14,7 +14,7 @@ export function createChangeGuards() {
     async assertFree(id: string): Promise<void> {
       for (const user of users) {
         const why = await user(id);
-        if (why !== null) throw conflict(why);
+        if (why !== null) throw createConflictError(why);
       }
     },
   };

@@ -3,7 +3,7 @@
 type Counts = { added: number; changed: number; removed: number };
 
 /** `+12 ~40 −31`, without zeros. */
-export function changeWords({ added, changed, removed }: Counts): string {
+export function formatChangeCounts({ added, changed, removed }: Counts): string {
   const parts = [
     [added, "+"],
     [changed, "~"],

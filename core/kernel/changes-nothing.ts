@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
 
 /** Whether `row` already has all values of `saved`. */
-export const changesNothing = (row: object, saved: object): boolean =>
+export const isAlreadySaved = (row: object, saved: object): boolean =>
   isDeepStrictEqual({ ...row, ...saved }, { ...row });

@@ -15,7 +15,7 @@ export type SeenClock = Clock & {
 };
 
 /** Returns the time before which rows can be deleted, even if the wall clock is ahead. */
-export const longAgo = (clock: SeenClock, ageMs: number): Date =>
+export const getExpiryCutoff = (clock: SeenClock, ageMs: number): Date =>
   new Date(Math.min(clock.nowMs(), clock.seenMs()) - ageMs);
 
 /**

@@ -10,17 +10,17 @@ const commandAccess = z.object({ address: z.string(), token: z.string() });
  */
 export type CommandAccess = z.infer<typeof commandAccess>;
 
-const fileIn = (dataFolder: string): string => path.resolve(dataFolder, "command-access.json");
+const resolveAccessFile = (dataFolder: string): string => path.resolve(dataFolder, "command-access.json");
 
 export function writeCommandAccess(dataFolder: string, access: CommandAccess): void {
-  rmSync(fileIn(dataFolder), { force: true });
-  writeFileSync(fileIn(dataFolder), `${JSON.stringify(access)}\n`, { mode: 0o600 });
+  rmSync(resolveAccessFile(dataFolder), { force: true });
+  writeFileSync(resolveAccessFile(dataFolder), `${JSON.stringify(access)}\n`, { mode: 0o600 });
 }
 
 /** @returns null if no server has written it. @throws if this user can't read it */
 export function readCommandAccess(dataFolder: string): CommandAccess | null {
   try {
-    return commandAccess.parse(JSON.parse(readFileSync(fileIn(dataFolder), "utf8")));
+    return commandAccess.parse(JSON.parse(readFileSync(resolveAccessFile(dataFolder), "utf8")));
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "EACCES") throw error;
     return null;
@@ -28,7 +28,7 @@ export function readCommandAccess(dataFolder: string): CommandAccess | null {
 }
 
 /** Adds the user of the command, for the audit log. */
-export const tokenOfUser = (token: string, user: string): string =>
+export const appendUserToToken = (token: string, user: string): string =>
   `${token}.${Buffer.from(user).toString("base64url")}`;
 
 export function parseTokenOfUser(text: string): { token: string; user: string } {
@@ -37,5 +37,5 @@ export function parseTokenOfUser(text: string): { token: string; user: string } 
 }
 
 /** The address at which this host reaches a server that may listen on all addresses. */
-export const reachable = (address: string): string =>
+export const toReachableAddress = (address: string): string =>
   address.replace("//0.0.0.0:", "//127.0.0.1:").replace("//[::]:", "//[::1]:");

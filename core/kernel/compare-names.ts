@@ -3,7 +3,7 @@ export const compareNames: (a: string, b: string) => number = new Intl.Collator(
   .compare;
 
 /** For rows from a database, whose own order has `site-10` before `site-2`. */
-export const sortedByName = <Row extends { name: string }>(rows: readonly Row[]): Row[] =>
+export const sortByName = <Row extends { name: string }>(rows: readonly Row[]): Row[] =>
   rows.toSorted((a, b) => compareNames(a.name, b.name));
 
 type Named = { clusterName: string; datacenter: string | null };

@@ -9,23 +9,25 @@ export type Servers = z.infer<typeof serverList>;
 export type ServerIds = readonly string[];
 
 /** The servers of an archive's meta.json. Before raft protocol 3, an ID is only the address, which other servers can have, too. */
-export const serversIn = (meta: { servers: Servers } | null): Servers =>
+export const extractServers = (meta: { servers: Servers } | null): Servers =>
   meta?.servers.map(({ id, address }) => ({ id: id === address ? "" : id, address })) ?? [];
 
-export const idsOf = (servers: Servers = []): ServerIds =>
+export const toServerIds = (servers: Servers = []): ServerIds =>
   servers.map(({ id }) => id).filter((id) => id !== "");
 
-export const serverIdsIn = (meta: { servers: Servers } | null): ServerIds => idsOf(serversIn(meta));
+export const extractServerIds = (meta: { servers: Servers } | null): ServerIds =>
+  toServerIds(extractServers(meta));
 
-export const shareServer = (first: ServerIds, second: ServerIds): boolean =>
+export const hasCommonServerId = (first: ServerIds, second: ServerIds): boolean =>
   first.some((id) => second.includes(id));
 
 /** Whether both lists are known and have no ID in common. */
 export const areOtherServers = (before: ServerIds = [], now: ServerIds = []): boolean =>
-  before.length > 0 && now.length > 0 && !shareServer(before, now);
+  before.length > 0 && now.length > 0 && !hasCommonServerId(before, now);
 
 const areEqual = (first: string, second: string): boolean => first !== "" && first === second;
-const differ = (first: string, second: string): boolean => first !== "" && second !== "" && first !== second;
+const areKnownToDiffer = (first: string, second: string): boolean =>
+  first !== "" && second !== "" && first !== second;
 
 /** Whether both lists are known to have a server with the same ID and raft address. */
 export const haveSameServer = (first: Servers, second: Servers): boolean =>
@@ -35,4 +37,6 @@ export const haveSameServer = (first: Servers, second: Servers): boolean =>
 export const areApart = (first: Servers, second: Servers): boolean =>
   first.length > 0 &&
   second.length > 0 &&
-  first.every((a) => second.every((b) => differ(a.id, b.id) || differ(a.address, b.address)));
+  first.every((a) =>
+    second.every((b) => areKnownToDiffer(a.id, b.id) || areKnownToDiffer(a.address, b.address)),
+  );

@@ -1,10 +1,10 @@
 import { z } from "zod";
-import { unquoted } from "./typed-text.ts";
+import { stripQuotes } from "./typed-text.ts";
 
 /** Users paste a token with quotes, with the invisible characters of a chat, or with the rest of Consul's output. */
 function tidyToken(text: string): string {
   const visible = text.replace(/\p{Cf}/gu, "");
-  const token = /SecretID"?:\s*"?([0-9a-f-]{36})/i.exec(visible)?.[1] ?? unquoted(visible);
+  const token = /SecretID"?:\s*"?([0-9a-f-]{36})/i.exec(visible)?.[1] ?? stripQuotes(visible);
   // An empty token would stand for the saved one, or remove it.
   return token || text;
 }

@@ -2,8 +2,8 @@ export type ConsulVersion = readonly [major: number, minor: number, patch: numbe
 
 /** @returns null if the text isn't a version: Consul doesn't show its version to every client. */
 export function parseConsulVersion(text: string | null): ConsulVersion | null {
-  const found = /^v?(\d+)\.(\d+)\.(\d+)/.exec(text ?? "");
-  return found === null ? null : [Number(found[1]), Number(found[2]), Number(found[3])];
+  const match = /^v?(\d+)\.(\d+)\.(\d+)/.exec(text ?? "");
+  return match === null ? null : [Number(match[1]), Number(match[2]), Number(match[3])];
 }
 
 export function isOlder(version: ConsulVersion, than: ConsulVersion): boolean {

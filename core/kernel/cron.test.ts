@@ -2,12 +2,12 @@ import { describe, expect, it } from "vitest";
 import {
   assertTimetable,
   assertUnambiguousZone,
-  cronWords,
-  newestDue,
-  nextAfter,
-  nextTimes,
-  timesBetween,
-  yearOf,
+  countRunsBetween,
+  describeCron,
+  findLatestDueTime,
+  findNextRunTime,
+  listNextRunTimes,
+  measureYearlyRuns,
 } from "./cron.ts";
 import { dayMs } from "./durations.ts";
 
@@ -25,12 +25,12 @@ describe("the latest due time", () => {
     ["30 1 * * *", "2026-10-25T12:00:00.000Z", "2026-10-25T01:30:00.000Z"],
     ["0 0 29 2 *", "2027-06-01T00:00:00.000Z", "2024-02-29T00:00:00.000Z"],
   ])("of %s at %s is %s", (cron, now, due) => {
-    expect(newestDue(utc(cron), at(now))?.toISOString()).toBe(due);
+    expect(findLatestDueTime(utc(cron), at(now))?.toISOString()).toBe(due);
   });
 });
 
 it("the next time is after now, in UTC", () => {
-  expect(nextAfter(utc("0 4 * * 1"), at("2026-11-23T04:00:00.000Z"))?.toISOString()).toBe(
+  expect(findNextRunTime(utc("0 4 * * 1"), at("2026-11-23T04:00:00.000Z"))?.toISOString()).toBe(
     "2026-11-30T04:00:00.000Z",
   );
 });
@@ -66,9 +66,9 @@ it.each([
   ["0\t4\t*  * 1", "0 4 * * 1"],
 ])("%j runs like %s", (cron, plain) => {
   const now = at("2026-11-23T04:00:00Z");
-  expect(nextTimes(utc(cron), now, 12)).toEqual(nextTimes(utc(plain), now, 12));
-  expect(yearOf(utc(cron), now)).toEqual(yearOf(utc(plain), now));
-  expect(cronWords(cron)).not.toMatch(/error/i);
+  expect(listNextRunTimes(utc(cron), now, 12)).toEqual(listNextRunTimes(utc(plain), now, 12));
+  expect(measureYearlyRuns(utc(cron), now)).toEqual(measureYearlyRuns(utc(plain), now));
+  expect(describeCron(cron)).not.toMatch(/error/i);
 });
 
 it("an ambiguous zone is refused, but a stored schedule keeps it and runs", () => {
@@ -76,7 +76,7 @@ it("an ambiguous zone is refused, but a stored schedule keeps it and runs", () =
     expect(() => assertUnambiguousZone(name, "UTC")).toThrow("can mean several time zones");
   for (const name of ["UTC", "CET", "EST", "MST", "Europe/London"]) assertUnambiguousZone(name, undefined);
   assertUnambiguousZone("BST", "BST");
-  expect(nextAfter({ cron: "@daily", timeZone: "BST" }, at("2026-11-23T04:00Z"))).toEqual(
+  expect(findNextRunTime({ cron: "@daily", timeZone: "BST" }, at("2026-11-23T04:00Z"))).toEqual(
     at("2026-11-23T18:00Z"),
   );
 });
@@ -90,7 +90,7 @@ it("an unknown time zone is refused with the field's name", () => {
 describe("over both changes of summer time", () => {
   const berlin = (cron: string) => ({ cron, timeZone: "Europe/Berlin" });
   const times = (cron: string, after: string, count: number) =>
-    nextTimes(berlin(cron), at(after), count).map((time) => time.toISOString().slice(5, 16));
+    listNextRunTimes(berlin(cron), at(after), count).map((time) => time.toISOString().slice(5, 16));
 
   it("a daily time that doesn't exist, or comes twice, happens once", () => {
     expect(times("30 2 * * *", "2026-03-27T12:00Z", 3)).toEqual([
@@ -122,7 +122,7 @@ describe("over both changes of summer time", () => {
     // Counting asks Croner for one time after the other.
     for (const day of ["2026-03-28", "2026-10-24"]) {
       const noon = at(`${day}T12:30Z`);
-      const { count } = timesBetween(berlin(`0 ${hours} * * *`), noon, new Date(+noon + dayMs), 100);
+      const { count } = countRunsBetween(berlin(`0 ${hours} * * *`), noon, new Date(+noon + dayMs), 100);
       expect(count).toBe(24);
     }
   });
@@ -130,10 +130,10 @@ describe("over both changes of summer time", () => {
 
 it("runs between two times are counted up to a limit, excluding both ends", () => {
   const [after, before] = [at("2026-11-23T04:00Z"), at("2026-11-23T08:00Z")];
-  const found = timesBetween(utc("0 * * * *"), after, before, 100);
+  const found = countRunsBetween(utc("0 * * * *"), after, before, 100);
   expect([found.count, found.newest?.toISOString()]).toEqual([3, "2026-11-23T07:00:00.000Z"]);
-  expect(timesBetween(utc("* * * * *"), after, before, 10).count).toBe(10);
-  expect(timesBetween(utc("0 4 * * *"), after, before, 10)).toEqual({ count: 0, newest: null });
+  expect(countRunsBetween(utc("* * * * *"), after, before, 10).count).toBe(10);
+  expect(countRunsBetween(utc("0 4 * * *"), after, before, 10)).toEqual({ count: 0, newest: null });
 });
 
 it.each([
@@ -145,7 +145,7 @@ it.each([
   ["*/30 * * 12 *", (366 - 31) * 24 + 1 / 2],
   ["0 0 1 1 *", 366 * 24],
 ])("the longest time between two runs of %s is %d hours", (cron, hours) => {
-  expect(yearOf(utc(cron), at("2027-03-01T09:00Z")).longestGapMs / 3_600_000).toBeCloseTo(hours);
+  expect(measureYearlyRuns(utc(cron), at("2027-03-01T09:00Z")).longestGapMs / 3_600_000).toBeCloseTo(hours);
 });
 
 it.each([
@@ -154,5 +154,5 @@ it.each([
   ["32 * * * *", "At 32 minutes past the hour"],
   ["*/15 * * * *", "Every 15 minutes"],
 ])("%s reads %s", (cron, words) => {
-  expect(cronWords(cron)).toBe(words);
+  expect(describeCron(cron)).toBe(words);
 });

@@ -21,7 +21,7 @@ const shortForms: Record<string, string> = {
 const lastValues = [59, 23, 31, 12, 6];
 
 /** The fields in the one form that Croner and the functions here read. `5/15` means from 5 on, in steps of 15. */
-function fieldsOf(cron: string): string[] {
+function splitCronFields(cron: string): string[] {
   const text = cron.trim();
   const fields = (text.startsWith("@") ? (shortForms[text.toLowerCase()] ?? text) : text).split(/\s+/);
   return fields.map((field, at) =>
@@ -36,7 +36,7 @@ function read({ cron, timeZone }: Timetable): Cron {
   const refuse = (words: string) =>
     new AppError({ code: "invalid_input", field: "cron", userMessage: `${words} ${help}` });
   assertTimeZone(timeZone);
-  if (fieldsOf(cron).length !== 5) throw refuse(`${cron} doesn't have five fields.`);
+  if (splitCronFields(cron).length !== 5) throw refuse(`${cron} doesn't have five fields.`);
   try {
     return new Cron(withoutSteps(cron), {
       // Croner is three times as fast with an offset as with a time zone.
@@ -59,12 +59,12 @@ const everyHour = /^(?:\*|0-23)(?:\/1)?$/;
  * out as lists.
  */
 function withoutSteps(cron: string): string {
-  const [minutes = "", hours = "", ...days] = fieldsOf(cron);
+  const [minutes = "", hours = "", ...days] = splitCronFields(cron);
   if (everyHour.test(hours)) return [minutes, "*", ...days].join(" ");
-  return [writtenOut(minutes, 59), writtenOut(hours, 23), ...days].join(" ");
+  return [expandField(minutes, 59), expandField(hours, 23), ...days].join(" ");
 }
 
-function writtenOut(field: string, last: number): string {
+function expandField(field: string, last: number): string {
   return field.replace(/(?:\*|(\d+)-(\d+))\/(\d+)|\*/g, (whole, from = 0, to = last, step = 1) => {
     const [first, stride] = [Number(from), Number(step)];
     const count = Math.floor((Number(to) - first) / stride) + 1;
@@ -112,21 +112,21 @@ export function assertTimetable(table: Timetable, now: Date): void {
 }
 
 /** The next times in ascending order. */
-export const nextTimes = (table: Timetable, after: Date, count: number): Date[] =>
+export const listNextRunTimes = (table: Timetable, after: Date, count: number): Date[] =>
   read(table).nextRuns(count, after);
 
-export const nextAfter = (table: Timetable, now: Date): Date | null => read(table).nextRun(now);
+export const findNextRunTime = (table: Timetable, now: Date): Date | null => read(table).nextRun(now);
 
 /** The minutes of the day at which a schedule runs. */
-function minutesOf(table: Timetable): number[] {
-  const [minutes = "", hours = ""] = fieldsOf(table.cron);
-  const valuesIn = (field: string, last: number): number[] =>
-    [...new Set(writtenOut(field, last).split(",").flatMap(valuesOf))].sort((a, b) => a - b);
-  const inHour = valuesIn(minutes, 59);
-  return valuesIn(hours, 23).flatMap((hour) => inHour.map((minute) => hour * 60 + minute));
+function listRunMinutes(table: Timetable): number[] {
+  const [minutes = "", hours = ""] = splitCronFields(table.cron);
+  const listFieldValues = (field: string, last: number): number[] =>
+    [...new Set(expandField(field, last).split(",").flatMap(expandRange))].sort((a, b) => a - b);
+  const inHour = listFieldValues(minutes, 59);
+  return listFieldValues(hours, 23).flatMap((hour) => inHour.map((minute) => hour * 60 + minute));
 }
 
-function valuesOf(part: string): number[] {
+function expandRange(part: string): number[] {
   const [from = 0, to = from] = part.split("-").map(Number);
   return Array.from({ length: to - from + 1 }, (_, index) => from + index);
 }
@@ -135,12 +135,12 @@ function valuesOf(part: string): number[] {
  * The runs in the year before `date` (midnight UTC): their dates, and the minutes of each day in the
  * schedule's time zone. Matching each date takes croner a tenth of the time of finding the next run.
  */
-export function runsUntil(table: Timetable, date: number): { dates: number[]; minutes: number[] } {
+export function listRunsOfPastYear(table: Timetable, date: number): { dates: number[]; minutes: number[] } {
   read(table);
-  const [, , ...fields] = fieldsOf(table.cron);
+  const [, , ...fields] = splitCronFields(table.cron);
   const days = read({ cron: `0 0 ${fields.join(" ")}`, timeZone: "UTC" });
   const dates = Array.from({ length: 366 }, (_, index) => date - (365 - index) * dayMs);
-  return { dates: dates.filter((day) => days.match(new Date(day))), minutes: minutesOf(table) };
+  return { dates: dates.filter((day) => days.match(new Date(day))), minutes: listRunMinutes(table) };
 }
 
 /**
@@ -148,29 +148,29 @@ export function runsUntil(table: Timetable, date: number): { dates: number[]; mi
  * because a schedule can pause for months. The times within a day come from the fields, because Croner is
  * slow.
  */
-export function yearOf(table: Timetable, now: Date): { longestGapMs: number; runs: number } {
+export function measureYearlyRuns(table: Timetable, now: Date): { longestGapMs: number; runs: number } {
   read(table);
-  const minutes = minutesOf(table);
-  const [, , ...fields] = fieldsOf(table.cron);
+  const minutes = listRunMinutes(table);
+  const [, , ...fields] = splitCronFields(table.cron);
   const start = Math.floor(now.getTime() / dayMs) * dayMs;
   const isDaily = fields.every((field) => field === "*");
   const days = isDaily
     ? [start, start + dayMs]
-    : nextTimes({ cron: `0 0 ${fields.join(" ")}`, timeZone: "UTC" }, new Date(start - 1), 368)
+    : listNextRunTimes({ cron: `0 0 ${fields.join(" ")}`, timeZone: "UTC" }, new Date(start - 1), 368)
         .map((day) => day.getTime())
         // One day more than a year, so that a yearly schedule has a gap.
-        .filter((day, index, all) => index < 2 || (all[index - 1] ?? day) < start + 366 * dayMs);
-  const between = (times: readonly number[]) =>
+        .filter((day, index, runDays) => index < 2 || (runDays[index - 1] ?? day) < start + 366 * dayMs);
+  const findLongestGap = (times: readonly number[]) =>
     times.slice(1).reduce((most, time, index) => Math.max(most, time - (times[index] ?? time)), 0);
   const overNight = ((minutes[0] ?? 0) - (minutes.at(-1) ?? 0)) * 60_000;
   return {
-    longestGapMs: Math.max(between(minutes) * 60_000, between(days) + overNight),
+    longestGapMs: Math.max(findLongestGap(minutes) * 60_000, findLongestGap(days) + overNight),
     runs: minutes.length * (isDaily ? 365 : days.filter((day) => day < start + 365 * dayMs).length),
   };
 }
 
 /** The times after `after`, up to `until`. */
-export function timesUntil(table: Timetable, after: Date, until: Date): Date[] {
+export function listRunTimesUntil(table: Timetable, after: Date, until: Date): Date[] {
   const cron = read(table);
   const times: Date[] = [];
   for (let next = cron.nextRun(after); next !== null && next <= until; next = cron.nextRun(next))
@@ -179,7 +179,7 @@ export function timesUntil(table: Timetable, after: Date, until: Date): Date[] {
 }
 
 /** The latest time that is due: at or before now. */
-export function newestDue(table: Timetable, now: Date): Date | null {
+export function findLatestDueTime(table: Timetable, now: Date): Date | null {
   // Croner returns times before its reference, which it rounds down to whole seconds.
   const reference = new Date(Math.floor(now.getTime() / 1_000) * 1_000 + 1_000);
   return read(table).previousRuns(1, reference)[0] ?? null;
@@ -188,7 +188,7 @@ export function newestDue(table: Timetable, now: Date): Date | null {
 /**
  * The times strictly between `after` and `before`: the latest one, and their number, counted up to `most`.
  */
-export function timesBetween(table: Timetable, after: Date, before: Date, most: number) {
+export function countRunsBetween(table: Timetable, after: Date, before: Date, most: number) {
   const cron = read(table);
   const [newest = null] = cron.previousRuns(1, before);
   if (newest === null || newest <= after) return { count: 0, newest: null };
@@ -199,8 +199,8 @@ export function timesBetween(table: Timetable, after: Date, before: Date, most: 
 }
 
 /** The schedule in words: `At 04:00, only on Monday`. */
-export function cronWords(cron: string): string {
-  const plain = fieldsOf(cron).join(" ");
+export function describeCron(cron: string): string {
+  const plain = splitCronFields(cron).join(" ");
   const words = cronstrue.toString(plain, { use24HourTimeFormat: true, throwExceptionOnParseError: false });
   const isDaily = /^\S+\s+[\d,]+\s+\*\s+\*\s+\*$/.test(plain);
   return isDaily ? `${words}, every day` : words;

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { labelsAmong, withLabel } from "./datacenter-label.ts";
+import { createDatacenterLabeler, withLabel } from "./datacenter-label.ts";
 
 const prod = { clusterId: "c-1", clusterName: "prod" };
 const stage = { clusterId: "c-2", clusterName: "stage" };
@@ -16,11 +16,11 @@ it.each([
   ["no cluster", [prod, stage], { clusterId: null, clusterName: "" }, "dc1"],
   ["the only cluster beside uploads", [prod, { clusterId: null }], prod, "dc1"],
 ])("labels a datacenter of %s", (_, clusters, cluster, label) => {
-  expect(labelsAmong(clusters)({ ...cluster, datacenter: "dc1" })).toBe(label);
+  expect(createDatacenterLabeler(clusters)({ ...cluster, datacenter: "dc1" })).toBe(label);
 });
 
 it("names the cluster for a user who can't see the others", () => {
-  expect(labelsAmong([prod], true)({ ...prod, datacenter: "dc1" })).toBe("prod/dc1");
+  expect(createDatacenterLabeler([prod], true)({ ...prod, datacenter: "dc1" })).toBe("prod/dc1");
 });
 
 it("puts the label into a stored text", () => {

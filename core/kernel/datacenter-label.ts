@@ -13,7 +13,7 @@ export type LabelOf = (dc: Labelled) => string;
  * @param clusters rows of all clusters, such as their datacenters. A cluster can repeat.
  * @param hasOthers whether there are further clusters, which the reader isn't allowed to see
  */
-export function labelsAmong(clusters: readonly Cluster[], hasOthers = false): LabelOf {
+export function createDatacenterLabeler(clusters: readonly Cluster[], hasOthers = false): LabelOf {
   const names = new Map<string, string | undefined>();
   for (const { clusterId, clusterName } of clusters)
     if (clusterId !== null) names.set(clusterId, clusterName);
@@ -27,8 +27,8 @@ export function labelsAmong(clusters: readonly Cluster[], hasOthers = false): La
 }
 
 /** The same for a list of the clusters themselves. */
-export const labelsAmongClusters = (clusters: readonly { id: string; name: string }[]): LabelOf =>
-  labelsAmong(clusters.map(({ id, name }) => ({ clusterId: id, clusterName: name })));
+export const createLabelerForClusters = (clusters: readonly { id: string; name: string }[]): LabelOf =>
+  createDatacenterLabeler(clusters.map(({ id, name }) => ({ clusterId: id, clusterName: name })));
 
 /** Stored texts, such as the targets of audit entries, say `dc1 in production`. This puts the label there. */
 export function withLabel(

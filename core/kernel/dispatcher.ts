@@ -1,8 +1,8 @@
 import { Agent, buildConnector, EnvHttpProxyAgent, setGlobalDispatcher } from "undici";
 import type { Env } from "./env.ts";
-import { otherProxies } from "./proxies.ts";
+import { readNonConsulProxies } from "./proxies.ts";
 import { openTunnel, type Route } from "./proxy-tunnel.ts";
-import { secureContextOf } from "./trust.ts";
+import { loadSecureContext } from "./trust.ts";
 
 /** The connections of undici and `fetch`, through a proxy where one applies. */
 export function createDispatcher(
@@ -15,7 +15,7 @@ export function createDispatcher(
       const isTls = to.protocol === "https:";
       const connect = buildConnector({
         ...options,
-        ...(isTls && { secureContext: secureContextOf({ ca }) }),
+        ...(isTls && { secureContext: loadSecureContext({ ca }) }),
       });
       const tunnel = openTunnel(new URL(`${to.protocol}//${to.host}`), route);
       if (tunnel === null) return connect(to, done);
@@ -32,14 +32,14 @@ export function createDispatcher(
  */
 export function prepareFetch(env: Env, url: string | undefined): void {
   if (!env.SNAPKEEP_USE_PROXY && !/^https:/i.test(url ?? "")) return;
-  const keepsProxyOfNode = !env.SNAPKEEP_USE_PROXY && usesProxyOfNode();
+  const keepsProxyOfNode = !env.SNAPKEEP_USE_PROXY && isNodeProxyEnabled();
   setGlobalDispatcher(
-    keepsProxyOfNode ? createProxyOfNode() : createDispatcher({ proxies: otherProxies(env) }),
+    keepsProxyOfNode ? createProxyOfNode() : createDispatcher({ proxies: readNonConsulProxies(env) }),
   );
 }
 
 /** Node's own proxy setting may be the only way out of the network. Older versions of Node ignore it. */
-function usesProxyOfNode(): boolean {
+function isNodeProxyEnabled(): boolean {
   const flag = "--use-env-proxy";
   const isSupported = process.allowedNodeEnvironmentFlags.has(flag) || process.version.startsWith("v24.");
   return (
@@ -51,6 +51,6 @@ function usesProxyOfNode(): boolean {
 
 /** The same dispatcher as Node's, but with the host's CAs. */
 function createProxyOfNode(): EnvHttpProxyAgent {
-  const tls = { secureContext: secureContextOf() };
+  const tls = { secureContext: loadSecureContext() };
   return new EnvHttpProxyAgent({ connect: tls, requestTls: tls, proxyTls: tls });
 }

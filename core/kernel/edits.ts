@@ -32,20 +32,20 @@ const labels = new Map([
 ]);
 
 /** The fields that were changed, with old and new values in words. Empty if their object was added or removed. */
-export function editsOf({ changes }: { changes: Changes | null }): Edit[] {
+export function listFieldEdits({ changes }: { changes: Changes | null }): Edit[] {
   if (changes?.before == null || changes.after === null) return [];
   const [before, after] = [new Map(flatten(changes.before, [])), new Map(flatten(changes.after, []))];
   return [...new Set([...after.keys(), ...before.keys()])].flatMap((field): Edit[] => {
     const [old, now] = [before.get(field), after.get(field)];
-    const label = field.split(".").map(labelOf).join(" ").trim();
+    const label = field.split(".").map(toFieldLabel).join(" ").trim();
     if (old === undefined && now === changedSecret)
       return [{ field, label, before: null, after: changedSecret }];
     const isSame = JSON.stringify(old ?? "") === JSON.stringify(now ?? "");
-    return isSame ? [] : [{ field, label, before: valueWords(old), after: valueWords(now) }];
+    return isSame ? [] : [{ field, label, before: formatValue(old), after: formatValue(now) }];
   });
 }
 
-const labelOf = (name: string): string =>
+const toFieldLabel = (name: string): string =>
   labels.get(name) ?? name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
 
 export const isRecord = (value: unknown): value is Record<string, unknown> =>
@@ -54,12 +54,12 @@ export const isRecord = (value: unknown): value is Record<string, unknown> =>
 function flatten(fields: Record<string, unknown>, path: readonly string[]): [string, unknown][] {
   return Object.entries(fields).flatMap(([stored, text]): [string, unknown][] => {
     const at = [...path, stored.replace(/Json$/, "")];
-    const value = stored.endsWith("Json") ? parsed(text) : text;
+    const value = stored.endsWith("Json") ? parseJsonOrKeep(text) : text;
     return isRecord(value) ? flatten(value, at) : [[at.join("."), value]];
   });
 }
 
-function parsed(text: unknown): unknown {
+function parseJsonOrKeep(text: unknown): unknown {
   try {
     if (typeof text !== "string") return text;
     return JSON.parse(text) as unknown;
@@ -68,13 +68,13 @@ function parsed(text: unknown): unknown {
   }
 }
 
-function valueWords(value: unknown): string {
+function formatValue(value: unknown): string {
   if (typeof value === "boolean") return value ? "yes" : "no";
-  if (Array.isArray(value)) return value.map(valueWords).join(", ") || "none";
+  if (Array.isArray(value)) return value.map(formatValue).join(", ") || "none";
   if (isRecord(value))
     return Object.values(value)
-      .filter((one) => one !== null)
-      .map(valueWords)
+      .filter((member) => member !== null)
+      .map(formatValue)
       .join(" / ");
   return String(value ?? "") || "none";
 }

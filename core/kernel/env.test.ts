@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { keptOddPaths, readEnv, serviceLinks, unknownVariables } from "./env.ts";
+import { listExistingOddPaths, listServiceLinks, listUnknownVariables, readEnv } from "./env.ts";
 
 describe("without any variable", () => {
   it("Snapkeep listens on loopback only, and keeps its data in .snapkeep", () => {
@@ -128,7 +128,7 @@ describe("Snapkeep's variables", () => {
 
   it("an unknown variable is reported, in upper or lower case", () => {
     const source = { SNAPKEEP_POTR: "1", snapkeep_host: "::1", SNAPKEEP_PORT: "1", PATH: "/bin" };
-    expect(unknownVariables(source)).toEqual(["SNAPKEEP_POTR", "snapkeep_host"]);
+    expect(listUnknownVariables(source)).toEqual(["SNAPKEEP_POTR", "snapkeep_host"]);
   });
 
   it("the variables that Kubernetes sets for a service called snapkeep are ignored", () => {
@@ -145,9 +145,9 @@ describe("Snapkeep's variables", () => {
     };
     const { SNAPKEEP_PORT, SNAPKEEP_METRICS_PORT } = readEnv(source);
     expect([SNAPKEEP_PORT, SNAPKEEP_METRICS_PORT]).toEqual([8680, undefined]);
-    expect(serviceLinks(source)).toEqual(Object.keys(source));
-    expect(unknownVariables(source)).toEqual([]);
-    expect(serviceLinks({ SNAPKEEP_PORT: "8680", SNAPKEEP_METRICS_PORT: "9090" })).toEqual([]);
+    expect(listServiceLinks(source)).toEqual(Object.keys(source));
+    expect(listUnknownVariables(source)).toEqual([]);
+    expect(listServiceLinks({ SNAPKEEP_PORT: "8680", SNAPKEEP_METRICS_PORT: "9090" })).toEqual([]);
   });
 
   it("all errors are reported at once, without the values", () => {
@@ -182,7 +182,7 @@ describe("a line of an environment file", () => {
     const source = { SNAPKEEP_DATA: path.join(parent, "data # the data") };
     mkdirSync(source.SNAPKEEP_DATA);
     expect(readEnv(source)).toMatchObject(source);
-    expect(keptOddPaths(source)).toEqual(["SNAPKEEP_DATA"]);
+    expect(listExistingOddPaths(source)).toEqual(["SNAPKEEP_DATA"]);
     removeTempFolder(parent);
   });
 });
@@ -212,7 +212,7 @@ describe("a secret of the environment", () => {
     expect(readEnv({ ...file, [name]: " " })[name]).toBe(inFile);
     const direct = "https://anchor.example.com/given-in-the-variable";
     expect(readEnv({ ...file, [name]: direct })[name]).toBe(direct);
-    expect(unknownVariables(file)).toEqual([]);
+    expect(listUnknownVariables(file)).toEqual([]);
   });
 
   it.each(names)("an unusable %s_FILE is refused with the variable's name", (name) => {

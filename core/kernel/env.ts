@@ -5,7 +5,7 @@ import { AppError } from "./errors.ts";
 import { takeProxyVariables } from "./proxy-variables.ts";
 import { ignoredInRehearsal, rehearsalName } from "./rehearsal.ts";
 import { readSecretFile } from "./secret-file.ts";
-import { isOddPath, settingText } from "./setting-text.ts";
+import { isOddPath, normalizeSettingValue } from "./setting-text.ts";
 
 const text = z.string().trim().optional();
 /** Consul reads booleans like Go's ParseBool. */
@@ -41,7 +41,7 @@ function isWebhook(value: string): boolean {
 }
 /** Addresses and networks, separated by commas. */
 const networks = text
-  .transform((value) => value?.split(/[\s,]+/).filter((one) => one !== ""))
+  .transform((value) => value?.split(/[\s,]+/).filter((part) => part !== ""))
   .pipe(
     z
       .array(
@@ -50,14 +50,14 @@ const networks = text
       .optional(),
   );
 /** A whole number. The error names the allowed range. */
-function whole(min: number, max = Number.MAX_SAFE_INTEGER) {
+function createIntegerSchema(min: number, max = Number.MAX_SAFE_INTEGER) {
   const range = max === Number.MAX_SAFE_INTEGER ? `${min} or more` : `${min} to ${max}`;
   const error = `must be a whole number (${range})`;
   return z.coerce.number({ error }).int({ error }).min(min, { error }).max(max, { error });
 }
-const oneOf = <const Names extends readonly string[]>(names: Names) =>
+const createEnumSchema = <const Names extends readonly string[]>(names: Names) =>
   z.enum(names, { error: `must be ${names.join(" or ")}` });
-const positiveMs = whole(1);
+const positiveMs = createIntegerSchema(1);
 
 /** For the key that encrypts all other secrets. */
 export const secretCharsMin = 32;
@@ -74,7 +74,7 @@ function isServiceLink([name, value]: [string, string | undefined]): boolean {
 }
 
 /** The variables of {@link isServiceLink} that look like settings. They are ignored. */
-export function serviceLinks(source: Source = process.env): string[] {
+export function listServiceLinks(source: Source = process.env): string[] {
   return Object.entries(source)
     .filter(([name]) => name.startsWith("SNAPKEEP_"))
     .filter(isServiceLink)
@@ -86,17 +86,17 @@ function tidy(source: Source): Record<string, string> {
   return Object.fromEntries(
     Object.entries(source)
       .filter((entry) => !isServiceLink(entry))
-      .map(([name, value = ""]) => [name, settingText(name, value, source.HOME)] as const)
+      .map(([name, value = ""]) => [name, normalizeSettingValue(name, value, source.HOME)] as const)
       .filter(([, value]) => value.trim() !== ""),
   );
 }
 
-const oddPaths = (source: Source) =>
+const listOddPaths = (source: Source) =>
   Object.entries(tidy(source)).filter(([name, value]) => name in schema.shape && isOddPath(name, value));
 
 /** Paths that are probably not what was meant, but exist and are therefore used as they are written. */
-export const keptOddPaths = (source: Source = process.env): string[] =>
-  oddPaths(source)
+export const listExistingOddPaths = (source: Source = process.env): string[] =>
+  listOddPaths(source)
     .filter(([, value]) => existsSync(value.trim()))
     .map(([name]) => name);
 
@@ -121,7 +121,7 @@ const instanceKey = text.refine((value) => value === undefined || value.length >
 
 /** @throws AppError with the variable and the file. */
 function withFileSecrets(source: Source): Source {
-  const found = fileSecrets.flatMap((name) => {
+  const secretEntries = fileSecrets.flatMap((name) => {
     const file = source[`${name}_FILE`]?.trim();
     if (file === undefined) return [];
     if (source[name] !== undefined) return [[`${name}_FILE`, undefined]];
@@ -129,7 +129,7 @@ function withFileSecrets(source: Source): Source {
     // The instance key can be any bytes. Without one of them, it wouldn't open what it has encrypted.
     return [[name, instanceKeys.includes(name) ? readFileSync(file, "utf8") : secret]];
   });
-  return { ...source, ...Object.fromEntries(found) };
+  return { ...source, ...Object.fromEntries(secretEntries) };
 }
 
 const schema = z.object({
@@ -138,9 +138,9 @@ const schema = z.object({
   SNAPKEEP_DEV: goBool,
   SNAPKEEP_HOST: text.transform((value) => value ?? "127.0.0.1"),
   // Not 8600, which is the DNS port of a Consul agent on the same host.
-  SNAPKEEP_PORT: whole(0, 65_535).default(8680),
+  SNAPKEEP_PORT: createIntegerSchema(0, 65_535).default(8680),
   /** A separate port for Prometheus metrics, without a token. */
-  SNAPKEEP_METRICS_PORT: whole(1, 65_535).optional(),
+  SNAPKEEP_METRICS_PORT: createIntegerSchema(1, 65_535).optional(),
   /** The folder of the database, the key file and, by default, the archives. */
   SNAPKEEP_DATA: text.transform((value) => value ?? ".snapkeep"),
   /** A PostgreSQL database instead of the file in the data folder. */
@@ -162,7 +162,7 @@ const schema = z.object({
     .min(0, { error: "must be 0 or more" })
     .default(50),
   /** Each snapshot in progress needs about 70 MB of memory, and parallel snapshots slow Consul down. */
-  SNAPKEEP_TAKES_AT_ONCE: whole(1, 100).default(2),
+  SNAPKEEP_TAKES_AT_ONCE: createIntegerSchema(1, 100).default(2),
   /** Clusters, schedules, retention and channels as JSON. The pages can't change what this file sets. */
   SNAPKEEP_SETTINGS: text,
   SNAPKEEP_SECRET: instanceKey,
@@ -180,10 +180,18 @@ const schema = z.object({
   /** Whether browsers must use HTTPS for the base URL's host, on every port. */
   SNAPKEEP_HSTS: goBool.transform((value) => value ?? true),
   /** Where to write the first administrator's token: to the output, or to a file in the data folder. */
-  SNAPKEEP_SETUP_TOKEN: oneOf(["print", "file"]).optional(),
+  SNAPKEEP_SETUP_TOKEN: createEnumSchema(["print", "file"]).optional(),
   /** Set by systemd if the output goes to its journal. */
   JOURNAL_STREAM: text,
-  SNAPKEEP_LOG_LEVEL: oneOf(["fatal", "error", "warn", "info", "debug", "trace", "silent"]).default("info"),
+  SNAPKEEP_LOG_LEVEL: createEnumSchema([
+    "fatal",
+    "error",
+    "warn",
+    "info",
+    "debug",
+    "trace",
+    "silent",
+  ]).default("info"),
   /** Timeout until Consul's first byte. Consul writes the whole archive to its own disk before that. */
   SNAPKEEP_FIRST_BYTE_TIMEOUT_MS: positiveMs.default(30 * 60_000),
   /** Timeout for a transfer that receives no data. */
@@ -192,7 +200,7 @@ const schema = z.object({
    * Whether a restore into the cluster of CONSUL_HTTP_ADDR needs approval. Other clusters have this setting
    * on their page.
    */
-  SNAPKEEP_RESTORE_APPROVAL: oneOf(["none", "second-person"]).default("none"),
+  SNAPKEEP_RESTORE_APPROVAL: createEnumSchema(["none", "second-person"]).default("none"),
   /** How long a page waits for its data before it is sent without it. */
   SNAPKEEP_PAGE_WAIT_MS: positiveMs.default(200),
   /** How long a datacenter is monitored after a restore. */
@@ -205,7 +213,7 @@ const schema = z.object({
   /** Timeout of a drill, from the start of its temporary Consul to the end of the comparison. */
   SNAPKEEP_DRILL_TIMEOUT_MS: positiveMs.default(10 * 60_000),
   /** break-glass: all other users must sign in with the identity provider. */
-  SNAPKEEP_LOCAL_SIGN_IN: oneOf(["all", "break-glass"]).default("all"),
+  SNAPKEEP_LOCAL_SIGN_IN: createEnumSchema(["all", "break-glass"]).default("all"),
   SNAPKEEP_OIDC_ISSUER: text,
   SNAPKEEP_OIDC_CLIENT_ID: text,
   SNAPKEEP_OIDC_CLIENT_SECRET: text,
@@ -223,11 +231,11 @@ const schema = z.object({
    */
   SNAPKEEP_OIDC_TRUST_EMAIL: goBool.transform((value) => value ?? false),
   /** The number of your proxies in front of Snapkeep. Each appends to X-Forwarded-For. */
-  SNAPKEEP_TRUSTED_PROXIES: whole(0, 10).default(0),
+  SNAPKEEP_TRUSTED_PROXIES: createIntegerSchema(0, 10).default(0),
   /** Where these proxies connect from. If set, X-Forwarded-For of all other clients is ignored. */
   SNAPKEEP_PROXY_ADDRESSES: networks,
   /** Requests per minute and address, without the pages' static files. */
-  SNAPKEEP_REQUESTS_PER_MINUTE: whole(10).default(1_200),
+  SNAPKEEP_REQUESTS_PER_MINUTE: createIntegerSchema(10).default(1_200),
   /** Whether clusters and webhooks can be on private and loopback addresses, where Consul usually is. */
   SNAPKEEP_PRIVATE_TARGETS: goBool.transform((value) => value ?? true),
   /** Whether HTTPS_PROXY, HTTP_PROXY and NO_PROXY apply to other servers than Consul. */
@@ -249,9 +257,9 @@ const schema = z.object({
   SNAPKEEP_AUDIT_ANCHOR_FILE: text,
   SNAPKEEP_AUDIT_ANCHOR_URL: text,
   SNAPKEEP_AUDIT_ANCHOR_URL_FILE: text,
-  SNAPKEEP_AUDIT_ANCHOR_MINUTES: whole(1, 7 * 24 * 60).default(60),
+  SNAPKEEP_AUDIT_ANCHOR_MINUTES: createIntegerSchema(1, 7 * 24 * 60).default(60),
   /** Moves older entries into archive files, in whole segments. If unset, all entries stay. */
-  SNAPKEEP_AUDIT_KEEP_DAYS: whole(1).optional(),
+  SNAPKEEP_AUDIT_KEEP_DAYS: createIntegerSchema(1).optional(),
   /** For `snapkeep take` and `snapkeep list`: the address of a server, and an API token for it. */
   SNAPKEEP_ADDR: text,
   SNAPKEEP_TOKEN: text,
@@ -310,8 +318,8 @@ export function followSecret(env: Env, name: RenewableSecret): () => string | un
 }
 
 /** Variables with our prefix that aren't settings. Without a warning, a typing mistake would go unnoticed. */
-export function unknownVariables(source: Source = process.env): string[] {
-  const links = new Set(serviceLinks(source));
+export function listUnknownVariables(source: Source = process.env): string[] {
+  const links = new Set(listServiceLinks(source));
   return Object.keys(source).filter(
     (name) => /^SNAPKEEP_/i.test(name) && !Object.hasOwn(schema.shape, name) && !links.has(name),
   );
@@ -326,17 +334,20 @@ const hasRehearsal = (source: Source): boolean =>
  * @param isRehearsal by default, whether the data folder is that of a rehearsal
  * @throws AppError `invalid_input` with one sentence per invalid variable.
  */
-export function readEnv(given: Source = takeProxyVariables(), isRehearsal = hasRehearsal(given)): Env {
+export function readEnv(
+  variables: Source = takeProxyVariables(),
+  isRehearsal = hasRehearsal(variables),
+): Env {
   const source = isRehearsal
-    ? Object.fromEntries(Object.entries(given).filter(([name]) => !ignoredInRehearsal.test(name)))
-    : given;
+    ? Object.fromEntries(Object.entries(variables).filter(([name]) => !ignoredInRehearsal.test(name)))
+    : variables;
   const refuse = (lines: string[]) =>
     new AppError({
       code: "invalid_input",
       userMessage: `Invalid environment variables: ${lines.join("; ")}.`,
     });
   // Snapkeep would create these folders. Other paths fail where they are read.
-  const odd = oddPaths(source).filter(
+  const odd = listOddPaths(source).filter(
     ([name, value]) => /_(?:DATA|ARCHIVES)$/.test(name) && !existsSync(value.trim()),
   );
   if (odd.length > 0)

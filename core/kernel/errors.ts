@@ -1,4 +1,4 @@
-import { sentence } from "./sentence.ts";
+import { ensureFullStop } from "./sentence.ts";
 
 /**
  * The codes of all failures that users and programs can meet. The table below sets the HTTP status and the
@@ -74,7 +74,7 @@ export type AppErrorInit = {
    * A sentence for the user: what failed, in Consul's own words if Consul responded. Never contains a secret.
    */
   userMessage: string;
-  /** Another server's words without secrets, for administrators and the log. `foreignFailure` sets it. */
+  /** Another server's words without secrets, for administrators and the log. `createForeignError` sets it. */
   said?: string;
   /** For the log only; defaults to the full text. */
   message?: string;
@@ -110,7 +110,10 @@ export class AppError extends Error {
   readonly [brand] = true;
 
   constructor(init: AppErrorInit) {
-    super(init.message ?? fullText(init), init.cause === undefined ? undefined : { cause: init.cause });
+    super(
+      init.message ?? formatFullMessage(init),
+      init.cause === undefined ? undefined : { cause: init.cause },
+    );
     this.name = "AppError";
     this.code = init.code;
     this.userMessage = init.userMessage;
@@ -125,20 +128,23 @@ export class AppError extends Error {
 }
 
 /** Snapkeep's message and the other server's words, for users with permission to read both. */
-export function fullText({ userMessage, said = "" }: Pick<AppErrorInit, "userMessage" | "said">): string {
-  return said === "" ? userMessage : `${userMessage.replace(/\.$/, "")}: ${sentence(said)}`;
+export function formatFullMessage({
+  userMessage,
+  said = "",
+}: Pick<AppErrorInit, "userMessage" | "said">): string {
+  return said === "" ? userMessage : `${userMessage.replace(/\.$/, "")}: ${ensureFullStop(said)}`;
 }
 
 /**
  * Returns the same error with the other server's words in its message, for users with permission to read
  * them.
  */
-export function inFull(error: AppError): AppError {
+export function revealServerMessage(error: AppError): AppError {
   if (error.said === "") return error;
   const { code, message, retryable, retryAfterS, field, cause, stack } = error;
   const full = new AppError({
     code,
-    userMessage: fullText(error),
+    userMessage: formatFullMessage(error),
     message,
     retryable,
     cause,
@@ -165,7 +171,7 @@ const shownKinds: Readonly<Record<string, string>> = {
  * that it doesn't reveal which.
  * @param kind "snapshot", "cluster", "restore" …
  */
-export function noSuch(kind: string): AppError {
+export function createNotFoundError(kind: string): AppError {
   const words =
     kind === "comparison"
       ? "This comparison has expired. Compare again."
@@ -174,7 +180,7 @@ export function noSuch(kind: string): AppError {
 }
 
 /** The current state doesn't allow the operation. The message says why. */
-export function conflict(userMessage: string): AppError {
+export function createConflictError(userMessage: string): AppError {
   return new AppError({ code: "conflict", userMessage });
 }
 

@@ -22,13 +22,13 @@ export function followFiles<Value>(source: {
   first: () => Value;
   next: (before: Value) => Value;
 }): FollowedFiles<Value> {
-  let taken = stampOf(source.files());
+  let taken = readFilesStamp(source.files());
   let value = source.first();
   let lookedMs = Date.now();
   let problem: string | null = null;
 
-  function look(): void {
-    const stamp = stampOf(source.files());
+  function reloadIfChanged(): void {
+    const stamp = readFilesStamp(source.files());
     if (stamp.text === taken.text) {
       problem = null;
       return;
@@ -49,7 +49,7 @@ export function followFiles<Value>(source: {
     read: () => {
       if (Math.abs(Date.now() - lookedMs) >= settledMs) {
         lookedMs = Date.now();
-        look();
+        reloadIfChanged();
       }
       return value;
     },
@@ -58,7 +58,7 @@ export function followFiles<Value>(source: {
 }
 
 /** Detects changes of the files without reading them, also if a symbolic link now points to another file. */
-function stampOf(files: readonly string[]): { text: string; newestMs: number } {
+function readFilesStamp(files: readonly string[]): { text: string; newestMs: number } {
   let newestMs = 0;
   const parts = files.map((file) => {
     try {

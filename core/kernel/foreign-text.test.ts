@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { fullText, inFull } from "./errors.ts";
-import { addressSecrets, foreignFailure, withoutSecrets } from "./foreign-text.ts";
+import { formatFullMessage, revealServerMessage } from "./errors.ts";
+import { createForeignError, extractUrlSecrets, withoutSecrets } from "./foreign-text.ts";
 
 const secret = "a+b/c=d&e f<'é\"";
 const base64 = (text: string) => Buffer.from(text).toString("base64");
@@ -79,7 +79,7 @@ describe("a secret that another server repeats is removed", () => {
 });
 
 it("all of an address but its host is secret", () => {
-  const secrets = addressSecrets(
+  const secrets = extractUrlSecrets(
     "https://user:pass%40word@hooks.example/services/T0%2B1/xyzXYZ123?key=aaaabbbb",
   );
   const said = withoutSecrets(
@@ -91,13 +91,16 @@ it("all of an address but its host is secret", () => {
 
 it("a failure has its own message for every user, and the other server's message for administrators and the log", () => {
   const cause = Object.assign(new Error("PUT /c?sig=Ab+1 failed"), { request: { url: "/c?sig=Ab+1" } });
-  const failure = foreignFailure(
+  const failure = createForeignError(
     { code: "storage_failed", userMessage: "Can't write to c." },
     { said: "no\n such key Ab%2b1", secrets: ["Ab+1"], cause },
   );
   expect(failure.userMessage).toBe("Can't write to c.");
-  expect(fullText(failure)).toBe("Can't write to c: no such key [redacted].");
-  expect(inFull(failure)).toMatchObject({ userMessage: fullText(failure), code: "storage_failed" });
+  expect(formatFullMessage(failure)).toBe("Can't write to c: no such key [redacted].");
+  expect(revealServerMessage(failure)).toMatchObject({
+    userMessage: formatFullMessage(failure),
+    code: "storage_failed",
+  });
   const logged = [failure, failure.cause].map(
     (error) => `${error} ${(error as Error).stack} ${JSON.stringify(error)}`,
   );

@@ -31,7 +31,7 @@ export type Secrets = readonly (string | null | undefined)[];
  */
 export function withoutSecrets(text: string, secrets: Secrets, phrases: readonly string[] = []): string {
   const values = secrets.filter((secret): secret is string => Boolean(secret?.trim()));
-  const longestFirst = values.flatMap((secret) => [secret, ...inBase64(secret)]);
+  const longestFirst = values.flatMap((secret) => [secret, ...listBase64Forms(secret)]);
   const patterns = longestFirst.sort((a, b) => b.length - a.length).map(toPattern);
   const isInPhrase = (start: number, end: number): boolean =>
     phrases.some((phrase) =>
@@ -50,14 +50,14 @@ export function withoutSecrets(text: string, secrets: Secrets, phrases: readonly
 
 function toPattern(secret: string): string {
   const pattern = [...secret]
-    .map((letter) => (/[A-Za-z0-9]/.test(letter) ? letter : formsOf(letter)))
+    .map((letter) => (/[A-Za-z0-9]/.test(letter) ? letter : toEncodingsPattern(letter)))
     .join("");
   return secret.length < lettersLeast ? `(?<![A-Za-z0-9])${pattern}(?![A-Za-z0-9])` : pattern;
 }
 
 /** All ways to write a letter in URLs, JSON and HTML. */
-function formsOf(letter: string): string {
-  const hex = (code: number, digits: number) =>
+function toEncodingsPattern(letter: string): string {
+  const toHexPattern = (code: number, digits: number) =>
     code
       .toString(16)
       .padStart(digits, "0")
@@ -69,9 +69,9 @@ function formsOf(letter: string): string {
   const forms = [
     // Longer forms first: some begin with the letter itself.
     ...(entity === undefined ? [] : [entity]),
-    `&#(?:0*${code}|[xX]0*${hex(code, 1)});`,
-    ...["%", "%25"].map((sign) => bytes.map((byte) => `${sign}${hex(byte, 2)}`).join("")),
-    `\\\\u${hex(code, 4)}`,
+    `&#(?:0*${code}|[xX]0*${toHexPattern(code, 1)});`,
+    ...["%", "%25"].map((sign) => bytes.map((byte) => `${sign}${toHexPattern(byte, 2)}`).join("")),
+    `\\\\u${toHexPattern(code, 4)}`,
     `\\\\?${plain}`,
     ...(letter === " " ? ["\\+"] : []),
   ];
@@ -82,17 +82,17 @@ function formsOf(letter: string): string {
  * The part of a secret's Base64 form that doesn't depend on the text before and after it, for each of the
  * three possible offsets.
  */
-function inBase64(secret: string): string[] {
+function listBase64Forms(secret: string): string[] {
   const bytes = Buffer.from(secret);
   return [0, 1, 2].flatMap((before) => {
     const text = Buffer.concat([Buffer.alloc(before), bytes]).toString("base64");
-    const own = text.slice([0, 2, 3][before], Math.floor(((before + bytes.length) * 4) / 3));
-    return own.length < 2 * lettersLeast ? [] : [own];
+    const stablePart = text.slice([0, 2, 3][before], Math.floor(((before + bytes.length) * 4) / 3));
+    return stablePart.length < 2 * lettersLeast ? [] : [stablePart];
   });
 }
 
 /** The secret parts of a URL: everything after the host, and the user name and password. */
-export function addressSecrets(address: string): string[] {
+export function extractUrlSecrets(address: string): string[] {
   if (!URL.canParse(address)) return [address];
   const { pathname, search, searchParams, username, password } = new URL(address);
   const path = decoded(pathname);
@@ -109,16 +109,16 @@ export function addressSecrets(address: string): string[] {
  * and the log.
  * @param foreign.said the original text; `secrets`: everything secret that was sent to the server.
  */
-export function foreignFailure(
-  own: Pick<AppErrorInit, "code" | "userMessage" | "retryable">,
+export function createForeignError(
+  errorInit: Pick<AppErrorInit, "code" | "userMessage" | "retryable">,
   foreign: { said: string; secrets: Secrets; cause?: unknown },
 ): AppError {
-  const clean = (text: string) => withoutSecrets(text, foreign.secrets);
+  const redact = (text: string) => withoutSecrets(text, foreign.secrets);
   const { cause } = foreign;
   return new AppError({
-    ...own,
-    said: cleanText(clean(foreign.said)),
-    ...(cause instanceof Error ? { cause: withText(cause, clean) } : {}),
+    ...errorInit,
+    said: cleanText(redact(foreign.said)),
+    ...(cause instanceof Error ? { cause: withText(cause, redact) } : {}),
   });
 }
 

@@ -13,7 +13,7 @@ const systemFiles = [
 const systemFolders = ["/etc/ssl/certs", "/etc/pki/tls/certs"];
 const certificatePattern = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
 
-export const systemCaFile = (): string | undefined =>
+export const findSystemCaFile = (): string | undefined =>
   process.env.SSL_CERT_FILE || systemFiles.find((file) => existsSync(file));
 
 /**
@@ -22,8 +22,8 @@ export const systemCaFile = (): string | undefined =>
  */
 export function readHostCas(): string[] {
   const folders = process.env.SSL_CERT_DIR ? process.env.SSL_CERT_DIR.split(":") : systemFolders;
-  const files = [process.env.NODE_EXTRA_CA_CERTS, systemCaFile(), ...folders.flatMap(filesIn)];
-  const certificates = [...casOfNode(), ...files.flatMap((file) => (file ? certificatesIn(file) : []))];
+  const files = [process.env.NODE_EXTRA_CA_CERTS, findSystemCaFile(), ...folders.flatMap(listFiles)];
+  const certificates = [...listNodeCas(), ...files.flatMap((file) => (file ? readCertificates(file) : []))];
   return [...new Map(certificates.map((pem) => [pem.replace(/\s/g, ""), pem])).values()].filter(isUnexpired);
 }
 
@@ -37,14 +37,14 @@ function isUnexpired(pem: string): boolean {
 }
 
 /** Since 22.15, Node can list what its flags have added, and the keychain of macOS. */
-function casOfNode(): readonly string[] {
+function listNodeCas(): readonly string[] {
   const node: typeof tls & { getCACertificates?: (store: "default" | "system") => string[] } = tls;
   if (node.getCACertificates === undefined) return tls.rootCertificates;
   const keychain = process.platform === "darwin" ? node.getCACertificates("system") : [];
   return [...node.getCACertificates("default"), ...keychain];
 }
 
-function filesIn(folder: string): string[] {
+function listFiles(folder: string): string[] {
   try {
     return readdirSync(folder).map((name) => path.join(folder, name));
   } catch {
@@ -53,7 +53,7 @@ function filesIn(folder: string): string[] {
   }
 }
 
-function certificatesIn(file: string): string[] {
+function readCertificates(file: string): string[] {
   try {
     return statSync(file).isFile() ? (readFileSync(file, "latin1").match(certificatePattern) ?? []) : [];
   } catch {

@@ -22,23 +22,23 @@ const units: Record<string, readonly [string, string]> = {
   array: ["entry", "entries"],
 };
 
-function limitWords(bound: string, limit: number | bigint, origin: string): string {
+function describeLimit(bound: string, limit: number | bigint, origin: string): string {
   const unit = units[origin]?.[limit === 1 ? 0 : 1];
   return unit === undefined ? `must be ${bound} ${limit}` : `must have ${bound} ${limit} ${unit}`;
 }
 
 /** What is wrong, as the rest of a sentence that begins with the field. Never repeats the value: it may be a secret. */
-function faultWords(issue: Issue): string {
+function describeIssue(issue: Issue): string {
   switch (issue.code) {
     case "invalid_type":
       return issue.input === undefined
         ? "is required"
         : `must be ${types[issue.expected] ?? "of another type"}`;
     case "too_big":
-      return limitWords(issue.inclusive === false ? "less than" : "at most", issue.maximum, issue.origin);
+      return describeLimit(issue.inclusive === false ? "less than" : "at most", issue.maximum, issue.origin);
     case "too_small":
       if (issue.minimum === 1 && issue.origin in units) return "can't be empty";
-      return limitWords(issue.inclusive === false ? "more than" : "at least", issue.minimum, issue.origin);
+      return describeLimit(issue.inclusive === false ? "more than" : "at least", issue.minimum, issue.origin);
     case "invalid_value":
       return `must be ${issue.values.map(String).join(" or ")}`;
     case "invalid_format":
@@ -60,13 +60,13 @@ export function readInput<Schema extends z.ZodType>(
   schema: Schema,
   raw: unknown,
 ): { data: z.output<Schema>; fault: null } | { fault: InputFault } {
-  const parsed = schema.safeParse(raw, { error: faultWords });
+  const parsed = schema.safeParse(raw, { error: describeIssue });
   if (parsed.success) return { data: parsed.data, fault: null };
   const [issue] = parsed.error.issues;
   return { fault: { path: issue?.path.map(String) ?? [], words: issue?.message ?? "is invalid" } };
 }
 
-export function faultText({ path, words }: InputFault): string {
+export function describeInputFault({ path, words }: InputFault): string {
   const subject = path.length === 0 ? "The input" : `"${path.join(".")}"`;
   return /^(?:is|must|has|can't) /.test(words) ? `${subject} ${words}.` : words;
 }
@@ -78,7 +78,7 @@ export function parseInput<Schema extends z.ZodType>(schema: Schema, raw: unknow
   const field = read.fault.path.join(".");
   throw new AppError({
     code: "invalid_input",
-    userMessage: faultText(read.fault),
+    userMessage: describeInputFault(read.fault),
     ...(field === "" ? {} : { field }),
   });
 }

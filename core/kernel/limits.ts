@@ -52,8 +52,8 @@ export function createLimits() {
     take(load: Load, who: string | null): () => void {
       if (who === null) return () => undefined;
       const { each, all, words }: Limit = limits[load];
-      const own = `${load} ${who}`;
-      const isOwn = (counts.get(own) ?? 0) >= each;
+      const callerKey = `${load} ${who}`;
+      const isOwn = (counts.get(callerKey) ?? 0) >= each;
       if (isOwn || (counts.get(load) ?? 0) >= all) {
         const reason = isOwn
           ? `You already have ${each} ${words} in progress.`
@@ -65,7 +65,7 @@ export function createLimits() {
           retryAfterS,
         });
       }
-      const keys = [own, load];
+      const keys = [callerKey, load];
       for (const key of keys) add(key, 1);
       return () => {
         for (const key of keys.splice(0)) add(key, -1);

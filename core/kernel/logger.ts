@@ -44,4 +44,4 @@ export function createLogger(level: string, destination?: pino.DestinationStream
  * The destination for a log that shares standard output with audit entries. Two streams would cut each other's lines
  * when a pipe is full. If the reader is gone, writes fail, but the server keeps running.
  */
-export const sharedOutput = (): pino.DestinationStream => process.stdout.on("error", () => undefined);
+export const getSharedStdout = (): pino.DestinationStream => process.stdout.on("error", () => undefined);

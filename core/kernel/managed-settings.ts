@@ -1,4 +1,4 @@
-import { conflict } from "./errors.ts";
+import { createConflictError } from "./errors.ts";
 import type { FollowedFiles } from "./follow-files.ts";
 
 /** The credentials of a cluster, destination or channel that come from files, by field. */
@@ -7,16 +7,16 @@ export type Managed = ReturnType<typeof createManagedSettings>;
 
 /** Blocks changes to objects of the settings file: the next start would revert them. */
 export function createManagedSettings() {
-  let held: ReadonlySet<string> = new Set();
+  let managedIds: ReadonlySet<string> = new Set();
   let followed: ReadonlyMap<string, FileCredentials> = new Map();
   let words = "";
   let doubt: string | null = null;
-  const why = (id: string): string | null => (held.has(id) ? words : null);
+  const why = (id: string): string | null => (managedIds.has(id) ? words : null);
   return {
     /** @param doubts what the file says in vain. */
     hold(file: string, ids: Iterable<string>, doubts: readonly string[] = []): void {
       doubt = doubts.length === 0 ? null : `In ${file}, ${doubts.join("; ")}.`;
-      held = new Set(ids);
+      managedIds = new Set(ids);
       words = `This is managed in ${file}. Change it there and restart Snapkeep.`;
     },
     /** @param credentials by the ID of their object. */
@@ -36,7 +36,7 @@ export function createManagedSettings() {
     /** @throws AppError `conflict` */
     assertFree(id: string): void {
       const reason = why(id);
-      if (reason !== null) throw conflict(reason);
+      if (reason !== null) throw createConflictError(reason);
     },
   };
 }

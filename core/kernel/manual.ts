@@ -4,7 +4,8 @@ import type { ErrorCode } from "./errors.ts";
  * Leads to the section of the manual about an alert or an error code. Notifications and tickets keep these addresses, so
  * they don't contain headings, which can change.
  */
-export const topicHref = (kind: "alert" | "error", name: string): string => `/manual/${kind}/${name}`;
+export const buildManualTopicHref = (kind: "alert" | "error", name: string): string =>
+  `/manual/${kind}/${name}`;
 
 export type ExplainedCode = Extract<
   ErrorCode,

@@ -9,7 +9,7 @@ export type NetworkFault = TlsFault & {
 };
 
 /** Returns the original error. Libraries can wrap it several times; of several attempts, the first counts. */
-export function innermostFault(error: unknown): NetworkFault {
+export function findInnermostFault(error: unknown): NetworkFault {
   if (typeof error !== "object" || error === null) return {};
   let current = error as NetworkFault;
   for (let depth = 0; depth < 5; depth += 1) {
@@ -41,24 +41,26 @@ const words: Record<string, string> = {
   UND_ERR_SOCKET: "the connection was closed",
 };
 
-const textOf = (value: unknown): string => (typeof value === "string" ? value : "");
-const knownWords = ({ code, name, message }: NetworkFault): string | undefined =>
-  code === "EPROXY" ? textOf(message) : (words[textOf(code)] ?? words[textOf(name)]);
+const toStringOrEmpty = (value: unknown): string => (typeof value === "string" ? value : "");
+const describeKnownFault = ({ code, name, message }: NetworkFault): string | undefined =>
+  code === "EPROXY"
+    ? toStringOrEmpty(message)
+    : (words[toStringOrEmpty(code)] ?? words[toStringOrEmpty(name)]);
 
 /** No tunnel was opened. It has a code like other network errors, because the clouds' libraries keep only that and the text. */
-export const proxyFault = (why: string): Error => Object.assign(new Error(why), { code: "EPROXY" });
+export const createProxyError = (why: string): Error => Object.assign(new Error(why), { code: "EPROXY" });
 
 /** Whether a network that only allows connections through its proxy can cause this error. */
 export function mayBeFirewall(error: unknown): boolean {
-  const fault = innermostFault(error);
-  return knownWords(fault) !== undefined && fault.code !== "ETARGETREFUSED";
+  const fault = findInnermostFault(error);
+  return describeKnownFault(fault) !== undefined && fault.code !== "ETARGETREFUSED";
 }
 
 /** A short description of a connection error: "connection refused". */
-export function faultWords(error: unknown): string {
-  const fault = innermostFault(error);
-  const message = textOf(fault.message);
-  return knownWords(fault) ?? (message === "" ? "unknown error" : cleanText(message));
+export function describeNetworkFault(error: unknown): string {
+  const fault = findInnermostFault(error);
+  const message = toStringOrEmpty(fault.message);
+  return describeKnownFault(fault) ?? (message === "" ? "unknown error" : cleanText(message));
 }
 
 const caHelp = "Set its CA file to the CA certificate";
@@ -75,17 +77,17 @@ const tlsHelp: Partial<Record<TlsProblem, string>> = {
  * stop.
  * @returns null if it isn't a connection error.
  */
-export function connectionFault(error: unknown): string | null {
-  const fault = innermostFault(error);
+export function explainConnectionFault(error: unknown): string | null {
+  const fault = findInnermostFault(error);
   const tls = readTlsFault(fault);
-  if (tls === null) return knownWords(fault) ?? null;
+  if (tls === null) return describeKnownFault(fault) ?? null;
   const help = tlsHelp[tls.problem];
   return help === undefined ? tls.what : `${tls.what}. ${help}`;
 }
 
 /** Whether the connection failed before any data was sent, so that trying another address repeats nothing. */
 export function isNeverConnected(error: unknown): boolean {
-  return neverConnected.has(textOf(innermostFault(error).code));
+  return neverConnected.has(toStringOrEmpty(findInnermostFault(error).code));
 }
 const neverConnected: ReadonlySet<string> = new Set([
   "ECONNREFUSED",

@@ -1,5 +1,5 @@
 /** Remembers each result for as long as the returned function lives, so create it for one request. */
-export function oncePerKey<Input extends unknown[], Result>(
+export function memoizeByKey<Input extends unknown[], Result>(
   keyOf: (...input: Input) => string,
   calculate: (...input: Input) => Result,
 ): (...input: Input) => Result {

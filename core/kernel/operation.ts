@@ -54,14 +54,14 @@ export type TicketOwner = Exclude<Caller, { kind: "system" }>;
 /**
  * The ID that a ticket is bound to. @throws AppError `forbidden` for Snapkeep itself, which needs no ticket.
  */
-export function ticketOwnerId(caller: Caller): string {
+export function requireTicketOwnerId(caller: Caller): string {
   if (caller.kind === "person") return caller.userId;
   if (caller.kind === "token") return caller.tokenId;
   throw new AppError({ code: "forbidden", userMessage: "Sign in or use an API token to do this." });
 }
 
 /** The user behind a caller. A token counts as its creator. null: no specific user. */
-export function userIdOf(caller: Caller): string | null {
+export function findCallerUserId(caller: Caller): string | null {
   switch (caller.kind) {
     case "person":
       return caller.userId;
@@ -81,8 +81,8 @@ export function userIdOf(caller: Caller): string | null {
 export type Cause = { kind: "slot"; scheduleId: string; due: Date } | { kind: "approval"; state: string };
 
 /** The user or token whose rate limits apply to a call, or null for Snapkeep itself. */
-export function sharesAs(caller: Caller): string | null {
-  return userIdOf(caller) ?? (caller.kind === "token" ? caller.tokenId : null);
+export function getRateLimitKey(caller: Caller): string | null {
+  return findCallerUserId(caller) ?? (caller.kind === "token" ? caller.tokenId : null);
 }
 
 /** How and from where a request came. Every audit entry contains it. */

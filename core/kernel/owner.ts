@@ -9,30 +9,30 @@ import { AppError } from "./errors.ts";
  * another user couldn't read it. Does nothing if the process isn't root.
  * @throws AppError `storage_failed` if the file system doesn't support owners.
  */
-export function ownAsFolder(file: string): void {
+export function inheritFolderOwner(file: string): void {
   if (process.geteuid?.() !== 0) return;
   const { uid, gid } = statSync(path.dirname(file));
-  const own = statSync(file);
-  if (own.uid === uid && own.gid === gid) return;
+  const fileStats = statSync(file);
+  if (fileStats.uid === uid && fileStats.gid === gid) return;
   try {
     chownSync(file, uid, gid);
   } catch (cause) {
-    throw ownerFault(file, uid, cause);
+    throw createOwnerError(file, uid, cause);
   }
 }
 
 /** The same without blocking the process, for a folder that may be on a file server. */
-async function ownAsFolderAsync(file: string): Promise<void> {
+async function inheritFolderOwnerAsync(file: string): Promise<void> {
   if (process.geteuid?.() !== 0) return;
   const { uid, gid } = await stat(path.dirname(file));
-  const own = await stat(file);
-  if (own.uid === uid && own.gid === gid) return;
+  const fileStats = await stat(file);
+  if (fileStats.uid === uid && fileStats.gid === gid) return;
   await chown(file, uid, gid).catch((cause: unknown) => {
-    throw ownerFault(file, uid, cause);
+    throw createOwnerError(file, uid, cause);
   });
 }
 
-const ownerFault = (file: string, uid: number, cause: unknown): AppError =>
+const createOwnerError = (file: string, uid: number, cause: unknown): AppError =>
   new AppError({
     code: "storage_failed",
     userMessage: `Can't change the owner of ${file} to the owner of its folder (UID ${uid}). Run this command as that user, not as root.`,
@@ -45,7 +45,7 @@ export function makePrivateIfOwn(file: string): void {
 }
 
 /** The user of this process. Containers often run under a UID that has no name. */
-export function userName(): string {
+export function readProcessUserName(): string {
   try {
     return userInfo().username;
   } catch {
@@ -64,9 +64,9 @@ export async function makeFolder(folder: string): Promise<void> {
   if (first === undefined) return;
   const below = path.relative(first, path.resolve(folder)).split(path.sep).filter(Boolean);
   let made = first;
-  await ownAsFolderAsync(made);
+  await inheritFolderOwnerAsync(made);
   for (const name of below) {
     made = path.join(made, name);
-    await ownAsFolderAsync(made);
+    await inheritFolderOwnerAsync(made);
   }
 }

@@ -9,14 +9,14 @@ export type Problem = {
 
 export function toProblem(error: AppError, requestId: string): Problem {
   const { status } = errorTable[error.code];
-  return problemOf(status, toPublicError(error, requestId), {
+  return buildHttpProblem(status, toPublicError(error, requestId), {
     ...(error.retryAfterS === undefined ? {} : { "retry-after": String(error.retryAfterS) }),
     ...(status === 401 ? { "www-authenticate": 'Bearer realm="Snapkeep"' } : {}),
   });
 }
 
 /** For responses with a status of HTTP itself, such as 405. */
-export function problemOf(
+export function buildHttpProblem(
   status: number,
   { message, ...rest }: PublicError,
   headers: Readonly<Record<string, string>> = {},

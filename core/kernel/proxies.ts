@@ -36,11 +36,11 @@ export function createProxyChoice(proxies: Proxies): (target: URL) => URL | null
 }
 
 /** The proxies for all servers but Consul, which always uses them. */
-export const otherProxies = (env: Env): Proxies =>
+export const readNonConsulProxies = (env: Env): Proxies =>
   env.SNAPKEEP_USE_PROXY ? readProxies(env) : { ...readProxies(env), http: null, https: null };
 
 /** What to add to the message of a failed connection, with a space before it. Empty if a proxy wouldn't change it. */
-export function proxyHelp(proxies: Proxies, url: string, error: unknown): string {
+export function formatProxyHint(proxies: Proxies, url: string, error: unknown): string {
   const target = new URL(url);
   const isTls = target.protocol === "https:";
   const isOff = (isTls ? proxies.https : proxies.http) === null;

@@ -14,7 +14,7 @@ const limits = {
 } as const;
 export type RehearsalLimit = keyof typeof limits;
 
-export const notInRehearsal = (limit: RehearsalLimit): AppError =>
+export const createRehearsalError = (limit: RehearsalLimit): AppError =>
   new AppError({
     code: "conflict",
     userMessage: `This installation is a rehearsal, so it ${limits[limit]}.`,

@@ -14,7 +14,7 @@ type Options = {
 };
 
 /** The reason with which a stop aborts work that can be repeated. */
-export const abandoned = (): AppError =>
+export const createStoppingError = (): AppError =>
   new AppError({ code: "stopping", userMessage: "Snapkeep stopped before this finished.", retryable: true });
 
 export const isAbandoned = (error: unknown): boolean => isAppError(error) && error.code === "stopping";
@@ -63,7 +63,7 @@ export function createRounds(work: () => unknown, { name, everyMs, firstAfterMs,
     },
     /** Starts no further round, aborts the running one, and waits for it. */
     async stop(): Promise<void> {
-      stopping.abort(abandoned());
+      stopping.abort(createStoppingError());
       clearTimeout(first);
       clearInterval(interval);
       interval = undefined;

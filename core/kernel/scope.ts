@@ -5,7 +5,7 @@ export type Datacenter = { clusterId: string; datacenter: string };
 export type Scope = { clusterId: string | null; datacenter: string | null };
 
 /** The text for a scope in sets and maps. It never changes, because settings in the database contain it. */
-export const keyOf = ({ clusterId, datacenter }: Scope): string => `${clusterId}/${datacenter}`;
+export const toScopeKey = ({ clusterId, datacenter }: Scope): string => `${clusterId}/${datacenter}`;
 
 /** For objects without a cluster, such as users, and for those that concern all clusters. */
 export const everywhere: Scope = { clusterId: null, datacenter: null };

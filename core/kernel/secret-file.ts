@@ -1,6 +1,6 @@
 import { AppError } from "./errors.ts";
 import { readTextFile } from "./text-file.ts";
-import { unquoted } from "./typed-text.ts";
+import { stripQuotes } from "./typed-text.ts";
 
 type Options = {
   /** Consul would only say that a token with more around it is unknown. */
@@ -16,7 +16,7 @@ type Options = {
  */
 export function readSecretFile(setting: string, file: string, options: Options = {}): string {
   const refuse = (why: string) => new AppError({ code: "invalid_input", userMessage: `${setting}: ${why}.` });
-  const secret = unquoted(readTextFile(setting, file));
+  const secret = stripQuotes(readTextFile(setting, file));
   if (secret === "" && options.mayBeEmpty !== true) throw refuse("the file is empty");
   if (options.isToken === true && !isToken(secret)) throw refuse("the file must contain only a token");
   return secret;

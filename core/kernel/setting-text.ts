@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { unquoted } from "./typed-text.ts";
+import { stripQuotes } from "./typed-text.ts";
 
 const ours = /^(?:SNAPKEEP|CONSUL)_|_PROXY$/i;
 const paths =
@@ -13,13 +13,13 @@ const freeText = /^SNAPKEEP_(?:(?:NEW_)?SECRET|DEMO|OIDC_(?:CLIENT_SECRET|NAME|R
  * Reads a variable as a shell would have. Environment files of systemd and Docker leave a comment, `~` and, in Docker,
  * quotes in the value. A path that exists as it is written stays, because an installation has its data there.
  */
-export function settingText(name: string, value: string, home: string | undefined): string {
+export function normalizeSettingValue(name: string, value: string, home: string | undefined): string {
   if (!ours.test(name) || freeText.test(name)) return value;
-  if (name === "CONSUL_HTTP_AUTH" || value.includes("-----BEGIN")) return unquoted(value);
+  if (name === "CONSUL_HTTP_AUTH" || value.includes("-----BEGIN")) return stripQuotes(value);
   if (paths.test(name) && existsSync(value.trim())) return value;
   const [, quoted] = /^\s*(["'`](?:.*?)["'`])\s+#/s.exec(value) ?? [];
-  const text = unquoted(
-    quoted ?? (unquoted(value) === value.trim() ? value.replace(/(?:^|\s)#.*/s, "") : value),
+  const text = stripQuotes(
+    quoted ?? (stripQuotes(value) === value.trim() ? value.replace(/(?:^|\s)#.*/s, "") : value),
   );
   return paths.test(name) && home && /^~(?:\/|$)/.test(text) ? path.join(home, text.slice(1)) : text;
 }

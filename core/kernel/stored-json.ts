@@ -17,7 +17,7 @@ export function onUnreadable(listener: (value: UnreadableValue) => void): () => 
  * @param name for users, as a part of a sentence: "the silences"
  * @param schema accepts all that released versions wrote
  */
-export function storedJson<Schema extends z.ZodType>(name: string, schema: Schema) {
+export function defineStoredJson<Schema extends z.ZodType>(name: string, schema: Schema) {
   type Value = z.output<Schema>;
 
   function parse(text: string): { data: Value } | null {

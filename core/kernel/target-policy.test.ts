@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createTargetPolicy, literalAddress } from "./target-policy.ts";
+import { createTargetPolicy, parseIpLiteral } from "./target-policy.ts";
 
 const open = createTargetPolicy(true);
 const closed = createTargetPolicy(false);
@@ -73,7 +73,7 @@ describe("the policy for outgoing connections", () => {
   });
 
   it("distinguishes an IP address in a URL from a hostname", () => {
-    expect(["[::1]", "10.0.0.1", "consul.example", "1.2.3"].map(literalAddress)).toEqual([
+    expect(["[::1]", "10.0.0.1", "consul.example", "1.2.3"].map(parseIpLiteral)).toEqual([
       "::1",
       "10.0.0.1",
       null,

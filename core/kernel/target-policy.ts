@@ -38,11 +38,13 @@ const metadataAddresses = new Set([
 export function createTargetPolicy(allowPrivate: boolean, proxies = noProxies): TargetPolicy {
   function refusal(text: string): string | null {
     if (!ipaddr.isValid(text)) return `${text} is not an IP address`;
-    const reasons = readings(ipaddr.parse(text)).map((address) => refusalOf(text, address));
+    const reasons = unwrapEmbeddedIpv4(ipaddr.parse(text)).map((address) =>
+      describeAddressRefusal(text, address),
+    );
     return reasons.find((reason) => reason !== null) ?? null;
   }
 
-  function refusalOf(text: string, address: ipaddr.IPv4 | ipaddr.IPv6): string | null {
+  function describeAddressRefusal(text: string, address: ipaddr.IPv4 | ipaddr.IPv6): string | null {
     const name = address.toString();
     if (metadataAddresses.has(name)) return `${text} is a metadata address`;
     const range: Range = address.range();
@@ -56,8 +58,10 @@ export function createTargetPolicy(allowPrivate: boolean, proxies = noProxies): 
   const lookup: LookupFunction = (hostname, options, callback) => {
     resolveName(hostname, { ...options, all: true }, (error, addresses) => {
       if (error !== null) return callback(error, "", 0);
-      const reason = addresses.map(({ address }) => refusal(address)).find((one) => one !== null);
-      if (reason !== undefined) return callback(refused(hostname, reason), "", 0);
+      const reason = addresses
+        .map(({ address }) => refusal(address))
+        .find((refusalText) => refusalText !== null);
+      if (reason !== undefined) return callback(createRefusedTargetError(hostname, reason), "", 0);
       if (options.all === true) return callback(null, addresses);
       callback(null, addresses[0]?.address ?? "", addresses[0]?.family ?? 0);
     });
@@ -69,8 +73,8 @@ export function createTargetPolicy(allowPrivate: boolean, proxies = noProxies): 
 const lookupTimeoutMs = 2_000;
 
 /** Why a host is refused, for a connection that a proxy makes. A name that only the proxy knows can't be checked. */
-export function refusalOfHost(host: string, targets: TargetPolicy): Promise<string | null> {
-  const literal = literalAddress(host);
+export function lookUpHostRefusal(host: string, targets: TargetPolicy): Promise<string | null> {
+  const literal = parseIpLiteral(host);
   if (literal !== null) return Promise.resolve(targets.refusal(literal));
   return new Promise((resolve) => {
     setTimeout(resolve, lookupTimeoutMs, null).unref();
@@ -95,7 +99,7 @@ const localNat64 = ipaddr.IPv6.parseCIDR("64:ff9b:1::/48");
 const compatible = ipaddr.IPv6.parseCIDR("::/96");
 
 /** An IPv4 address inside an IPv6 address is checked as IPv4, in each possible reading. */
-function readings(address: ipaddr.IPv4 | ipaddr.IPv6): (ipaddr.IPv4 | ipaddr.IPv6)[] {
+function unwrapEmbeddedIpv4(address: ipaddr.IPv4 | ipaddr.IPv6): (ipaddr.IPv4 | ipaddr.IPv6)[] {
   if (address instanceof ipaddr.IPv4) return [address];
   if (address.isIPv4MappedAddress()) return [address.toIPv4Address()];
   const bytes = address.toByteArray();
@@ -109,14 +113,14 @@ function readings(address: ipaddr.IPv4 | ipaddr.IPv6): (ipaddr.IPv4 | ipaddr.IPv
 }
 
 /** The code distinguishes a refused address from a name that can't be resolved. */
-function refused(hostname: string, reason: string): NodeJS.ErrnoException {
+function createRefusedTargetError(hostname: string, reason: string): NodeJS.ErrnoException {
   return Object.assign(new Error(`${hostname} resolves to an address that isn't allowed: ${reason}`), {
     code: "ETARGETREFUSED",
   });
 }
 
 /** The address inside the brackets of an IPv6 URL, or null if the host is a name. */
-export function literalAddress(host: string): string | null {
+export function parseIpLiteral(host: string): string | null {
   const bare = host.replace(/^\[(.*)\]$/, "$1");
   return isIP(bare) === 0 ? null : bare;
 }

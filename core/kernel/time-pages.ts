@@ -18,7 +18,10 @@ type Behind<Column extends string> =
   | (Record<Column, { lte: Date }> & { OR: (Record<Column, { lt: Date }> | { id: { lt: string } })[] });
 
 /** A query condition for the rows after a cursor, in a list sorted by `column`. */
-export function behind<Column extends string>(column: Column, cursor: TimeCursor | null): Behind<Column> {
+export function toCursorFilter<Column extends string>(
+  column: Column,
+  cursor: TimeCursor | null,
+): Behind<Column> {
   if (cursor === null) return {};
   const { at, id } = cursor;
   return { [column]: { lte: at }, OR: [{ [column]: { lt: at } }, { id: { lt: id } }] } as Behind<Column>;
@@ -29,13 +32,13 @@ export function behind<Column extends string>(column: Column, cursor: TimeCursor
  * @param atOf the time that the list is sorted by.
  */
 export function toTimePage<Row extends { id: string }>(
-  found: readonly Row[],
+  fetchedRows: readonly Row[],
   limit: number,
   atOf: (row: Row) => Date,
 ): { rows: Row[]; nextCursor: string | null } {
-  const rows = found.slice(0, limit);
+  const rows = fetchedRows.slice(0, limit);
   const last = rows.at(-1);
-  const hasMore = found.length > limit && last !== undefined;
+  const hasMore = fetchedRows.length > limit && last !== undefined;
   const position = hasMore ? `${atOf(last).toISOString()} ${last.id}` : null;
   return { rows, nextCursor: position === null ? null : Buffer.from(position).toString("base64url") };
 }

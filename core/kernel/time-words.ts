@@ -28,23 +28,23 @@ export function toDate(at: Moment): Date | null {
   return Number.isNaN(date.getTime()) ? null : date;
 }
 
-const two = (value: number) => String(value).padStart(2, "0");
+const padTwoDigits = (value: number) => String(value).padStart(2, "0");
 
 /** `02:32:04`, UTC. */
-export function utcTime(at: Moment): string {
+export function formatUtcTime(at: Moment): string {
   const date = toDate(at);
   if (date === null) return unknownText;
-  return `${two(date.getUTCHours())}:${two(date.getUTCMinutes())}:${two(date.getUTCSeconds())}`;
+  return `${padTwoDigits(date.getUTCHours())}:${padTwoDigits(date.getUTCMinutes())}:${padTwoDigits(date.getUTCSeconds())}`;
 }
 
 /** `02:32`, UTC. */
-export function utcMinute(at: Moment): string {
-  const text = utcTime(at);
+export function formatUtcMinute(at: Moment): string {
+  const text = formatUtcTime(at);
   return text === unknownText ? text : text.slice(0, 5);
 }
 
 /** `23 Jul`, with the year only if it isn't the current one. */
-export function utcDate(at: Moment, now: number): string {
+export function formatUtcDate(at: Moment, now: number): string {
   const date = toDate(at);
   if (date === null) return unknownText;
   const year = date.getUTCFullYear();
@@ -53,13 +53,13 @@ export function utcDate(at: Moment, now: number): string {
 }
 
 /** Only the time for today, else `22 Jul 23:32`. @param timeOf use utcTime to include seconds */
-export function utcShort(at: Moment, now: number, timeOf = utcMinute): string {
+export function formatUtcShort(at: Moment, now: number, timeOf = formatUtcMinute): string {
   if (toDate(at) === null) return unknownText;
-  return utcDayKey(at) === utcDayKey(now) ? timeOf(at) : `${utcDate(at, now)} ${timeOf(at)}`;
+  return toUtcDayKey(at) === toUtcDayKey(now) ? timeOf(at) : `${formatUtcDate(at, now)} ${timeOf(at)}`;
 }
 
 /** `2026-07-23`: which UTC day a row belongs to. */
-export function utcDayKey(at: Moment): string {
+export function toUtcDayKey(at: Moment): string {
   return toDate(at)?.toISOString().slice(0, 10) ?? "";
 }
 
@@ -71,7 +71,7 @@ const unitTable: readonly [ms: number, name: string][] = [
 ];
 
 /** A duration in its largest units, rounded down: `1 h 52 min`. */
-export function inUnits(ms: number, units: number): string {
+export function formatInUnits(ms: number, units: number): string {
   const first = unitTable.findIndex(([size]) => ms >= size);
   if (first === -1) return "0 s";
   let rest = ms;
@@ -85,10 +85,10 @@ export function inUnits(ms: number, units: number): string {
 }
 
 /** `42 min`, and from an hour on the minutes too: `1 h 52 min`. Seconds beside minutes only make a page restless. */
-export const ageWords = (ms: number): string => inUnits(Math.max(0, ms), ms >= hourMs ? 2 : 1);
+export const formatElapsedTime = (ms: number): string => formatInUnits(Math.max(0, ms), ms >= hourMs ? 2 : 1);
 
 /** An objective in minutes: `1 h`, `24 h`, `1 h 30 min`; whole days from 48 h on: `7 d`. */
-export function objectiveWords(minutes: number): string {
+export function formatRpo(minutes: number): string {
   if (minutes >= 48 * 60 && minutes % (24 * 60) === 0) return `${minutes / (24 * 60)} d`;
   const [hours, rest] = [Math.floor(minutes / 60), minutes % 60];
   if (hours === 0) return `${rest} min`;

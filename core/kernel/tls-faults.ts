@@ -95,7 +95,7 @@ export type TlsReading = {
 export function readTlsFault(fault: TlsFault): TlsReading | null {
   const code = typeof fault.code === "string" ? fault.code : "";
   const text = typeof fault.message === "string" ? fault.message : "";
-  if (code === "ERR_TLS_CERT_ALTNAME_INVALID") return otherName(fault);
+  if (code === "ERR_TLS_CERT_ALTNAME_INVALID") return describeNameMismatch(fault);
   const cause = causes.find(({ said }) => said.test(code) || said.test(text));
   if (cause !== undefined) return { problem: cause.problem, what: cause.what, names: [] };
   if (!tlsCode.test(code) && !/certificate|self.signed/i.test(text)) return null;
@@ -103,20 +103,20 @@ export function readTlsFault(fault: TlsFault): TlsReading | null {
   return { problem: "other", what: cleanText(reason) || code, names: [] };
 }
 
-function otherName({ host, cert }: TlsFault): TlsReading {
+function describeNameMismatch({ host, cert }: TlsFault): TlsReading {
   const list = typeof cert?.subjectaltname === "string" ? cert.subjectaltname : "";
   const names = list
     .split(", ")
     .map((name) => cleanText(name.replace(/^(?:DNS|IP Address):/, ""), 100))
     .filter((name) => name !== "");
-  const asked = typeof host === "string" ? ` for ${cleanText(host, 100)}` : "";
-  const shown = names.length > 5 ? `${names.slice(0, 5).join(", ")} …` : names.join(", ");
-  const rest = names.length === 0 ? " and contains no other name" : `, only for ${shown}`;
-  return { problem: "other_name", what: `the server's certificate isn't valid${asked}${rest}`, names };
+  const hostClause = typeof host === "string" ? ` for ${cleanText(host, 100)}` : "";
+  const nameList = names.length > 5 ? `${names.slice(0, 5).join(", ")} …` : names.join(", ");
+  const rest = names.length === 0 ? " and contains no other name" : `, only for ${nameList}`;
+  return { problem: "other_name", what: `the server's certificate isn't valid${hostClause}${rest}`, names };
 }
 
 /** Whether a message of this process describes an expired certificate. It asks the table, so that its words can change. */
-export const describesExpiry = (message: string): boolean =>
+export const isCertificateExpiryMessage = (message: string): boolean =>
   causes.some(
     ({ problem, what }) => (problem === "expired" || problem === "client_expired") && message.includes(what),
   );

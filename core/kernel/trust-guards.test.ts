@@ -32,7 +32,7 @@ vi.stubEnv("SSL_CERT_DIR", `${at("missing")}:${at("certs")}`);
 vi.stubEnv("NODE_EXTRA_CA_CERTS", at("extra.pem"));
 // The module keeps the host's CAs, and another test may have loaded it. The query gives this one its own copy.
 const ownCopy = "./trust.ts?own";
-const { noteOtherCa, secureContextOf }: typeof import("./trust.ts") = await import(ownCopy);
+const { noteOtherCa, loadSecureContext }: typeof import("./trust.ts") = await import(ownCopy);
 afterAll(() => {
   vi.unstubAllEnvs();
   removeTempFolder(folder);
@@ -63,7 +63,7 @@ it.each<[string, Row, string]>([
     host: "127.0.0.1",
     port: (server.address() as AddressInfo).port,
     servername: "server.test",
-    secureContext: secureContextOf({ ca: ca?.certPem, ...(hasClientCert && { cert: certPem, key }) }),
+    secureContext: loadSecureContext({ ca: ca?.certPem, ...(hasClientCert && { cert: certPem, key }) }),
   });
   onTestFinished(() => {
     socket.end();
@@ -83,5 +83,5 @@ it("keeps Node's own CAs, and loads the host's only once", () => {
   const withoutSpaces = (pem: string) => pem.replace(/\s/g, "");
   const valid = rootCertificates.filter((pem) => new Date(new X509Certificate(pem).validTo) > new Date());
   expect(readHostCas().map(withoutSpaces)).toEqual(expect.arrayContaining(valid.map(withoutSpaces)));
-  expect(secureContextOf({ ca: "" })).toBe(secureContextOf());
+  expect(loadSecureContext({ ca: "" })).toBe(loadSecureContext());
 });

@@ -1,6 +1,6 @@
 import { createSecureContext, type SecureContext } from "node:tls";
 import { readHostCas } from "./host-cas.ts";
-import { innermostFault } from "./network-faults.ts";
+import { findInnermostFault } from "./network-faults.ts";
 import { otherCaCode, readTlsFault } from "./tls-faults.ts";
 
 /** In PEM. With `ca`, only its CAs are trusted. `cert` and `key` are the client's. An empty text means none. */
@@ -14,7 +14,7 @@ let hostContext: SecureContext | undefined;
  * CAs blocks the process for tens of milliseconds, so don't call this for a connection without TLS.
  * @throws OpenSSL's error if the client's certificate or key is invalid.
  */
-export function secureContextOf({ ca, cert, key }: Certificates = {}): SecureContext {
+export function loadSecureContext({ ca, cert, key }: Certificates = {}): SecureContext {
   function create(): SecureContext {
     if (!ca) hostCas ??= readHostCas();
     // OpenSSL would only end a chain at a root. Go ends it at any trusted certificate, such as Vault's issuing CA.
@@ -30,7 +30,7 @@ export function secureContextOf({ ca, cert, key }: Certificates = {}): SecureCon
  * because the code is all that some libraries pass on.
  */
 export function noteOtherCa(error: unknown, ca: string | undefined): void {
-  const fault = innermostFault(error);
+  const fault = findInnermostFault(error);
   const problem = readTlsFault(fault)?.problem;
   if (ca && (problem === "unknown_ca" || problem === "self_signed")) fault.code = otherCaCode;
 }

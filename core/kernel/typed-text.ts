@@ -2,7 +2,7 @@
  * Removes quotes around a value. Env files of Docker and systemd keep them, unlike a shell, and so does
  * pasted text.
  */
-export function unquoted(text: string): string {
+export function stripQuotes(text: string): string {
   const trimmed = text.trim();
   const inside = /^(["'`])(.*)\1$/s.exec(trimmed)?.[2];
   return inside === undefined ? trimmed : inside.trim();
@@ -10,7 +10,7 @@ export function unquoted(text: string): string {
 
 /** An address as stored and shown: without quotes, and with a lower-case scheme. */
 export function tidyAddress(text: string): string {
-  return unquoted(text).replace(/^[a-z][a-z0-9+.-]*:\/\//i, (scheme) => scheme.toLowerCase());
+  return stripQuotes(text).replace(/^[a-z][a-z0-9+.-]*:\/\//i, (scheme) => scheme.toLowerCase());
 }
 
 /** Repairs PEM that was copied with the indentation of a YAML file, or has lost its line breaks. Valid PEM stays as it is. */

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { bytesText } from "./words.ts";
+import { formatByteSize } from "./words.ts";
 
 it.each([
   [0, "0 B"],
@@ -8,8 +8,8 @@ it.each([
   [999_949, "999.9 KB"],
   [999_951, "1.0 MB"],
   [2_100_000_000, "2.1 GB"],
-])("%d bytes are %s", (bytes, text) => expect(bytesText(bytes)).toBe(text));
+])("%d bytes are %s", (bytes, text) => expect(formatByteSize(bytes)).toBe(text));
 
 it("uses the unit of another size for a column", () => {
-  expect(bytesText(300_000, { unitOf: 212_000_000 })).toBe("0.3 MB");
+  expect(formatByteSize(300_000, { unitOf: 212_000_000 })).toBe("0.3 MB");
 });

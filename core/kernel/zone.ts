@@ -28,47 +28,59 @@ function readZone(timeZone: string): Zone {
   const offsets = new Map<number, number>();
   const ofDays = new Map<number, number | null>();
   /** null: the offset changes on that day. */
-  const ofDay = (day: number): number | null => {
-    const [first, last] = [ofQuarter((day * dayMs) / quarterMs), ofQuarter(((day + 1) * dayMs) / quarterMs)];
+  const computeDayOffset = (day: number): number | null => {
+    const [first, last] = [
+      findQuarterHourOffset((day * dayMs) / quarterMs),
+      findQuarterHourOffset(((day + 1) * dayMs) / quarterMs),
+    ];
     const offset = first === last ? first : null;
     ofDays.set(day, offset);
     return offset;
   };
-  const offsetAt = (utc: number): number => {
+  const findOffset = (utc: number): number => {
     const day = Math.floor(utc / dayMs);
-    const known = ofDays.get(day);
-    return (known === undefined ? ofDay(day) : known) ?? ofQuarter(Math.floor(utc / quarterMs));
+    const cachedOffset = ofDays.get(day);
+    return (
+      (cachedOffset === undefined ? computeDayOffset(day) : cachedOffset) ??
+      findQuarterHourOffset(Math.floor(utc / quarterMs))
+    );
   };
-  const ofQuarter = (quarter: number): number => {
-    const known = offsets.get(quarter);
-    if (known !== undefined) return known;
+  const findQuarterHourOffset = (quarter: number): number => {
+    const cachedOffset = offsets.get(quarter);
+    if (cachedOffset !== undefined) return cachedOffset;
     const parts = new Map(
       format.formatToParts(quarter * quarterMs).map(({ type, value }) => [type, Number(value)]),
     );
-    const part = (type: Intl.DateTimeFormatPartTypes): number => parts.get(type) ?? 0;
-    const face = Date.UTC(part("year"), part("month") - 1, part("day"), part("hour"), part("minute"));
+    const getPart = (type: Intl.DateTimeFormatPartTypes): number => parts.get(type) ?? 0;
+    const face = Date.UTC(
+      getPart("year"),
+      getPart("month") - 1,
+      getPart("day"),
+      getPart("hour"),
+      getPart("minute"),
+    );
     const offset = face - quarter * quarterMs;
     offsets.set(quarter, offset);
     return offset;
   };
   return {
-    toLocal: (utc) => utc + offsetAt(utc),
-    toUtc: (local) => local - offsetAt(local - offsetAt(local)),
+    toLocal: (utc) => utc + findOffset(utc),
+    toUtc: (local) => local - findOffset(local - findOffset(local)),
   };
 }
 
 /** When the clocks show a time, in order: twice in the hour that they repeat, and never in the one that they skip. */
-export function momentsOf(zone: Zone, local: number): number[] {
+export function toUtcMoments(zone: Zone, local: number): number[] {
   const candidates = [local - dayMs, local + dayMs].map((near) => local - (zone.toLocal(near) - near));
   return [...new Set(candidates)].filter((at) => zone.toLocal(at) === local);
 }
 
 /** When a day starts. In some zones, the clocks skip midnight. */
 export const startOfDay = (zone: Zone, midnight: number): number =>
-  momentsOf(zone, midnight)[0] ?? (momentsOf(zone, midnight - 1)[0] ?? midnight) + 1;
+  toUtcMoments(zone, midnight)[0] ?? (toUtcMoments(zone, midnight - 1)[0] ?? midnight) + 1;
 
 /** The usual spelling of a zone, or UTC if it is missing or unknown. */
-export function usableZone(timeZone: string | undefined): string {
+export function normalizeTimeZone(timeZone: string | undefined): string {
   if (timeZone === undefined || timeZone === "UTC") return "UTC";
   try {
     return new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone;

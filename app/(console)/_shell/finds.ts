@@ -9,8 +9,8 @@ import type { Times } from "#app/_ui/text/times.ts";
 import { createTimes } from "#app/_ui/text/times.ts";
 import { keyWords } from "#app/_ui/values/key-name.tsx";
 import type { FoundKey } from "#core/inspect/changes/contract.ts";
-import { keyOf } from "#core/kernel/scope.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 import type { Find, FindActions } from "./find.ts";
@@ -80,7 +80,7 @@ export function findsOf(
   const named = [
     ...likely.slice(0, perKind),
     ...near.slice(0, perKind).map((one) => ({
-      id: `datacenter ${keyOf(one)}`,
+      id: `datacenter ${toScopeKey(one)}`,
       label: datacenterLabel(one),
       hint: "datacenter",
       href: datacenterHref(one),
@@ -107,7 +107,7 @@ const allSnapshots = (words: string): Find => ({
 });
 
 const takeFind = (dc: DatacenterHealth, { take }: FindActions): Find => ({
-  id: `take ${keyOf(dc)}`,
+  id: `take ${toScopeKey(dc)}`,
   label: `Take snapshot of ${datacenterLabel(dc)}…`,
   hint: "action",
   href: "/snapshots",
@@ -144,7 +144,7 @@ function nearOf(lower: string, datacenters: readonly DatacenterHealth[]): Datace
 
 const allNear = (words: string, count: number): Find => ({
   id: "datacenters",
-  label: `All ${countOf(count, "datacenter")} matching ${words}`,
+  label: `All ${pluralize(count, "datacenter")} matching ${words}`,
   hint: "overview",
   href: withQuery("/", { filter: words }),
 });
@@ -195,7 +195,7 @@ const keyCharsMax = 512;
 function keyFind(key: FoundKey, times: Times): Find {
   const { clusterId, datacenter, text, isFolder } = key;
   return {
-    id: `found ${keyOf({ clusterId, datacenter })}/${key.keyId}`,
+    id: `found ${toScopeKey({ clusterId, datacenter })}/${key.keyId}`,
     label: `${keyWords(text, keyCharsMax)} in ${datacenterLabel({ clusterId, datacenter })}`,
     hint: missingHint(key, times) ?? (isFolder ? "folder" : "key"),
     href: timelineHref(key, { key: text }),
@@ -208,5 +208,5 @@ function missingHint({ isFolder, missing, isMissingWhole }: FoundKey, times: Tim
   const gone = `gone, last seen ${times.short(missing.last.takenAt)}`;
   if (!isFolder) return gone;
   const { keys, of } = missing;
-  return `${isMissingWhole || keys === of ? "" : "at least "}${formatNumber(keys)} of ${countOf(of, "key")} ${keys === 1 ? "is" : "are"} ${gone}`;
+  return `${isMissingWhole || keys === of ? "" : "at least "}${formatNumber(keys)} of ${pluralize(of, "key")} ${keys === 1 ? "is" : "are"} ${gone}`;
 }

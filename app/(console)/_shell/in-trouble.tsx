@@ -4,7 +4,7 @@ import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
 import { troubleListed } from "#core/monitoring/datacenters/names.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
@@ -53,7 +53,7 @@ const linesOf = ({ datacenters, unreached }: VerdictList): Line[] => [
   ...datacenters
     .filter(({ verdict }) => verdict.isInTrouble)
     .map((row) => ({
-      id: keyOf(row),
+      id: toScopeKey(row),
       href: datacenterHref(row),
       name: datacenterLabel(row),
       label: row.verdict.label,

@@ -9,7 +9,7 @@ import { percentOf } from "#app/_ui/text/format.ts";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import { useNow } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 
 type Job = { href: string; text: string };
 
@@ -31,7 +31,7 @@ export function RunningJobs() {
   const [first] = jobs;
   if (first === undefined) return null;
   const one = jobs.length === 1;
-  const text = one ? first.text : countOf(jobs.length, "job running", "jobs running");
+  const text = one ? first.text : pluralize(jobs.length, "job running", "jobs running");
   return (
     <Link href={one ? first.href : listOf(jobs)} className="nowrap" aria-label={text}>
       <StateBadge state="running" word={<Short text={text} />} />

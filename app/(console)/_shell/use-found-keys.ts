@@ -5,8 +5,8 @@ import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { FoundKeys } from "#core/inspect/changes/contract.ts";
 import { bestKeysFirst } from "#core/inspect/changes/names.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
-import { keyOf } from "#core/kernel/scope.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { keySearchOf } from "./finds.ts";
 
@@ -34,7 +34,7 @@ export function useFoundKeys(words: string, datacenters: readonly DatacenterHeal
     // A key that was deleted twice can be on two pages. The first has its latest deletion.
     const byKey = groupBy(
       data?.pages.flatMap(({ rows }) => rows) ?? [],
-      (row) => `${keyOf(row)} ${row.keyId}`,
+      (row) => `${toScopeKey(row)} ${row.keyId}`,
     );
     return [...byKey.values()].flatMap((same) => same.slice(0, 1)).sort(bestKeysFirst(q));
   }, [data, q]);
@@ -49,7 +49,7 @@ export function useFoundKeys(words: string, datacenters: readonly DatacenterHeal
   const notes = [
     isError && "Could not search the keys of all snapshots.",
     goesOn && "Searching keys in more snapshots…",
-    unread > 0 && `${countOf(unread, "snapshot")} could not be searched.`,
+    unread > 0 && `${pluralize(unread, "snapshot")} could not be searched.`,
     hasMore && `More keys match. ${howToNarrow}`,
   ];
   return {

@@ -6,7 +6,7 @@ import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useId, useRef } from "react";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { keyOf, type Scope } from "#core/kernel/scope.ts";
+import { type Scope, toScopeKey } from "#core/kernel/scope.ts";
 import { Optional } from "../controls/optional.tsx";
 import { hasSearch } from "../popups/has-search.ts";
 import { type ListOption, OptionList } from "../popups/option-list.tsx";
@@ -49,21 +49,21 @@ export function DatacenterSelect({
   const datacenters = useQuery(datacentersQuery).data?.datacenters ?? [];
   const id = useId();
   const anchor = useRef<HTMLButtonElement>(null);
-  const chosenKey = value === null ? "" : keyOf(value);
-  const chosen = datacenters.find((dc) => keyOf(dc) === chosenKey);
+  const chosenKey = value === null ? "" : toScopeKey(value);
+  const chosen = datacenters.find((dc) => toScopeKey(dc) === chosenKey);
   const options: ListOption[] = [
     ...(none === undefined ? [] : [{ value: "", label: none }]),
     ...datacenters
-      .filter((dc) => except === undefined || keyOf(dc) !== keyOf(except))
+      .filter((dc) => except === undefined || toScopeKey(dc) !== toScopeKey(except))
       .map((dc) => ({
-        value: keyOf(dc),
+        value: toScopeKey(dc),
         label: datacenterLabel(dc),
         hint: <LeaderText one={dc} />,
       })),
   ];
   const popupRole = hasSearch(options) ? "dialog" : "listbox";
   const pick = (key: string) => {
-    const dc = datacenters.find((other) => keyOf(other) === key);
+    const dc = datacenters.find((other) => toScopeKey(other) === key);
     onChange(dc === undefined ? null : { clusterId: dc.clusterId, datacenter: dc.datacenter });
   };
 

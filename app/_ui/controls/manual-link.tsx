@@ -1,4 +1,4 @@
-import { isExplained, topicHref } from "#core/kernel/manual.ts";
+import { buildManualTopicHref, isExplained } from "#core/kernel/manual.ts";
 
 type Props = {
   href: string;
@@ -23,5 +23,7 @@ export function ManualLink({ href, about }: Props) {
 
 /** The section about an error code, if it has one. */
 export function ErrorManualLink({ code }: { code: string | null }) {
-  return code !== null && isExplained(code) ? <ManualLink href={topicHref("error", code)} /> : null;
+  return code !== null && isExplained(code) ? (
+    <ManualLink href={buildManualTopicHref("error", code)} />
+  ) : null;
 }

@@ -1,4 +1,4 @@
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { IdentityView } from "#core/restore/full/contract.ts";
 import { keyWords } from "../values/key-name.tsx";
 
@@ -11,7 +11,7 @@ export function DoneByConsul({ done, className }: Props) {
     <ul className={className} aria-label="Automatic changes by Consul">
       {done.map(({ text, count, example }) => (
         <li key={text} className="fs12">
-          {text} <span className="t3">{count === 1 ? keyWords(example) : countOf(count, "record")}</span>
+          {text} <span className="t3">{count === 1 ? keyWords(example) : pluralize(count, "record")}</span>
         </li>
       ))}
     </ul>

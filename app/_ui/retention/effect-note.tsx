@@ -1,7 +1,7 @@
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import type { Effect } from "#core/backup/retention/contract.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 
 type Props = {
   effect: Effect;
@@ -23,11 +23,11 @@ export function EffectNote({ effect: { deleted, freedBytes, kept }, expiring = 0
         tone={expiring === 0 ? "good" : "idle"}
         title={isChanged ? "Saving won't delete anything." : "Nothing is due for deletion."}
       >
-        {`${countOf(kept, ...words)} will be kept${soon}.`}
+        {`${pluralize(kept, ...words)} will be kept${soon}.`}
       </Note>
     );
   }
-  const what = `${countOf(deleted, ...words)}, ${formatBytes(freedBytes)}`;
+  const what = `${pluralize(deleted, ...words)}, ${formatBytes(freedBytes)}`;
   return (
     <Note
       tone="warn"

@@ -1,1 +1,1 @@
-export { ageWords } from "#core/kernel/time-words.ts";
+export { formatElapsedTime } from "#core/kernel/time-words.ts";

@@ -1,5 +1,5 @@
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
-import { momentsOf, type Zone } from "#core/kernel/zone.ts";
+import { toUtcMoments, type Zone } from "#core/kernel/zone.ts";
 
 /** A value at a moment; charts draw from these. */
 export type Point = { atMs: number; value: number };
@@ -74,7 +74,7 @@ export function timeTicks(
   const last = zone.toLocal(toMs);
   for (let tick = Math.ceil(zone.toLocal(fromMs) / stepMs) * stepMs; tick <= last; tick += stepMs)
     at.push(
-      ...momentsOf(zone, tick)
+      ...toUtcMoments(zone, tick)
         .filter((one) => one >= fromMs && one <= toMs)
         .slice(0, 1),
     );

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import {
   formatAge,
   formatBytes,
@@ -25,8 +25,8 @@ describe("numbers", () => {
     expect(formatChange(1_909)).toBe("+1,909");
     expect(formatChange(-3)).toBe("−3");
     expect(formatChange(0)).toBe("0");
-    expect(countOf(1, "snapshot")).toBe("1 snapshot");
-    expect(countOf(1204, "snapshot")).toBe("1,204 snapshots");
+    expect(pluralize(1, "snapshot")).toBe("1 snapshot");
+    expect(pluralize(1204, "snapshot")).toBe("1,204 snapshots");
   });
   it("turn into whole percent, rounded down and inside 0 to 100", () => {
     expect(percentOf(141, 212)).toBe(66);

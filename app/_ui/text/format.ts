@@ -1,7 +1,7 @@
-import { inUnits, objectiveWords, unknownText } from "#core/kernel/time-words.ts";
-import { bytesText } from "#core/kernel/words.ts";
+import { formatInUnits, formatRpo, unknownText } from "#core/kernel/time-words.ts";
+import { formatByteSize } from "#core/kernel/words.ts";
 
-export { objectiveWords as formatObjective, unknownText };
+export { formatRpo as formatObjective, unknownText };
 
 const minus = "−";
 
@@ -23,7 +23,7 @@ export function formatChange(value: number | null | undefined): string {
 /** `212.4 MB`: decimal units, one digit, full bytes up to 999. `digits: 0` for headings ("198 GB"). */
 export function formatBytes(bytes: number | null | undefined, options: { digits?: number } = {}): string {
   if (bytes === null || bytes === undefined) return unknownText;
-  return (bytes < 0 ? minus : "") + bytesText(bytes, options);
+  return (bytes < 0 ? minus : "") + formatByteSize(bytes, options);
 }
 
 /** `+0.3 MB`, `−0.1 MB`, `0.0 MB`. `of` selects the unit of that size, so that a column lines up. */
@@ -32,7 +32,7 @@ export function formatBytesChange(
   options: { of?: number | null } = {},
 ): string {
   if (bytes === null || bytes === undefined) return unknownText;
-  const text = bytesText(bytes, { unitOf: options.of ?? bytes });
+  const text = formatByteSize(bytes, { unitOf: options.of ?? bytes });
   if (Number.parseFloat(text) === 0) return text;
   return (bytes < 0 ? minus : "+") + text;
 }
@@ -51,7 +51,7 @@ export function formatDuration(ms: number | null | undefined): string {
   if (ms < secondMs) return `${Math.round(ms)} ms`;
   const tenths = Math.floor(ms / 100) / 10;
   if (tenths < 10) return `${tenths} s`;
-  return inUnits(ms, 2);
+  return formatInUnits(ms, 2);
 }
 
 /** Adds a full stop if there is none, because Consul's messages don't end with one. */
@@ -62,7 +62,7 @@ export function formatSentence(text: string): string {
 /** An age, rounded down: `42 min`, `3 h`, `6 d`. With two units: `1 h 52 min`. */
 export function formatAge(ms: number | null | undefined, options: { units?: 1 | 2 } = {}): string {
   if (ms === null || ms === undefined) return unknownText;
-  return inUnits(Math.max(0, ms), options.units ?? 1);
+  return formatInUnits(Math.max(0, ms), options.units ?? 1);
 }
 
 /** First and last four digits: `8c1f…e07a`. The copy button gives all. */

@@ -1,5 +1,5 @@
 // The server's sentences also go to the API and to notifications, so their times are UTC. Pages convert them.
-import { months, utcDayKey } from "#core/kernel/time-words.ts";
+import { months, toUtcDayKey } from "#core/kernel/time-words.ts";
 import type { Phrase } from "#core/monitoring/datacenters/contract.ts";
 import { type Times, weekdays } from "./times.ts";
 
@@ -38,7 +38,7 @@ export function toLocalTimes(text: string, times: Times, writtenAt: number | nul
 type Part = string | undefined;
 
 function dayKeyOf(day: Part, month: Part, year: Part, writtenAt: number): string {
-  if (month === undefined) return utcDayKey(writtenAt);
+  if (month === undefined) return toUtcDayKey(writtenAt);
   const fullYear = Number(year ?? new Date(writtenAt).getUTCFullYear());
-  return utcDayKey(Date.UTC(fullYear, months.indexOf(month), Number(day)));
+  return toUtcDayKey(Date.UTC(fullYear, months.indexOf(month), Number(day)));
 }

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { usableZone } from "#core/kernel/zone.ts";
+import { normalizeTimeZone } from "#core/kernel/zone.ts";
 import { createTimes } from "./times.ts";
 
 const now = Date.parse("2026-10-27T23:30:00Z");
@@ -15,7 +15,7 @@ it.each([
   ["Etc/Unknown", "13:07 UTC"],
   ["", "13:07 UTC"],
 ])("in the zone %j, a time is %s", (zone, text) => {
-  expect(createTimes(usableZone(zone), now).short("2026-10-27T13:07:00Z")).toBe(text);
+  expect(createTimes(normalizeTimeZone(zone), now).short("2026-10-27T13:07:00Z")).toBe(text);
 });
 
 it("a time has the offset of its own day, and a year only if that differs", () => {

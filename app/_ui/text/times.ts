@@ -1,15 +1,15 @@
 import { dayMs } from "#core/kernel/durations.ts";
 import {
+  formatUtcDate,
+  formatUtcMinute,
+  formatUtcShort,
+  formatUtcTime,
   type Moment,
   toDate,
+  toUtcDayKey,
   unknownText,
-  utcDate,
-  utcDayKey,
-  utcMinute,
-  utcShort,
-  utcTime,
 } from "#core/kernel/time-words.ts";
-import { createZone, momentsOf } from "#core/kernel/zone.ts";
+import { createZone, toUtcMoments } from "#core/kernel/zone.ts";
 
 export const weekdays = ["Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"] as const;
 
@@ -27,10 +27,10 @@ export function createTimes(timeZone: string, now: number) {
       return atMs === undefined ? unknownText : write(zone.toLocal(atMs), atMs);
     };
   const zoneName = form((local, at) => nameOf(timeZone, at, local - at));
-  const day = form((local) => `${weekdays[new Date(local).getUTCDay()]} ${utcDate(local, today)}`);
+  const day = form((local) => `${weekdays[new Date(local).getUTCDay()]} ${formatUtcDate(local, today)}`);
   const withoutZone = (write: (local: number) => string) =>
     form((local, at) =>
-      momentsOf(zone, local).length > 1 ? `${write(local)} ${zoneName(at)}` : write(local),
+      toUtcMoments(zone, local).length > 1 ? `${write(local)} ${zoneName(at)}` : write(local),
     );
   return {
     timeZone,
@@ -41,27 +41,27 @@ export function createTimes(timeZone: string, now: number) {
     /** `CEST` */
     zoneName,
     /** `02:32 CEST`, or `22 Jul 23:32 CEST` on another day. */
-    short: form((local, at) => `${utcShort(local, today)} ${zoneName(at)}`),
+    short: form((local, at) => `${formatUtcShort(local, today)} ${zoneName(at)}`),
     /** The same with seconds. */
-    exact: form((local, at) => `${utcShort(local, today, utcTime)} ${zoneName(at)}`),
+    exact: form((local, at) => `${formatUtcShort(local, today, formatUtcTime)} ${zoneName(at)}`),
     /** `Thu 23 Jul 02:32:04 CEST` */
-    title: form((local, at) => `${day(at)} ${utcTime(local)} ${zoneName(at)}`),
+    title: form((local, at) => `${day(at)} ${formatUtcTime(local)} ${zoneName(at)}`),
     /** `02:32:04`, below a heading that names the zone. Only the hour that the clocks repeat names it, too. */
-    time: withoutZone(utcTime),
+    time: withoutZone(formatUtcTime),
     /** The same without seconds. */
-    minute: withoutZone(utcMinute),
+    minute: withoutZone(formatUtcMinute),
     /** `23 Jul` */
-    date: form((local) => utcDate(local, today)),
+    date: form((local) => formatUtcDate(local, today)),
     /** `Thu 23 Jul` */
     day,
     /** `2026-07-23` */
-    dayKey: form(utcDayKey),
+    dayKey: form(toUtcDayKey),
     /** `Today, Thu 23 Jul (CEST)`, or `Sun 25 Oct (CEST, then CET)`: the heading of a day's rows. */
     dayHeading: form((local, at) => {
       const midnight = Math.floor(local / dayMs) * dayMs;
-      const ends = [midnight, midnight + dayMs - 1].flatMap((end) => momentsOf(zone, end));
+      const ends = [midnight, midnight + dayMs - 1].flatMap((end) => toUtcMoments(zone, end));
       const names = [...new Set(ends.map(zoneName))].join(", then ");
-      return `${utcDayKey(local) === utcDayKey(today) ? "Today, " : ""}${day(at)} (${names})`;
+      return `${toUtcDayKey(local) === toUtcDayKey(today) ? "Today, " : ""}${day(at)} (${names})`;
     }),
   };
 }
@@ -83,7 +83,7 @@ function abbreviationOf(timeZone: string, atMs: number): string | undefined {
 }
 
 function offsetName(offsetMs: number): string {
-  return `UTC${offsetMs < 0 ? "-" : "+"}${utcMinute(Math.abs(offsetMs)).replace(/^0|:00$/g, "")}`;
+  return `UTC${offsetMs < 0 ? "-" : "+"}${formatUtcMinute(Math.abs(offsetMs)).replace(/^0|:00$/g, "")}`;
 }
 
 /** Milliseconds from `at` to `now`; null for an unknown time. */

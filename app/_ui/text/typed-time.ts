@@ -1,6 +1,6 @@
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
-import { months, utcDayKey } from "#core/kernel/time-words.ts";
-import { momentsOf, startOfDay } from "#core/kernel/zone.ts";
+import { months, toUtcDayKey } from "#core/kernel/time-words.ts";
+import { startOfDay, toUtcMoments } from "#core/kernel/zone.ts";
 import { plainText } from "../table/arrange.ts";
 import { type Times, weekdays } from "./times.ts";
 
@@ -52,7 +52,9 @@ export function parseTypedTime(
   const momentsAt = (wall: number) =>
     offsetMs !== null
       ? [wall - offsetMs]
-      : momentsOf(times.zone, wall).filter((at) => ["", times.zoneName(at).toLowerCase()].includes(zoneText));
+      : toUtcMoments(times.zone, wall).filter((at) =>
+          ["", times.zoneName(at).toLowerCase()].includes(zoneText),
+        );
   // A time that the clocks skip has no moment, so the clocks decide.
   const isAfter = (ms: number, at: number | undefined) => (at === undefined ? local > toLocal(ms) : at > ms);
   let meant = local;
@@ -62,7 +64,7 @@ export function parseTypedTime(
     meant -= repeatMs;
   const [atMs, againMs = null] = momentsAt(meant).filter((at) => startMs === null || at > startMs);
   if (atMs !== undefined) return { kind: "time", atMs, againMs };
-  return momentsOf(times.zone, meant).length === 0 ? { kind: "skipped" } : invalid;
+  return toUtcMoments(times.zone, meant).length === 0 ? { kind: "skipped" } : invalid;
 }
 
 /** A time alone comes again every day, and one with a weekday every week. 0: the text names one day. */
@@ -113,7 +115,7 @@ function dayOf(text: string, today: number, direction: Direction): number | null
   const nearestYear = sign * (inYear(thisYear) - today) < 0 ? thisYear + sign : thisYear;
   const midnight = inYear(Number(year ?? nearestYear));
   // JavaScript would turn 30 February into a day in March.
-  return new Date(midnight).getUTCMonth() === monthIndex && /^(?:19[7-9]|2)/.test(utcDayKey(midnight))
+  return new Date(midnight).getUTCMonth() === monthIndex && /^(?:19[7-9]|2)/.test(toUtcDayKey(midnight))
     ? midnight
     : null;
 }

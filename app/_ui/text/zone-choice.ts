@@ -2,7 +2,7 @@
 import { useEffect, useMemo } from "react";
 import { useHydrated } from "#app/_client/use-hydrated.ts";
 import { useStored } from "#app/_client/use-stored.ts";
-import { usableZone } from "#core/kernel/zone.ts";
+import { normalizeTimeZone } from "#core/kernel/zone.ts";
 import { zoneCookie } from "./zone-cookie.ts";
 
 const yearSeconds = 365 * 86_400;
@@ -12,7 +12,7 @@ export function useZoneChoice() {
   const [isUtc, setUtc] = useStored("snapkeep.utc", Boolean);
   const isHydrated = useHydrated();
   const own = useMemo(
-    () => (isHydrated ? usableZone(new Intl.DateTimeFormat().resolvedOptions().timeZone) : null),
+    () => (isHydrated ? normalizeTimeZone(new Intl.DateTimeFormat().resolvedOptions().timeZone) : null),
     [isHydrated],
   );
   return { own, shown: isUtc ? "UTC" : own, toggle: () => setUtc(!isUtc) };

@@ -1,6 +1,6 @@
 "use client";
 import { type Timetable, useTimetable } from "#app/_client/use-timetable.ts";
-import { utcMinute } from "#core/kernel/time-words.ts";
+import { formatUtcMinute } from "#core/kernel/time-words.ts";
 import { Time, Until, useTimes } from "../text/time.tsx";
 import css from "./timetable.module.css";
 
@@ -24,7 +24,7 @@ export function NextTimes({ table }: { table: Timetable }) {
         <li key={at}>
           <b className="med tn">
             <time dateTime={at}>
-              {utcMinute(times.zone.toLocal(Date.parse(at)))} {times.zoneName(at)}
+              {formatUtcMinute(times.zone.toLocal(Date.parse(at)))} {times.zoneName(at)}
             </time>
           </b>
           <span className="t3">

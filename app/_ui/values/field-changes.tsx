@@ -2,7 +2,7 @@
 import { IconArrowRight } from "@tabler/icons-react";
 import { Fragment, useMemo, useState } from "react";
 import type { FieldDifference } from "#core/inspect/comparisons/contract.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import classes from "./field-changes.module.css";
 import { toLeaves } from "./field-leaves.ts";
 import { FieldValue, isShort } from "./field-value.tsx";
@@ -37,7 +37,7 @@ export function FieldChanges({ fields, isRewritten = false }: Props) {
       </dl>
       {told.length > 0 && churn.length > 0 && (
         <button type="button" className={classes.moreFields} aria-expanded={all} onClick={() => setAll(!all)}>
-          {all ? "Hide" : "Show"} {countOf(churn.length, "field")} that Consul updates automatically
+          {all ? "Hide" : "Show"} {pluralize(churn.length, "field")} that Consul updates automatically
         </button>
       )}
     </>

@@ -1,6 +1,6 @@
 "use client";
 import { Fragment, useEffect, useRef, useState } from "react";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { copySelectedLines } from "./copy-selected-lines.ts";
 import { toCopiedText } from "./display-text.ts";
 import css from "./text-diff.module.css";
@@ -78,7 +78,7 @@ export function TextDiff({ hunks, view, label, contextLines }: Props) {
       {beyondLimit > 0 ? (
         <button type="button" className={css.all} onClick={() => showMore(linesMax)}>
           Show {beyondLimit > linesMax && `${linesMax} of `}
-          {countOf(beyondLimit, "more line")}
+          {pluralize(beyondLimit, "more line")}
         </button>
       ) : (
         <Gap
@@ -101,7 +101,7 @@ const findLastNumber = (hunk: TextDiffHunk | undefined): number => hunk?.lines.a
 
 function Gap({ first, count, onUnfold }: LineRange & { onUnfold: ((range: LineRange) => void) | null }) {
   if (count === 0) return null;
-  const words = countOf(count, "unchanged line");
+  const words = pluralize(count, "unchanged line");
   if (onUnfold === null) return <div className={css.gap}>{words}</div>;
   const step = Math.min(count, linesMax);
   // At the top of the text, the lines next to the first change come first.
@@ -110,7 +110,7 @@ function Gap({ first, count, onUnfold }: LineRange & { onUnfold: ((range: LineRa
     <button
       type="button"
       className={css.gap}
-      title={`Show ${countOf(step, "line")}`}
+      title={`Show ${pluralize(step, "line")}`}
       onClick={() => onUnfold(range)}
     >
       {words}
@@ -172,7 +172,7 @@ function Part({ text, showsSpaces }: { text: string; showsSpaces: boolean | unde
           data-copy={middle}
           onClick={() => setShownChars(shownChars + partCharsMax)}
         >
-          … {countOf(hidden, "more character")} …
+          … {pluralize(hidden, "more character")} …
         </button>
       )}
       <ValueText text={tail} showsSpaces={showsSpaces} />

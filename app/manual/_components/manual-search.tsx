@@ -2,7 +2,7 @@ import { IconSearch } from "@tabler/icons-react";
 import bar from "#app/_ui/controls/filter-bar.module.css";
 import { type ManualSection, searchCharsMax } from "#app/_ui/text/manual-sections.ts";
 import { Marked } from "#app/_ui/text/marked.tsx";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { resultsMax } from "../_lib/search.ts";
 import css from "./manual.module.css";
 
@@ -35,7 +35,7 @@ export function SearchResults({ words, sections }: ManualSearch) {
         <p>
           {sections.length === 0
             ? `No section matches “${words}”. Try fewer or other words.`
-            : `${sections.length < resultsMax ? "Found" : "Showing the best"} ${countOf(sections.length, "section")} for “${words}”.`}
+            : `${sections.length < resultsMax ? "Found" : "Showing the best"} ${pluralize(sections.length, "section")} for “${words}”.`}
         </p>
       </header>
       <section>

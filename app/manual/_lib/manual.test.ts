@@ -3,7 +3,7 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { errorTable } from "#core/kernel/errors.ts";
-import { checkHref, isExplained, topicHref } from "#core/kernel/manual.ts";
+import { buildManualTopicHref, checkHref, isExplained } from "#core/kernel/manual.ts";
 import { conditions } from "#core/monitoring/alerts/conditions.ts";
 import { preflightNames } from "#core/restore/full/names.ts";
 import { partialRestore } from "#core/restore/partial/contract.ts";
@@ -36,10 +36,10 @@ it("every link and anchor in the manual leads to one of its pages, and it loads 
 
 it("every alert, explained error, preflight check and warning of a plan has its section", () => {
   const links = [
-    ...Object.keys(conditions).map((name) => topicHref("alert", name)),
+    ...Object.keys(conditions).map((name) => buildManualTopicHref("alert", name)),
     ...Object.keys(errorTable)
       .filter(isExplained)
-      .map((code) => topicHref("error", code)),
+      .map((code) => buildManualTopicHref("error", code)),
     ...preflightNames.map((name) => checkHref("preflight", name)),
     ...partialRestore.shape.warnings.element.shape.name.options.map((name) =>
       checkHref("warnings-of-a-plan", name),

@@ -51,7 +51,7 @@ const error: Record<ExplainedCode, string> = {
   internal: "/manual/troubleshooting#errors-in-the-console",
 };
 
-/** Where each address of `topicHref` leads, and each released page that was merged into another. */
+/** Where each address of `buildManualTopicHref` leads, and each released page that was merged into another. */
 export const topics: ReadonlyMap<string, string> = new Map([
   ...Object.entries({ alert, error }).flatMap(([kind, sections]) =>
     Object.entries(sections).map(([name, section]) => [`/manual/${kind}/${name}`, section] as const),

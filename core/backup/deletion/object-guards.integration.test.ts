@@ -4,7 +4,7 @@ import { Readable } from "node:stream";
 import { describe, expect, it } from "vitest";
 import type { Driver, RemovableDriver } from "#core/engine/storage/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import { AppError, conflict } from "#core/kernel/errors.ts";
+import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import {
   content,
   type DeletionFixture,
@@ -111,7 +111,7 @@ describe("an object in a destination", () => {
   });
 
   it.each([
-    [conflict("Locked."), "ok"],
+    [createConflictError("Locked."), "ok"],
     [new AppError({ code: "storage_failed", userMessage: "Denied." }), "storage_failed: Denied."],
     [Object.assign(new Error("broken"), { code: "conflict" }), "fault: Error: broken"],
   ])("that a connection test can't delete (%s) ends the test with: %s", async (error, result) => {

@@ -3,7 +3,7 @@ import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { Driver } from "#core/engine/storage/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { foreignFailure } from "#core/kernel/foreign-text.ts";
+import { createForeignError } from "#core/kernel/foreign-text.ts";
 
 /**
  * The result of reading a whole copy. `undecryptable`: it is encrypted, and no known key can decrypt it. `hidden`: it is
@@ -36,7 +36,7 @@ export async function digestOf(source: Readable, signal?: AbortSignal): Promise<
     if (cause instanceof AppError) throw cause;
     const said = cause instanceof Error ? cause.message : String(cause);
     const own = { code: "storage_failed", userMessage: "Could not read the whole copy." } as const;
-    throw foreignFailure(own, { said, secrets: [], cause });
+    throw createForeignError(own, { said, secrets: [], cause });
   });
   return hash.digest("hex");
 }

@@ -8,7 +8,7 @@ import type {
   Stored,
 } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { conflict, isAppError } from "#core/kernel/errors.ts";
+import { createConflictError, isAppError } from "#core/kernel/errors.ts";
 import { createFresh } from "./fresh.ts";
 import { type CopyCondition, digestOf, readBack } from "./read-back.ts";
 import { type CopyRecord, type CopyToDelete, createDeletionStore, type Location } from "./store.ts";
@@ -80,7 +80,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
     /** Finishes a deletion that a user or a rule has started: the row must have the state `deleting`. */
     async removeSnapshot(id: string): Promise<void> {
       if ((await store.snapshot(id))?.state !== "deleting")
-        throw conflict("The snapshot isn't being deleted.");
+        throw createConflictError("The snapshot isn't being deleted.");
       await removeArchive(id);
       await store.removeSnapshot(id, new Date(clock.nowMs()));
     },
@@ -138,7 +138,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
     },
     /** Deletes a copy that was claimed. */
     async removeCopy(driver: Driver, { id, objectName, version }: CopyToDelete): Promise<void> {
-      if (!(await store.isClaimed(id))) throw conflict("The copy is still needed.");
+      if (!(await store.isClaimed(id))) throw createConflictError("The copy is still needed.");
       await removerOf(driver).remove(objectName, version);
     },
     /** Deletes the object that a verified copy has replaced: the unencrypted one or a damaged version. */
@@ -147,7 +147,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
       copyId: string,
       old: { objectName: string; version?: string | null },
     ): Promise<void> {
-      if (readings.get(copyId) === null) throw conflict("The new copy hasn't been verified.");
+      if (readings.get(copyId) === null) throw createConflictError("The new copy hasn't been verified.");
       await removerOf(driver).remove(old.objectName, old.version);
     },
     async removeTrial(driver: Driver, name: string, stored: Stored): Promise<void> {

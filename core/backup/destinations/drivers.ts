@@ -10,7 +10,7 @@ import {
 } from "#core/engine/storage/index.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
-import { notInRehearsal } from "#core/kernel/rehearsal.ts";
+import { createRehearsalError } from "#core/kernel/rehearsal.ts";
 import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { type DestinationKeys, driverKeysOf, lostKeys, readKeys } from "./encryption/keys.ts";
@@ -50,7 +50,7 @@ export function createDrivers({
   };
   async function connect(config: DriverConfig, signal: AbortSignal) {
     const whole = await openDriver(config, { targets, signal });
-    return isRehearsal ? createReadOnlyDriver(whole, () => notInRehearsal("destinations")) : whole;
+    return isRehearsal ? createReadOnlyDriver(whole, () => createRehearsalError("destinations")) : whole;
   }
   return {
     configOf,

@@ -7,7 +7,7 @@ import {
   retypedConfig,
 } from "#core/engine/storage/contract.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
-import { AppError, noSuch } from "#core/kernel/errors.ts";
+import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newDestinationId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
@@ -69,7 +69,7 @@ export function createSave(deps: {
 
     async save(input: SaveInput, byName: string, tx: Tx) {
       const before = input.id === undefined ? null : await store.findDestination(input.id, tx);
-      if (input.id !== undefined && before === null) throw noSuch("destination");
+      if (input.id !== undefined && before === null) throw createNotFoundError("destination");
       if (before !== null) managed.assertFree(before.id);
       if (input.clusterId !== null) await clusters.get(input.clusterId);
       const { config: _config, placeChanges: _changes, rules: _rules, ...rest } = input;

@@ -1,6 +1,6 @@
 import type { Copy, Prisma } from "#core/engine/db/generated/client.ts";
 import type { Database } from "#core/engine/db/index.ts";
-import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
+import { type TimeCursor, toCursorFilter } from "#core/kernel/time-pages.ts";
 import { type Reach, withinReach } from "#core/platform/access/contract.ts";
 import { badCopyStates, type ListedCopyState } from "./names.ts";
 import { atOnce, newestFirst } from "./queries/copy-sql.ts";
@@ -116,7 +116,7 @@ export function createCopyStore({ prisma, dialect }: Database) {
     async page(where: Prisma.CopyWhereInput, before: TimeCursor | null, limit: number, reach: Reach) {
       const found = await prisma.copy.findMany({
         where: {
-          AND: [where, { NOT: { state: "expired" } }, behind("takenAt", before), withinReach(reach)],
+          AND: [where, { NOT: { state: "expired" } }, toCursorFilter("takenAt", before), withinReach(reach)],
         },
         orderBy: newestFirst,
         take: limit + 1,

@@ -1,5 +1,5 @@
 import { toJson } from "#core/engine/db/index.ts";
-import { fullText } from "#core/kernel/errors.ts";
+import { formatFullMessage } from "#core/kernel/errors.ts";
 import { type CopyPage, copy } from "./contract.ts";
 import type { CopyRecord, DestinationRecord, ListedCopy } from "./store.ts";
 
@@ -12,7 +12,7 @@ export const faultText = (
 ): string | null =>
   fault === null || fault.text === null
     ? null
-    : fullText({ userMessage: fault.text, said: isInFull ? (fault.said ?? "") : "" });
+    : formatFullMessage({ userMessage: fault.text, said: isInFull ? (fault.said ?? "") : "" });
 
 /** A good copy in a destination on hold doesn't count, and shows the reason. */
 export function toCopy(

@@ -1,4 +1,4 @@
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { createZone } from "#core/kernel/zone.ts";
 import { ruleNames } from "./names.ts";
 import { type Candidate, type Periodic, periodOf, type Rules } from "./plan.ts";
@@ -41,7 +41,7 @@ export function deletionReason(
     return `${other} is kept for that ${units[yields]}`;
   }
   return latest === null
-    ? `Retention keeps snapshots for ${countOf(rules.leastDays, "day")}`
+    ? `Retention keeps snapshots for ${pluralize(rules.leastDays, "day")}`
     : `Retention keeps only ${latest}`;
 }
 

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { operation, type Tx } from "#core/engine/db/index.ts";
-import { conflict } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import { type KeptList, keptList } from "./contract.ts";
 import type { OldDatabase } from "./old-database.ts";
@@ -50,7 +50,7 @@ async function releaseKept({ stores, oldDatabase }: Deps, tx: Tx): Promise<void>
   if (isOld) await oldDatabase.release(tx);
   let accepted = 0;
   for (const id of await stores.retention.destinationIds()) accepted += await stores.copies.accept(id, tx);
-  if (!isOld && accepted === 0) throw conflict("No snapshots are waiting to be released.");
+  if (!isOld && accepted === 0) throw createConflictError("No snapshots are waiting to be released.");
 }
 
 /** Lists and releases what an outdated database keeps, together with the unknown snapshots in destinations. */

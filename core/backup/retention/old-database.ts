@@ -1,9 +1,9 @@
 import { z } from "zod";
 import type { Tx } from "#core/engine/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
-import { conflict } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { OldDatabaseView } from "./contract.ts";
 import type { RetentionStore } from "./store.ts";
 
@@ -29,7 +29,7 @@ const finding = z.object({
   /** The destinations that can still prove that a copied database was only moved. */
   witnesses: z.array(z.string()).default([]),
 });
-const storedFinding = storedJson("the hold on earlier snapshots", finding);
+const storedFinding = defineStoredJson("the hold on earlier snapshots", finding);
 
 type Finding = z.infer<typeof finding>;
 export type OldDatabase = ReturnType<typeof createOldDatabase>;
@@ -110,10 +110,10 @@ export function createOldDatabase(deps: {
     /** @throws AppError `conflict` if nothing is kept, or if another instance needs the copies. */
     async release(tx: Tx): Promise<void> {
       const found = await read(tx);
-      if (found === null) throw conflict("No snapshots are waiting to be released.");
+      if (found === null) throw createConflictError("No snapshots are waiting to be released.");
       const name = await store.destinationInUse(tx);
       if (name !== null)
-        throw conflict(
+        throw createConflictError(
           `Another instance is using ${name}, and needs its copies. In a test instance, remove that destination first. Otherwise, stop the other instance and confirm the location.`,
         );
       await store.putOldDatabase(JSON.stringify({ ...found, isReleased: true }), tx);

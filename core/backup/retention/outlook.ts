@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { z } from "zod";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { type Reach, touches } from "#core/platform/access/contract.ts";
 import type { Outlook, outlookInput } from "./contract.ts";
 import { deletionReason } from "./deletion-reason.ts";
@@ -65,7 +65,7 @@ export function createOutlook(deps: OutlookDeps) {
     const early = forecast(rows, rules, { ...coming, before });
     const ids = new Set(early.ids);
     const unwanted = rows.filter(({ id }) => ids.has(id));
-    const attempt = attempts.get(keyOf(held)) ?? null;
+    const attempt = attempts.get(toScopeKey(held)) ?? null;
     const holds = await holdsOf(held, unwanted, attempt, holdDeps);
     // A snapshot on hold is shown whatever its time.
     const hasHolds = [...holds.values()].some((its) => its.length > 0);

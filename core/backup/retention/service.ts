@@ -1,20 +1,20 @@
 import type { z } from "zod";
 import type { KeptSnapshot, SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
-import { changesNothing } from "#core/kernel/changes-nothing.ts";
+import { isAlreadySaved } from "#core/kernel/changes-nothing.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import {
   assertTimetable,
   assertTimeZone,
   assertUnambiguousZone,
   isTimeZone,
-  timesUntil,
+  listRunTimesUntil,
 } from "#core/kernel/cron.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import { isAppError, noSuch } from "#core/kernel/errors.ts";
+import { createNotFoundError, isAppError } from "#core/kernel/errors.ts";
 import { newRetentionId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { type Reach, touches } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { holdsFor } from "#core/platform/clusters/names.ts";
@@ -149,7 +149,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
         places: seen.map(({ retention, ...dc }) => ({
           ...dc,
           retentionId: retention?.enabled ? retention.id : null,
-          lastRun: toRun(lastRuns.get(keyOf(dc)) ?? null),
+          lastRun: toRun(lastRuns.get(toScopeKey(dc)) ?? null),
         })),
       };
     },
@@ -160,7 +160,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
 
     async find(id: string): Promise<RetentionRecord> {
       const found = await store.find(id);
-      if (found === null) throw noSuch("retention");
+      if (found === null) throw createNotFoundError("retention");
       return found;
     },
 
@@ -178,7 +178,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
         byName,
         createdAt: before?.createdAt ?? now,
         // Its hour of grace begins with a change, and saving the same again is none.
-        ...(before !== null && changesNothing(before, input)
+        ...(before !== null && isAlreadySaved(before, input)
           ? { updatedAt: before.updatedAt, seenAt: before.seenAt }
           : { updatedAt: now, seenAt: new Date(clock.seenMs()) }),
       };
@@ -212,7 +212,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
       const timetable = isReadable({ cron, timeZone }, now) ? { cron, timeZone } : null;
       const until = now + dayMs;
       const runs =
-        timetable === null ? [] : timesUntil(timetable, new Date(now), new Date(until)).map(Number);
+        timetable === null ? [] : listRunTimesUntil(timetable, new Date(now), new Date(until)).map(Number);
       const expiredIds = new Set(
         byDatacenter.flatMap(
           (its) =>

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { nextTimes } from "#core/kernel/cron.ts";
+import { listNextRunTimes } from "#core/kernel/cron.ts";
 import { noRules } from "./names.ts";
 import { plan, type Rules } from "./plan.ts";
 import { simulate } from "./simulate.ts";
@@ -41,7 +41,7 @@ it("runs every minute are combined, with the same result", () => {
   // The latest 90, and one for each other hour of two days.
   expect(kept.length).toBeLessThan(150);
   // The hourly rule reaches back 30 hours.
-  const times = nextTimes(table, new Date(now - 32 * 3_600_000), 32 * 60);
+  const times = listNextRunTimes(table, new Date(now - 32 * 3_600_000), 32 * 60);
   const all = times.map((time) => ({ time: time.getTime(), id: time.toISOString() })).reverse();
   const candidates = all.map(({ id, time: takenAt }) => ({
     id,

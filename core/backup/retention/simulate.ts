@@ -1,4 +1,4 @@
-import { runsUntil, type Timetable } from "#core/kernel/cron.ts";
+import { listRunsOfPastYear, type Timetable } from "#core/kernel/cron.ts";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { createZone } from "#core/kernel/zone.ts";
 import { type RuleName, ruleNames } from "./names.ts";
@@ -48,7 +48,7 @@ export function simulate(table: Timetable, rules: Omit<Rules, "timeZone">, now: 
 function yearBefore(now: number, table: Timetable, { last, hourly, leastDays }: Omit<Rules, "timeZone">) {
   const clocks = createZone(table.timeZone);
   const nowThere = clocks.toLocal(now);
-  const { dates, minutes } = runsUntil(table, Math.floor(nowThere / dayMs) * dayMs);
+  const { dates, minutes } = listRunsOfPastYear(table, Math.floor(nowThere / dayMs) * dayMs);
   const latestFirst = minutes.toReversed();
   const youngest = nowThere - leastDays * dayMs;
   const times: number[] = [];

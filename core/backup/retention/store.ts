@@ -1,6 +1,6 @@
 import type { Prisma, Retention, RetentionRun } from "#core/engine/db/generated/client.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 
 export type RetentionRecord = Retention;
 export type RunRecord = RetentionRun;
@@ -69,7 +69,7 @@ export function createRetentionStore({ prisma, dialect }: Database) {
       ) AS "kept" GROUP BY "id" ORDER BY MAX("takenAt") DESC LIMIT ${limit}`,
 
     createRun: (row: Prisma.RetentionRunUncheckedCreateInput) => prisma.retentionRun.create({ data: row }),
-    /** The latest run of each datacenter, by `keyOf`. */
+    /** The latest run of each datacenter, by `toScopeKey`. */
     async lastRuns(datacenters: readonly Datacenter[]): Promise<Map<string, RunRecord>> {
       const idRows = await prisma.$queryRawUnsafe<{ id: string }[]>(
         `SELECT "run"."id" FROM ${dialect.elements("?", "dc")} JOIN "RetentionRun" AS "run" ON "run"."id" = (
@@ -78,7 +78,7 @@ export function createRetentionStore({ prisma, dialect }: Database) {
         JSON.stringify(datacenters.map(({ clusterId, datacenter }) => [clusterId, datacenter])),
       );
       const runs = await prisma.retentionRun.findMany({ where: { id: { in: idRows.map(({ id }) => id) } } });
-      return new Map(runs.map((run) => [keyOf(run), run]));
+      return new Map(runs.map((run) => [toScopeKey(run), run]));
     },
     removeRunsBefore: (at: Date) => prisma.retentionRun.deleteMany({ where: { at: { lt: at } } }),
   };

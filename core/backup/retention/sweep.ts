@@ -1,12 +1,12 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { longAgo } from "#core/kernel/clock.ts";
+import { getExpiryCutoff } from "#core/kernel/clock.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { newRetentionRunId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
 import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import { systemRequest } from "#core/platform/audit/index.ts";
 import { type Hold, type HoldDeps, heldWords, holdsOf } from "./holds.ts";
 import type { Held, RetentionService } from "./service.ts";
@@ -29,7 +29,7 @@ export type SweepDeps = HoldDeps & {
   unpin: (id: string, request: RequestContext) => Promise<unknown>;
   /** Ends the holds that are no longer needed, before each round. */
   endHolds?: () => Promise<void>;
-  /** Datacenters with a running restore, by `keyOf`. */
+  /** Datacenters with a running restore, by `toScopeKey`. */
   restoringDatacenters: () => Promise<ReadonlySet<string>>;
   /** Searches the new snapshots of a datacenter for losses. @returns false if that isn't possible yet */
   searchLosses: (dc: Held) => Promise<boolean>;
@@ -45,7 +45,7 @@ export function createSweep(deps: SweepDeps) {
   /** When holds were last ignored. A snapshot that failed before that may succeed now. */
   let relievedAt = new Date(0);
   const isRestoring = async (held: Held): Promise<boolean> =>
-    (await deps.restoringDatacenters()).has(keyOf(held));
+    (await deps.restoringDatacenters()).has(toScopeKey(held));
 
   async function runRound(): Promise<void> {
     const now = new Date(clock.nowMs());
@@ -66,7 +66,7 @@ export function createSweep(deps: SweepDeps) {
     await keepReserve(rounds);
     await freeDiskSpace(rounds);
     for (const { held, swept } of rounds) await note(held, swept, now);
-    await store.removeRunsBefore(longAgo(clock, runsKeptMs));
+    await store.removeRunsBefore(getExpiryCutoff(clock, runsKeptMs));
   }
 
   /** Notices give up their snapshots before the disk is full, so that they never make a new one fail. */
@@ -163,7 +163,9 @@ export function createSweep(deps: SweepDeps) {
 
   /** Doesn't record runs without a change. */
   async function note({ clusterId, clusterName, datacenter }: Held, swept: Swept, at: Date): Promise<void> {
-    const before = (await store.lastRuns([{ clusterId, datacenter }])).get(keyOf({ clusterId, datacenter }));
+    const before = (await store.lastRuns([{ clusterId, datacenter }])).get(
+      toScopeKey({ clusterId, datacenter }),
+    );
     if (swept.deleted === 0 && swept.text === (before?.text ?? null)) return;
     const { deleted, freedBytes, kept, text } = swept;
     const run = { id: newRetentionRunId(), clusterId, clusterName, datacenter, at };

@@ -1,4 +1,4 @@
-import { allOf } from "#core/kernel/words.ts";
+import { formatAndList } from "#core/kernel/words.ts";
 import type { GuardName, RuleName } from "./names.ts";
 import type { Reason } from "./plan.ts";
 
@@ -29,7 +29,7 @@ export function whyWords(reasons: readonly Pick<Reason, "by" | "until">[]): stri
   if (reasons.length === 0) return "No retention rule keeps it. It will be deleted soon.";
   const guards = reasons.flatMap(({ by }) => (isRule(by) ? [] : [guardWords[by]]));
   if (guards.length > 0) return `Kept because ${guards[0]}.`;
-  const why = `because of ${allOf(reasons.flatMap(({ by }) => (isRule(by) ? [ruleWords[by]] : [])))}`;
+  const why = `because of ${formatAndList(reasons.flatMap(({ by }) => (isRule(by) ? [ruleWords[by]] : [])))}`;
   const latest = Math.max(...reasons.map(({ until }) => until ?? Number.NEGATIVE_INFINITY));
   if (!Number.isFinite(latest)) return `Kept ${why}.`;
   const day = new Date(latest).toLocaleDateString("en-GB", {

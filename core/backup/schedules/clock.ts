@@ -1,9 +1,9 @@
-import { longAgo } from "#core/kernel/clock.ts";
+import { getExpiryCutoff } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { newRequestId } from "#core/kernel/ids.ts";
 import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import { endInterrupted, type RunDeps, runOnce } from "./run.ts";
 import type { Planned, ScheduleService } from "./service.ts";
 import { dueSlot, expectedSlot, freeIds, type Missed, nextStart, type Slot } from "./slots.ts";
@@ -20,7 +20,7 @@ const runsKeptMs = 400 * 24 * 3_600_000;
 export type ScheduleClockDeps = Omit<RunDeps, "stopping"> & {
   store: ScheduleStore;
   schedules: Pick<ScheduleService, "datacenters">;
-  /** Datacenters with a running restore, by `keyOf`. A snapshot would contain a mixture of two states. */
+  /** Datacenters with a running restore, by `toScopeKey`. A snapshot would contain a mixture of two states. */
   restoringDatacenters: () => Promise<ReadonlySet<string>>;
   /** Only for tests. */
   everyMs?: number | undefined;
@@ -63,7 +63,7 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
     const next = new Map<string, Appointment>();
     for (const { schedule, ...dc } of await schedules.datacenters()) {
       if (!schedule?.enabled) continue;
-      const key = keyOf(dc);
+      const key = toScopeKey(dc);
       const before = known.get(key);
       const isSame = before?.schedule.updatedAt.getTime() === schedule.updatedAt.getTime();
       const isKnown = isSame && before !== undefined;
@@ -98,7 +98,7 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
     }
     if (monotonicMs - sweptAtMs > dayMs) {
       sweptAtMs = monotonicMs;
-      await store.removeRunsBefore(longAgo(clock, runsKeptMs));
+      await store.removeRunsBefore(getExpiryCutoff(clock, runsKeptMs));
     }
     const due = [...plan.values()].filter(({ atMs }) => atMs <= now.getTime());
     if (due.length > 0 && !stopping.signal.aborted) await keep(due, now);
@@ -132,7 +132,7 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
   async function keep(datacenters: readonly Appointment[], now: Date): Promise<void> {
     const restoring = await deps.restoringDatacenters();
     // During a restore, the run stays due until a newer one replaces it.
-    const free = datacenters.filter((one) => !restoring.has(keyOf(one)));
+    const free = datacenters.filter((one) => !restoring.has(toScopeKey(one)));
     const due: Due[] = [];
     for (const one of free) due.push(...[await dueOf(one, now)].filter((found) => found !== null));
     if (due.length === 0) return;
@@ -199,7 +199,7 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
         await store.updateRun(run.id, { state: "failed", nextTryAt: null, finishedAt: now });
         continue;
       }
-      if ((await deps.restoringDatacenters()).has(keyOf(run))) {
+      if ((await deps.restoringDatacenters()).has(toScopeKey(run))) {
         tryAgainAtMs = now.getTime();
         continue;
       }

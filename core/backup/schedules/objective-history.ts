@@ -1,13 +1,13 @@
 import { z } from "zod";
 import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 
 const settingKey = "schedules.objectiveHistory";
 const objectiveRecord = z.object({ sinceMs: z.number(), minutes: z.number() });
 export type ObjectiveRecord = z.infer<typeof objectiveRecord>;
 /** By `keyOf`, in the order of writing. Removed datacenters stay, because reports still cover them. */
 export type ObjectiveHistory = Readonly<Record<string, readonly ObjectiveRecord[]>>;
-const storedHistory = storedJson("the history of RPOs", z.record(z.string(), z.array(objectiveRecord)));
+const storedHistory = defineStoredJson("the history of RPOs", z.record(z.string(), z.array(objectiveRecord)));
 
 /** The RPOs that alerts have used, so that a report can judge the past by them. */
 export function createObjectiveHistory(db: Database) {

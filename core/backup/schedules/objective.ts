@@ -1,4 +1,4 @@
-import { type Timetable, yearOf } from "#core/kernel/cron.ts";
+import { measureYearlyRuns, type Timetable } from "#core/kernel/cron.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import type { MonitoringSettings } from "#core/platform/clusters/names.ts";
 import { runAllowanceMinutes } from "./names.ts";
@@ -10,7 +10,8 @@ const cachedGapsMax = 5_000;
 /** The longest time between two runs. The margin of an objective covers the day on which the clocks change. */
 export function longestGapMinutes({ cron }: Timetable, now: Date): number {
   const key = `${Math.floor(now.getTime() / dayMs)} ${cron}`;
-  const minutes = cachedGaps.get(key) ?? yearOf({ cron, timeZone: "UTC" }, now).longestGapMs / minuteMs;
+  const minutes =
+    cachedGaps.get(key) ?? measureYearlyRuns({ cron, timeZone: "UTC" }, now).longestGapMs / minuteMs;
   if (cachedGaps.size >= cachedGapsMax) cachedGaps.clear();
   cachedGaps.set(key, minutes);
   return minutes;

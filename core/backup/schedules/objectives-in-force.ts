@@ -4,8 +4,8 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { keyOf } from "#core/kernel/scope.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { holdsFor } from "#core/platform/clusters/names.ts";
 import { runAllowanceMinutes } from "./names.ts";
@@ -21,9 +21,12 @@ const inForce = z.object({
   firstRun: z.object({ atMs: z.number(), savedMs: z.number() }).optional(),
 });
 type InForce = z.infer<typeof inForce>;
-/** By `keyOf`, for the datacenters whose objective follows a schedule. */
+/** By `toScopeKey`, for the datacenters whose objective follows a schedule. */
 type AllInForce = Record<string, InForce>;
-export const storedObjectives = storedJson("the RPOs that follow schedules", z.record(z.string(), inForce));
+export const storedObjectives = defineStoredJson(
+  "the RPOs that follow schedules",
+  z.record(z.string(), inForce),
+);
 
 type Deps = { db: Database; store: Pick<ScheduleStore, "list" | "hasSnapshot">; clock: Clock; log: Logger };
 
@@ -68,7 +71,7 @@ export function createObjectives({ db, store, clock, log }: Deps) {
     schedule: ScheduleRecord | null,
     objectives: AllInForce,
   ): Promise<DatacenterHealth> {
-    const [key, now] = [keyOf(dc), new Date(clock.nowMs())];
+    const [key, now] = [toScopeKey(dc), new Date(clock.nowMs())];
     const targetMinutes = objectiveOf(cluster, schedule, now);
     if (cluster.objectiveFollows && schedule?.enabled)
       objectives[key] = await objectiveNow(
@@ -100,16 +103,16 @@ export function createObjectives({ db, store, clock, log }: Deps) {
     for (const dc of datacenters) {
       const cluster = byId.get(dc.clusterId);
       const schedule = holdsFor(schedules.get(dc.clusterId) ?? [], dc);
-      const wait = cluster?.objectiveFollows ? objectives[keyOf(dc)]?.firstRun : undefined;
+      const wait = cluster?.objectiveFollows ? objectives[toScopeKey(dc)]?.firstRun : undefined;
       const health = cluster === undefined ? dc : await withObjective(dc, cluster, schedule, objectives);
       withObjectives.push(health);
       const record = { sinceMs: beginMsOf(wait, schedule), minutes: health.objectiveMinutes };
       // After an upgrade, the first record judges all earlier time, where the longer RPO of a wait would hide misses.
       const beforeWait =
-        cluster && wait && recorded[keyOf(dc)] === undefined
+        cluster && wait && recorded[toScopeKey(dc)] === undefined
           ? [{ ...record, minutes: objectiveOf(cluster, schedule, new Date(clock.nowMs())) }]
           : [];
-      current.set(keyOf(dc), [...beforeWait, record]);
+      current.set(toScopeKey(dc), [...beforeWait, record]);
     }
     const after = JSON.stringify(objectives);
     if (after !== before) await writeSetting(db.prisma, settingKey, after).catch(warn);

@@ -1,21 +1,21 @@
 import type { z } from "zod";
 import { type Tx, toJson } from "#core/engine/db/index.ts";
-import { changesNothing } from "#core/kernel/changes-nothing.ts";
+import { isAlreadySaved } from "#core/kernel/changes-nothing.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
 import {
   assertTimetable,
   assertUnambiguousZone,
-  cronWords,
-  nextTimes,
+  describeCron,
+  listNextRunTimes,
+  listRunTimesUntil,
   type Timetable,
-  timesUntil,
 } from "#core/kernel/cron.ts";
-import { isAppError, noSuch } from "#core/kernel/errors.ts";
+import { createNotFoundError, isAppError } from "#core/kernel/errors.ts";
 import { newScheduleId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
-import { oncePerKey } from "#core/kernel/once-per-key.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { memoizeByKey } from "#core/kernel/once-per-key.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import { type Reach, touches } from "#core/platform/access/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
@@ -90,9 +90,11 @@ export function createScheduleService({ store, clusters, health, managed, clock 
   async function withRuns(planned: readonly Planned[]): Promise<ScheduledDatacenter[]> {
     const from = now();
     const lastRuns = await store.lastRuns(planned, from);
-    const nextStartOf = oncePerKey(timingOf, (schedule, datacenter) => nextStart(schedule, datacenter, from));
+    const nextStartOf = memoizeByKey(timingOf, (schedule, datacenter) =>
+      nextStart(schedule, datacenter, from),
+    );
     return planned.map(({ schedule, ...dc }) => {
-      const lastRun = lastRuns.get(keyOf(dc));
+      const lastRun = lastRuns.get(toScopeKey(dc));
       const nextAt = schedule?.enabled ? nextStartOf(schedule, dc.datacenter) : null;
       return {
         ...dc,
@@ -108,7 +110,7 @@ export function createScheduleService({ store, clusters, health, managed, clock 
     const runsOf = await store.latestRuns(scheduled, now(), marksMost);
     const sizes = await store.sizesOf([...runsOf.values()].flatMap(([run]) => run?.snapshotId ?? []));
     return scheduled.map(({ clusterId, datacenter }) => {
-      const newestFirst = runsOf.get(keyOf({ clusterId, datacenter })) ?? [];
+      const newestFirst = runsOf.get(toScopeKey({ clusterId, datacenter })) ?? [];
       const latest = sizes.find(({ id }) => id === newestFirst[0]?.snapshotId);
       const runs = newestFirst
         .toReversed()
@@ -124,10 +126,12 @@ export function createScheduleService({ store, clusters, health, managed, clock 
     /** When the snapshots of each datacenter will begin, up to a time. */
     async runsUntil(until: Date): Promise<(dc: Datacenter) => readonly number[]> {
       const [all, from] = [await store.list(), now()];
-      const runsOf = oncePerKey(timingOf, (schedule, datacenter) => {
+      const runsOf = memoizeByKey(timingOf, (schedule, datacenter) => {
         const spread = spreadMs(schedule, datacenter);
         const unshifted = (time: Date): Date => new Date(time.getTime() - spread);
-        return timesUntil(schedule, unshifted(from), unshifted(until)).map((time) => time.getTime() + spread);
+        return listRunTimesUntil(schedule, unshifted(from), unshifted(until)).map(
+          (time) => time.getTime() + spread,
+        );
       });
       return (dc) => {
         const schedule = holdsFor(all, dc);
@@ -150,7 +154,7 @@ export function createScheduleService({ store, clusters, health, managed, clock 
     async list(reach: Reach): Promise<ScheduleList> {
       const [records, names] = [await store.list(), await clusters.names()];
       const seen = plannedOf(records, names).filter((dc) => touches(reach, dc));
-      const wordsOf = oncePerKey((cron: string) => cron, cronWords);
+      const wordsOf = memoizeByKey((cron: string) => cron, describeCron);
       const used = new Set(seen.map(({ schedule }) => schedule?.id));
       const schedules = records.flatMap((record) => {
         const clusterName = names.get(record.clusterId);
@@ -171,7 +175,7 @@ export function createScheduleService({ store, clusters, health, managed, clock 
 
     async find(id: string): Promise<ScheduleRecord> {
       const found = await store.find(id);
-      if (found === null) throw noSuch("schedule");
+      if (found === null) throw createNotFoundError("schedule");
       return found;
     },
 
@@ -187,7 +191,7 @@ export function createScheduleService({ store, clusters, health, managed, clock 
         byName,
         createdAt: before?.createdAt ?? now(),
         // A changed schedule isn't responsible for earlier times. Saving the same values isn't a change.
-        updatedAt: before !== null && changesNothing(before, input) ? before.updatedAt : now(),
+        updatedAt: before !== null && isAlreadySaved(before, input) ? before.updatedAt : now(),
       };
       await store.put(after, tx);
       return { before, after };
@@ -213,9 +217,9 @@ export function createScheduleService({ store, clusters, health, managed, clock 
     preview(table: Timetable): Preview {
       try {
         assertTimetable(table, now());
-        const next = nextTimes(table, now(), previewTimes).map((time) => time.toISOString());
+        const next = listNextRunTimes(table, now(), previewTimes).map((time) => time.toISOString());
         return {
-          words: cronWords(table.cron),
+          words: describeCron(table.cron),
           next,
           gapMinutes: longestGapMinutes(table, now()),
           problem: null,

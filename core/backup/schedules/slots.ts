@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { newestDue, nextAfter, timesBetween } from "#core/kernel/cron.ts";
+import { countRunsBetween, findLatestDueTime, findNextRunTime } from "#core/kernel/cron.ts";
 
 /** Counting takes time, and for a long pause an exact number isn't needed. */
 const missedMost = 100;
@@ -21,7 +21,7 @@ const later = (time: Date, ms: number): Date => new Date(time.getTime() + ms);
 /** When the next snapshot of a datacenter begins. */
 export function nextStart(schedule: Timed, datacenter: string, now: Date): Date | null {
   const spread = spreadMs(schedule, datacenter);
-  const next = nextAfter(schedule, later(now, -spread));
+  const next = findNextRunTime(schedule, later(now, -spread));
   return next === null ? null : later(next, spread);
 }
 
@@ -50,7 +50,7 @@ export function dueSlot(
   datacenter: string,
   { now, lastDueAt }: { now: Date; lastDueAt: Date | null },
 ): { slot: Slot; missed: Missed | null } | null {
-  const dueAt = newestDue(schedule, later(now, -spreadMs(schedule, datacenter)));
+  const dueAt = findLatestDueTime(schedule, later(now, -spreadMs(schedule, datacenter)));
   // If a schedule was saved while the clock was ahead, it starts immediately, not when that time comes.
   const savedAt = schedule.updatedAt > now ? new Date(0) : schedule.updatedAt;
   if (dueAt === null || dueAt <= savedAt || (lastDueAt !== null && dueAt <= lastDueAt)) return null;
@@ -59,7 +59,7 @@ export function dueSlot(
   const isNew = since.getTime() === 0;
   const { count, newest } = isNew
     ? { count: 0, newest: null }
-    : timesBetween(schedule, since, dueAt, missedMost);
+    : countRunsBetween(schedule, since, dueAt, missedMost);
   return { slot: toSlot(dueAt), missed: newest === null ? null : { ...toSlot(newest), times: count } };
 }
 

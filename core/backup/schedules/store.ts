@@ -1,8 +1,8 @@
 import type { Prisma, Schedule, ScheduleRun } from "#core/engine/db/generated/client.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
-import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
+import { type TimeCursor, toCursorFilter } from "#core/kernel/time-pages.ts";
 import { type Reach, withinReach } from "#core/platform/access/contract.ts";
 import type { RunState } from "./names.ts";
 import type { Slot } from "./slots.ts";
@@ -23,7 +23,7 @@ const since = (dueAt: Date, states: readonly RunState[] | null) => ({
 const open = { state: { in: ["running", "retrying"] } } as const;
 
 export function createScheduleStore({ prisma, dialect, transaction }: Database) {
-  /** The latest runs up to a time, newest first, by `keyOf`. It is one statement for any number of datacenters. */
+  /** The latest runs up to a time, newest first, by `toScopeKey`. It is one statement for any number of datacenters. */
   async function latestRuns(
     datacenters: readonly Scheduled[],
     upTo: Date,
@@ -43,7 +43,7 @@ export function createScheduleStore({ prisma, dialect, transaction }: Database) 
           ORDER BY "dueAt" DESC, "r"."id" DESC LIMIT ${most}) AS "run") AS "json"
         FROM ${dialect.elements("?", "dc")}`,
       upTo,
-      JSON.stringify(datacenters.map((dc) => [keyOf(dc), dc.schedule?.id, dc.datacenter])),
+      JSON.stringify(datacenters.map((dc) => [toScopeKey(dc), dc.schedule?.id, dc.datacenter])),
     );
     return new Map(rows.map(({ key, json }) => [key, parseTransientJson<ShortRun[]>(json)]));
   }
@@ -82,11 +82,11 @@ export function createScheduleStore({ prisma, dialect, transaction }: Database) 
         orderBy: newestFirst,
       }),
     latestRuns,
-    /** The same as `lastRun` for many datacenters, by `keyOf`. */
+    /** The same as `lastRun` for many datacenters, by `toScopeKey`. */
     async lastRuns(datacenters: readonly Scheduled[], upTo: Date): Promise<Map<string, RunRecord>> {
       const ids = [...(await latestRuns(datacenters, upTo, 1)).values()].flat().map(({ id }) => id);
       const runs = await prisma.scheduleRun.findMany({ where: { id: { in: ids } } });
-      return new Map(runs.map((run) => [keyOf(run), run]));
+      return new Map(runs.map((run) => [toScopeKey(run), run]));
     },
     /** Size and duration of those snapshots that still exist. */
     sizesOf: (ids: string[]) =>
@@ -118,7 +118,7 @@ export function createScheduleStore({ prisma, dialect, transaction }: Database) 
       }),
     runs: (filter: Partial<Datacenter>, before: TimeCursor | null, limit: number, reach: Reach) =>
       prisma.scheduleRun.findMany({
-        where: { AND: [filter, behind("dueAt", before), withinReach(reach)] },
+        where: { AND: [filter, toCursorFilter("dueAt", before), withinReach(reach)] },
         orderBy: newestFirst,
         take: limit + 1,
       }),

@@ -3,7 +3,7 @@ import { readdir, readFile } from "node:fs/promises";
 import path from "node:path";
 import { databaseUrl, openFault, postgresqlMarkName } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
-import { conflict } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import { databaseName } from "./held.ts";
 import { journalName, lockName, unfinishedSuffix } from "./leftovers.ts";
 
@@ -24,7 +24,7 @@ export async function assertRestorable(env: Env, archives: string | null): Promi
     if (archives !== null) await assertEmpty(archives, restoredFiles, `${rule} Add --without-archives.`);
   }
   if (names.includes(databaseName))
-    throw conflict(
+    throw createConflictError(
       `${dataFolder} already has a database. To replace it, stop Snapkeep, rename ${databaseName}, and run this command again. Leave all other files where they are.`,
     );
 }
@@ -41,7 +41,7 @@ async function assertEmpty(
     if (entry.name === "lost+found" || entry.name.startsWith(lockName)) continue;
     if (entry.isDirectory()) await assertEmpty(file, restoredFiles, advice, root);
     else if (!entry.name.includes(unfinishedSuffix) && !restoredFiles.has(file))
-      throw conflict(`${root} is not empty (it contains ${path.relative(root, file)}). ${advice}`);
+      throw createConflictError(`${root} is not empty (it contains ${path.relative(root, file)}). ${advice}`);
   }
 }
 

@@ -3,10 +3,10 @@ import { createReadStream } from "node:fs";
 import { appendFile, open, rename, rm } from "node:fs/promises";
 import path from "node:path";
 import { lockInstance, openFault } from "#core/engine/db/index.ts";
-import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
+import { resolveArchivesFolder } from "#core/kernel/archives-folder.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import { makeFolder, ownAsFolder } from "#core/kernel/owner.ts";
+import { inheritFolderOwner, makeFolder } from "#core/kernel/owner.ts";
 import { rehearsalName } from "#core/kernel/rehearsal.ts";
 import { syncFolder } from "#core/kernel/sync-folder.ts";
 import { assertRestorable } from "./assert-restorable.ts";
@@ -44,7 +44,7 @@ export async function createDataFolder<Report extends { names: readonly string[]
   fill: (newFiles: NewFiles) => Promise<Report>,
 ): Promise<Report & { dataFolder: string; replaced: ReplacedFiles[] }> {
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
-  const archives = withArchives ? archivesFolderOf(env) : null;
+  const archives = withArchives ? resolveArchivesFolder(env) : null;
   await assertRestorable(env, archives);
   await makeFolder(dataFolder);
   const unlock = lockInstance(path.join(dataFolder, lockName));
@@ -52,7 +52,7 @@ export async function createDataFolder<Report extends { names: readonly string[]
     // Another restore may have finished before this one got the lock.
     await assertRestorable(env, archives);
     await removeUnfinished(dataFolder, archives);
-    const { newFiles, putInPlace } = createStaging(dataFolder, archivesFolderOf(env));
+    const { newFiles, putInPlace } = createStaging(dataFolder, resolveArchivesFolder(env));
     const report = await fill(newFiles);
     if (env.isRehearsal) await newFiles.write(rehearsalName, [Buffer.from(rehearsalText)]);
     const replaced = await putInPlace(env.isRehearsal ? [...report.names, rehearsalName] : report.names);
@@ -103,7 +103,7 @@ function createStaging(dataFolder: string, archives: string): Staging {
     );
     const journal = path.join(dataFolder, journalName);
     await appendFile(journal, `\n${newNames.map(pathOf).join("\n")}`, { mode: 0o600, flush: true });
-    ownAsFolder(journal);
+    inheritFolderOwner(journal);
     for (const name of newNames) await rename(temporaryPath(name), pathOf(name));
     for (const folder of new Set(newNames.map((name) => path.dirname(pathOf(name)))))
       await syncFolder(folder);
@@ -132,7 +132,7 @@ async function writeFile(file: string, content: Content): Promise<string> {
   const hash = createHash("sha256");
   const handle = await open(file, "wx", 0o600);
   try {
-    ownAsFolder(file);
+    inheritFolderOwner(file);
     for await (const chunk of content) {
       hash.update(chunk);
       for (let done = 0; done < chunk.length; ) done += (await handle.write(chunk, done)).bytesWritten;

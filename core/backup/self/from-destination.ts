@@ -3,9 +3,9 @@ import { noteInCopy } from "#core/engine/db/index.ts";
 import type { DriverConfig } from "#core/engine/storage/contract.ts";
 import type { Listed } from "#core/engine/storage/index.ts";
 import type { Env } from "#core/kernel/env.ts";
-import { otherProxies } from "#core/kernel/proxies.ts";
+import { readNonConsulProxies } from "#core/kernel/proxies.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { type ChosenBackup, chooseSeries, type SeriesChoice } from "./choose-series.ts";
 import { createDataFolder } from "./create-data-folder.ts";
 import { findBackups } from "./find-backups.ts";
@@ -35,7 +35,7 @@ export async function restoreFromDestination(options: Options): Promise<Destinat
   const { env, configs } = options;
   const contents = await findBackups(
     configs,
-    createTargetPolicy(env.SNAPKEEP_PRIVATE_TARGETS, otherProxies(env)),
+    createTargetPolicy(env.SNAPKEEP_PRIVATE_TARGETS, readNonConsulProxies(env)),
   );
   const { where } = contents;
   const chosen = await chooseSeries(contents, options);
@@ -68,4 +68,4 @@ const laterCopies = (listed: readonly Listed[], at: Date): number =>
   listed.filter(({ name }) => (parseCopyName(name)?.takenAt ?? at) > at).length;
 
 const hiddenCopiesText = (count: number): string =>
-  `Warning: the bucket has hidden versions of ${countOf(count, "snapshot")} that this backup doesn't know. Snapkeep only adds them to the history after you have removed their delete markers.`;
+  `Warning: the bucket has hidden versions of ${pluralize(count, "snapshot")} that this backup doesn't know. Snapkeep only adds them to the history after you have removed their delete markers.`;

@@ -5,9 +5,9 @@ import { getsDatabase } from "#core/backup/destinations/names.ts";
 import type { OldDatabase } from "#core/backup/retention/index.ts";
 import { type Database, markOf } from "#core/engine/db/index.ts";
 import type { Driver, Listed } from "#core/engine/storage/index.ts";
-import { conflict } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { createHeldFiles, hasValues } from "./held-files.ts";
 import { knowsLastPart, noteLastPart } from "./last-part.ts";
 import { isOwnSeries, type OwnSeries } from "./owner.ts";
@@ -124,8 +124,8 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
       await removeUnwanted(visit, await backupsIn(driver), { ...wanted, current: null });
       const { length } = await backupsIn(driver);
       if (length === 0) return !(await isHeld(visit));
-      throw conflict(
-        `Snapkeep can't delete ${countOf(length, "file")} in ${backupPrefix}. It only deletes its own backups, and no locked files. Delete the rest manually.`,
+      throw createConflictError(
+        `Snapkeep can't delete ${pluralize(length, "file")} in ${backupPrefix}. It only deletes its own backups, and no locked files. Delete the rest manually.`,
       );
     },
   };

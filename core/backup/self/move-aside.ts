@@ -1,7 +1,7 @@
 import { lstat, mkdtemp, rename } from "node:fs/promises";
 import path from "node:path";
 import { nullIfMissing } from "#core/kernel/missing-file.ts";
-import { makeFolder, ownAsFolder } from "#core/kernel/owner.ts";
+import { inheritFolderOwner, makeFolder } from "#core/kernel/owner.ts";
 import { syncFolder } from "#core/kernel/sync-folder.ts";
 
 /** A `replaced-…` folder, and the files that a restore has moved into it. */
@@ -42,6 +42,6 @@ export async function moveAside(
 /** The random ending keeps two restores apart, whatever the clock says. */
 async function createFolder(parent: string, time: string): Promise<string> {
   const folder = await mkdtemp(path.join(parent, `replaced-${time}-`));
-  ownAsFolder(folder);
+  inheritFolderOwner(folder);
   return folder;
 }

@@ -4,7 +4,7 @@ import type { CopyStore } from "#core/backup/destinations/index.ts";
 import type { DatabaseChoice } from "#core/backup/destinations/names.ts";
 import type { OldDatabase } from "#core/backup/retention/index.ts";
 import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type Owner, type Series, shortInstallation } from "./series.ts";
 
 const settingKey = "backup.owner";
@@ -18,7 +18,7 @@ const stored = z.object({
   /** The instances that had this database before. */
   before: z.array(z.string()),
 });
-const storedOwner = storedJson("the owner of its database backups", stored);
+const storedOwner = defineStoredJson("the owner of its database backups", stored);
 type Stored = z.infer<typeof stored>;
 
 /** `before`: the instances whose series this one has taken over. */

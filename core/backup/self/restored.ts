@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { type Database, readSetting } from "#core/engine/db/index.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type AuditService, systemSubject } from "#core/platform/audit/index.ts";
 
 /** Data that a restore writes into the database for the next start. */
@@ -14,7 +14,7 @@ const note = z.object({
   /** The archives were lost with the host, so their copies are used. */
   withoutArchives: z.boolean().default(false),
 });
-const storedNote = storedJson("the note about the restore of its database", note);
+const storedNote = defineStoredJson("the note about the restore of its database", note);
 export const restoredNote = (found: z.input<typeof note>): string => JSON.stringify(note.parse(found));
 
 /** Whether this is the first start after a restore of the database, with its details. */

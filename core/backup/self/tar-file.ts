@@ -4,7 +4,7 @@ import { open, rm } from "node:fs/promises";
 import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
 import { pack } from "tar-stream";
-import { ownAsFolder } from "#core/kernel/owner.ts";
+import { inheritFolderOwner } from "#core/kernel/owner.ts";
 
 const readBytes = 1024 * 1024;
 
@@ -35,7 +35,7 @@ export async function createTarFile(
     }
   };
   const written = (async () => {
-    ownAsFolder(file);
+    inheritFolderOwner(file);
     // Level 1 makes a database a fifth as large; more costs several times the time for a tenth less.
     await (isCompressed
       ? pipeline(tar, createGzip({ level: 1 }), write)

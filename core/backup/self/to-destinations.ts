@@ -4,9 +4,9 @@ import type { CopyStore, createDrivers, DestinationRecord } from "#core/backup/d
 import { destinationPatienceMs, getsDatabase } from "#core/backup/destinations/names.ts";
 import type { OldDatabase } from "#core/backup/retention/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
-import { endsWithin } from "#core/kernel/ends-within.ts";
+import { waitAtMost } from "#core/kernel/ends-within.ts";
 import type { Env } from "#core/kernel/env.ts";
-import { fullText, toAppError } from "#core/kernel/errors.ts";
+import { formatFullMessage, toAppError } from "#core/kernel/errors.ts";
 import { createOneJobPerKey } from "#core/kernel/one-job-per-key.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { createJobQueue } from "#core/platform/jobs/index.ts";
@@ -93,7 +93,7 @@ export function createDestinationBackups(deps: Deps) {
       if (toAppError(error).code === "conflict") inDestination.forget(id);
       states.noteFault(destination, toAppError(error).userMessage);
       log.warn(
-        { destination: name, reason: fullText(toAppError(error)) },
+        { destination: name, reason: formatFullMessage(toAppError(error)) },
         "Snapkeep's database could not be backed up",
       );
     } finally {
@@ -109,7 +109,7 @@ export function createDestinationBackups(deps: Deps) {
       const terms = inDestination.termsOf(destination);
       const visited = lanes.startUnlessBusy(destination.id, () => visitIfDue(destination, terms));
       // Usually one at a time, because each backup in progress has a file on this host.
-      await endsWithin(visited, destinationPatienceMs);
+      await waitAtMost(visited, destinationPatienceMs);
     }
   }
 

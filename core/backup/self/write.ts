@@ -10,10 +10,10 @@ import {
   lockInstance,
   openFault,
 } from "#core/engine/db/index.ts";
-import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
+import { resolveArchivesFolder } from "#core/kernel/archives-folder.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { notInRehearsal } from "#core/kernel/rehearsal.ts";
+import { createRehearsalError } from "#core/kernel/rehearsal.ts";
 import { syncFolder } from "#core/kernel/sync-folder.ts";
 import { addAnchors } from "./add-anchors.ts";
 import {
@@ -54,7 +54,7 @@ export async function writeBackup(options: BackupOptions): Promise<BackupReport>
   const dataFolder = path.resolve(options.env.SNAPKEEP_DATA);
   const file = path.resolve(options.file);
   // Its file could replace that of production.
-  if (options.env.isRehearsal) throw notInRehearsal("backups");
+  if (options.env.isRehearsal) throw createRehearsalError("backups");
   if (databaseUrl(options.env) !== null)
     throw new AppError({
       code: "conflict",
@@ -105,7 +105,7 @@ type Filling = BackupOptions & { dataFolder: string; copy: string };
  * deleted in the meantime is in the tar but not in the list of checksums, so a restore ignores it.
  */
 async function fill(tar: TarFile, { env, dataFolder, copy, withArchives }: Filling) {
-  const folder = archivesFolderOf(env);
+  const folder = resolveArchivesFolder(env);
   const archives = withArchives ? createArchiveRounds(tar, folder) : null;
   let missing: readonly string[] = [];
   for (;;) {

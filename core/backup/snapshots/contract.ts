@@ -2,7 +2,7 @@ import { z } from "zod";
 import { consulToken } from "#core/kernel/consul-token.ts";
 import type { ErrorCode } from "#core/kernel/errors.ts";
 import { flag } from "#core/kernel/flag.ts";
-import { typedString } from "#core/kernel/typed-string.ts";
+import { createTypedStringSchema } from "#core/kernel/typed-string.ts";
 import {
   maxStaleMsDefault,
   measureNames,
@@ -117,7 +117,7 @@ export const snapshotRow = z.object({
   restored: z.object({ id: z.string(), at: z.string() }).nullable(),
   /** Why the Consul that wrote the archive can't load it, although it verifies. null: no problem found. */
   loadProblem: loadProblem.nullable(),
-  failureCode: typedString<ErrorCode>().nullable(),
+  failureCode: createTypedStringSchema<ErrorCode>().nullable(),
   /** Why it failed, in Consul's own words if it responded. */
   failureText: z.string().nullable(),
   progress: z

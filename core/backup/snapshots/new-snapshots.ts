@@ -4,7 +4,7 @@ import type { Deletion } from "#core/backup/deletion/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
-import { AppError, noSuch, toAppError } from "#core/kernel/errors.ts";
+import { AppError, createNotFoundError, toAppError } from "#core/kernel/errors.ts";
 import { newSnapshotId, type SnapshotId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
@@ -160,7 +160,7 @@ export function createNewSnapshots(deps: {
     claimDelivery(id: string): Delivery {
       const delivery = deliveries.get(id);
       deliveries.delete(id);
-      if (delivery === undefined) throw noSuch("snapshot");
+      if (delivery === undefined) throw createNotFoundError("snapshot");
       return delivery;
     },
 

@@ -3,7 +3,7 @@ import type { Deletion } from "#core/backup/deletion/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
-import { AppError, noSuch, toAppError } from "#core/kernel/errors.ts";
+import { AppError, createNotFoundError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
@@ -100,7 +100,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
 
   async function row(id: string): Promise<SnapshotRecord> {
     const snapshot = await store.find(id);
-    if (snapshot === null) throw noSuch("snapshot");
+    if (snapshot === null) throw createNotFoundError("snapshot");
     return snapshot;
   }
 

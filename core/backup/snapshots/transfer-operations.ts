@@ -1,6 +1,6 @@
 import { operation } from "#core/engine/db/index.ts";
 import { newSnapshotId } from "#core/kernel/ids.ts";
-import { ticketOwnerId } from "#core/kernel/operation.ts";
+import { requireTicketOwnerId } from "#core/kernel/operation.ts";
 import type { TicketService } from "#core/platform/access/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { archiveFacts, beginUploadInput, snapshotRef, ticket, uploadTicket } from "./contract.ts";
@@ -78,7 +78,7 @@ export function createTransferOperations(deps: {
           {
             kind: "download",
             objectId: input.id,
-            userId: ticketOwnerId(context.caller),
+            userId: requireTicketOwnerId(context.caller),
             correlationId: context.correlationId,
           },
           context.tx,
@@ -120,7 +120,7 @@ export function createTransferOperations(deps: {
           {
             kind: "upload",
             objectId: snapshotId,
-            userId: ticketOwnerId(context.caller),
+            userId: requireTicketOwnerId(context.caller),
             correlationId: context.correlationId,
             context: uploaded,
           },

@@ -4,11 +4,11 @@ import path from "node:path";
 import { keyFileOf } from "#core/engine/db/index.ts";
 import { addressingStyles, type DriverConfig } from "#core/engine/storage/contract.ts";
 import { type AddressOptions, configsOfAddress } from "#core/engine/storage/index.ts";
-import { archivesFolderOf, readCommandEnv, withNotedArchives } from "#core/kernel/archives-folder.ts";
+import { readCommandEnv, resolveArchivesFolder, withNotedArchives } from "#core/kernel/archives-folder.ts";
 import { type Env, readEnv } from "#core/kernel/env.ts";
-import { fullText, isAppError } from "#core/kernel/errors.ts";
+import { formatFullMessage, isAppError } from "#core/kernel/errors.ts";
 import { nullIfMissing } from "#core/kernel/missing-file.ts";
-import { bytesText, countOf, shellQuote, someOf } from "#core/kernel/words.ts";
+import { formatByteSize, formatShortList, pluralize, quoteForShell } from "#core/kernel/words.ts";
 import {
   type BackupOptions,
   countUnlistedArchives,
@@ -67,7 +67,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     for (const { folder, names: movedNames } of restored.replaced)
       lines.push(
         visible(
-          `Moved ${countOf(movedNames.length, "replaced file")} to ${folder}: ${someOf(movedNames, 10)}.`,
+          `Moved ${pluralize(movedNames.length, "replaced file")} to ${folder}: ${formatShortList(movedNames, 10)}.`,
         ),
       );
     lines.push(...(await unlistedArchiveLines(env)));
@@ -78,7 +78,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     return exitCodes.fine;
   } catch (error) {
     // The user of this command is allowed to see the storage provider's original error.
-    if (isAppError(error)) throw new UsageError(fullText(error));
+    if (isAppError(error)) throw new UsageError(formatFullMessage(error));
     throw error;
   }
 }
@@ -87,8 +87,8 @@ async function unlistedArchiveLines(env: Env): Promise<string[]> {
   // The restore has succeeded, even if the archive folder can't be read.
   const count = await countUnlistedArchives(env).catch(() => null);
   if (count === 0) return [];
-  const finding = count === null ? "may lack archives" : `lacks ${countOf(count, "archive")}`;
-  const command = `snapkeep import ${visible(shellQuote(archivesFolderOf(env)))}`;
+  const finding = count === null ? "may lack archives" : `lacks ${pluralize(count, "archive")}`;
+  const command = `snapkeep import ${visible(quoteForShell(resolveArchivesFolder(env)))}`;
   return [
     `The restored history ${finding} from the archive folder. Once Snapkeep has started, run: ${command}`,
   ];
@@ -118,7 +118,7 @@ function destinationLines(restored: DestinationRestore): string[] {
     ...(restored.laterCopies === 0
       ? []
       : [
-          `${countOf(restored.laterCopies, "snapshot")} in this destination ${restored.laterCopies === 1 ? "is" : "are"} newer than the database. Snapkeep adds newer snapshots to the history after its start.`,
+          `${pluralize(restored.laterCopies, "snapshot")} in this destination ${restored.laterCopies === 1 ? "is" : "are"} newer than the database. Snapkeep adds newer snapshots to the history after its start.`,
         ]),
     "Archives stay in the destinations. Snapkeep downloads them when they are needed.",
   ];
@@ -130,7 +130,7 @@ async function backUp(options: BackupOptions, format: "text" | "json", io: Comma
   if (written.file !== options.file)
     lines.push(`${visible(options.file)} was not replaced, because it may have the missing archives.`);
   try {
-    const contents = `database and ${countOf(written.archives, "archive")}`;
+    const contents = `database and ${pluralize(written.archives, "archive")}`;
     await withRecords((local) => local.noteBackup(contents), { mayMigrate: false });
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
@@ -147,16 +147,16 @@ type Restored = Awaited<ReturnType<typeof restoreBackup>>;
 
 function writtenLines(file: string, written: Written, withArchives: boolean): string[] {
   const contents = withArchives
-    ? `database and ${countOf(written.archives, "archive")}`
+    ? `database and ${pluralize(written.archives, "archive")}`
     : "database without archives";
   return [
-    `${file}: ${contents}, ${bytesText(written.bytes)}. It contains secrets. Store it where only you can read it.`,
+    `${file}: ${contents}, ${formatByteSize(written.bytes)}. It contains secrets. Store it where only you can read it.`,
     ...(written.missing === 0
       ? []
-      : [`It is incomplete: the archive folder is missing ${countOf(written.missing, "archive")}.`]),
+      : [`It is incomplete: the archive folder is missing ${pluralize(written.missing, "archive")}.`]),
     ...(written.remoteOnly === 0
       ? []
-      : [`It doesn't include ${countOf(written.remoteOnly, "archive")} stored only in destinations.`]),
+      : [`It doesn't include ${pluralize(written.remoteOnly, "archive")} stored only in destinations.`]),
     ...(written.hasKey
       ? []
       : [
@@ -167,10 +167,12 @@ function writtenLines(file: string, written: Written, withArchives: boolean): st
 
 function restoredLines(restored: Restored, { env, withArchives }: BackupOptions): string[] {
   return [
-    `${visible(restored.dataFolder)}: restored database and ${countOf(restored.archives, "archive")}.`,
+    `${visible(restored.dataFolder)}: restored database and ${pluralize(restored.archives, "archive")}.`,
     ...((withArchives && restored.archives > 0) || env.isRehearsal
       ? []
-      : [`Before the first start, make sure that the archives are in ${visible(archivesFolderOf(env))}.`]),
+      : [
+          `Before the first start, make sure that the archives are in ${visible(resolveArchivesFolder(env))}.`,
+        ]),
   ];
 }
 

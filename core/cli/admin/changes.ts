@@ -1,8 +1,8 @@
 import type { LiveState, Loss, MissingPath, SnapshotChange } from "#core/inspect/changes/contract.ts";
 import { lossWords, shownNames } from "#core/inspect/changes/names.ts";
-import { labelsAmongClusters } from "#core/kernel/datacenter-label.ts";
-import { keyOf } from "#core/kernel/scope.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { createLabelerForClusters } from "#core/kernel/datacenter-label.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { changes } from "../commands/records.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
@@ -29,9 +29,12 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
       cursor = page.nextCursor ?? undefined;
     } while (cursor !== undefined);
     const changedDatacenters = new Map(
-      rows.map(({ clusterId, datacenter }) => [keyOf({ clusterId, datacenter }), { clusterId, datacenter }]),
+      rows.map(({ clusterId, datacenter }) => [
+        toScopeKey({ clusterId, datacenter }),
+        { clusterId, datacenter },
+      ]),
     );
-    const labelOf = labelsAmongClusters(await local.clusters.list());
+    const labelOf = createLabelerForClusters(await local.clusters.list());
     const missing: (MissingPath & { datacenter: string })[] = [];
     const missingRows: string[][] = [];
     for (const dc of changedDatacenters.values()) {
@@ -72,7 +75,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     }
     if (waiting > 0)
       await io.errors.write(
-        `${countOf(waiting, "snapshot hasn't", "snapshots haven't")} been compared yet.\n`,
+        `${pluralize(waiting, "snapshot hasn't", "snapshots haven't")} been compared yet.\n`,
       );
     for (const line of datacenters.flatMap((dc) => uncheckedWords(dc, labelOf(dc))))
       await io.errors.write(`${line}\n`);

@@ -7,7 +7,7 @@ import { createRetentionStore } from "#core/backup/retention/store.ts";
 import { isFoundCopy } from "#core/backup/snapshots/index.ts";
 import { createSnapshotStore } from "#core/backup/snapshots/store.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import { runInProcess } from "#testing/command-in-process.ts";
 import { writeArchive } from "#testing/data/archive-writer.ts";
 import {
@@ -67,7 +67,7 @@ it.each<[string, Story, string | null, boolean]>([
   ["the user names an unknown cluster", { flags: ["--cluster", "imported"] }, null, false],
 ])("labels and offers an archive if %s", async (_, story, clusterId, isOffered) => {
   const { row, store } = await importNewer(story);
-  const suggested = (await store.lastSuggested([dc1], new Date())).get(keyOf(dc1));
+  const suggested = (await store.lastSuggested([dc1], new Date())).get(toScopeKey(dc1));
   expect([row.clusterId, isFoundCopy(row), suggested?.id === id]).toEqual([clusterId, isOffered, isOffered]);
 });
 
@@ -129,7 +129,7 @@ it.each<[string, SecondImport, string | null, boolean]>([
 it("a returned archive displaces nothing, and is held until it is released", async () => {
   const { db, clock, row, store } = await importNewer({});
   expect(row).toMatchObject({ clusterName: "prod", tokenAccessorId: "accessor" });
-  expect((await store.lastGood([dc1], new Date())).get(keyOf(dc1))?.id).toBe("older");
+  expect((await store.lastGood([dc1], new Date())).get(toScopeKey(dc1))?.id).toBe("older");
   const kept = (await store.keptOf(dc1)).find((snapshot) => snapshot.id === id) ?? expect.unreachable();
   expect(kept.isUpload).toBe(true);
 

@@ -3,7 +3,7 @@ import path from "node:path";
 import { kindOfFile } from "#core/engine/archive/index.ts";
 import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
 import { decodeText } from "#core/kernel/text-file.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { LocalRuntime } from "#core/runtime/index.ts";
 import { readStart, unreadable as toUsageError } from "../archive-file.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
@@ -85,7 +85,7 @@ async function importArchives(local: LocalRuntime, options: ImportOptions, io: C
 /** Names the files, because `--cluster` for the whole folder would also assign those of other clusters. */
 const unassignedText = (files: readonly string[]): string =>
   [
-    `The datacenter of ${countOf(files.length, "archive")} is unknown, so no datacenter offers ${files.length === 1 ? "it" : "them"} for a restore. Connect each cluster, take a snapshot, and import again. If a cluster has new servers, import each of its files with --cluster, not the whole folder. To see a file's servers, run tar -xzOf FILE meta.json. Without a datacenter:`,
+    `The datacenter of ${pluralize(files.length, "archive")} is unknown, so no datacenter offers ${files.length === 1 ? "it" : "them"} for a restore. Connect each cluster, take a snapshot, and import again. If a cluster has new servers, import each of its files with --cluster, not the whole folder. To see a file's servers, run tar -xzOf FILE meta.json. Without a datacenter:`,
     ...files.map((file) => `  ${visible(file)}`),
   ].join("\n");
 
@@ -138,7 +138,7 @@ function summaryText({
   unreadable,
   other,
 }: Record<FileImport["outcome"], number>): string {
-  const parts = [`${countOf(imported, "archive")} imported`];
+  const parts = [`${pluralize(imported, "archive")} imported`];
   if (known > 0) parts.push(`${known} already in the history`);
   if (bad > 0) parts.push(`${bad} invalid`);
   if (unreadable > 0) parts.push(`${unreadable} unreadable`);

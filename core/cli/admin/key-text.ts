@@ -1,4 +1,4 @@
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { Rotation } from "#core/runtime/index.ts";
 
 const utc = (at: string): string => `${at.slice(0, 19).replace("T", " ")} UTC`;
@@ -27,8 +27,8 @@ function resultLines({ counts, compactFault, keyFile, database }: Rotation): str
   return [
     counts === null
       ? "The instance key was already rotated to SNAPKEEP_NEW_SECRET."
-      : `Rotated the instance key. Encrypted ${countOf(counts.secrets, "secret")} again, and ended ${countOf(counts.sessions, "session")}.`,
-    ...onlyIf(lost > 0, `Skipped ${countOf(lost, "secret")} encrypted with a lost key.`),
+      : `Rotated the instance key. Encrypted ${pluralize(counts.secrets, "secret")} again, and ended ${pluralize(counts.sessions, "session")}.`,
+    ...onlyIf(lost > 0, `Skipped ${pluralize(lost, "secret")} encrypted with a lost key.`),
     ...onlyIf(
       compactFault !== null,
       `Could not compact the database (${shortReason(compactFault ?? "")}). Its free space can still contain secrets under the old key. Fix that, and rotate again.`,

@@ -1,7 +1,7 @@
 import { readEnv } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { moveRecords } from "#core/runtime/index.ts";
 import { readEnvOf } from "../archive-file.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
@@ -27,7 +27,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     });
     const rows = Object.values(counts).reduce((sum, count) => sum + count, 0);
     const lines = [
-      `Moved ${countOf(rows, "row")} to PostgreSQL, including ${countOf(counts.AuditEntry ?? 0, "audit entry", "audit entries")}. No row is missing, and the hash chain verifies as before.`,
+      `Moved ${pluralize(rows, "row")} to PostgreSQL, including ${pluralize(counts.AuditEntry ?? 0, "audit entry", "audit entries")}. No row is missing, and the hash chain verifies as before.`,
       `The next start uses PostgreSQL: its address is in ${visible(addressFile)}. For another instance, set SNAPKEEP_DATABASE_URL.`,
       `${visible(file)} is unchanged. To go back, delete ${visible(addressFile)}. Changes made since are then lost.`,
       "Snapkeep no longer backs up its database, neither to destinations nor before an upgrade. Schedule pg_dump now: see docs/postgresql.md.",

@@ -1,5 +1,5 @@
 import type { KeptList } from "#core/backup/retention/contract.ts";
-import { bytesText, countOf } from "#core/kernel/words.ts";
+import { formatByteSize, pluralize } from "#core/kernel/words.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { release } from "../commands/records.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
@@ -29,7 +29,7 @@ async function writeText({ count, bytes, rows }: KeptList, isReleased: boolean, 
     row.clusterName,
     row.datacenter ?? "",
     row.takenAt,
-    bytesText(row.bytes),
+    formatByteSize(row.bytes),
     row.reason,
   ]);
   await writeTable(
@@ -37,7 +37,7 @@ async function writeText({ count, bytes, rows }: KeptList, isReleased: boolean, 
     ["ID", "Cluster", "Datacenter", "Taken", "Size", "Reason"],
     cells,
   );
-  const summary = `${countOf(count, "snapshot")} (${bytesText(bytes)})`;
+  const summary = `${pluralize(count, "snapshot")} (${formatByteSize(bytes)})`;
   return out.write(
     isReleased ? `Released ${summary}.\n` : `To release ${summary}, run snapkeep release --yes.\n`,
   );

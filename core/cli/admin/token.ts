@@ -1,4 +1,4 @@
-import { labelsAmongClusters } from "#core/kernel/datacenter-label.ts";
+import { createLabelerForClusters } from "#core/kernel/datacenter-label.ts";
 import { lifeDaysMax, type TokenView } from "#core/platform/tokens/contract.ts";
 import { formatOf, names, parseArguments, wholeNumber } from "../arguments.ts";
 import { token as command } from "../commands/records.ts";
@@ -53,7 +53,7 @@ function tokenText(token: TokenView, clusters: Clusters): string {
 }
 
 function grantWords({ grants }: TokenView, clusters: Clusters): string {
-  const labelOf = labelsAmongClusters(clusters);
+  const labelOf = createLabelerForClusters(clusters);
   return grants
     .map(({ role, clusterId, datacenter }) => {
       if (clusterId === null) return `${role} for all clusters`;

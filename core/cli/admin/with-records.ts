@@ -5,7 +5,7 @@ import { readCommandEnv } from "#core/kernel/archives-folder.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import { sentence } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { type LocalRuntime, openLocal } from "#core/runtime/index.ts";
 import { UsageError } from "../exit.ts";
 
@@ -45,6 +45,6 @@ export async function withRecords<T>(
     if (!isAppError(error)) throw error;
     const { field, userMessage } = error;
     const isUnnamed = field !== undefined && !userMessage.includes(`"${field}"`);
-    throw new UsageError(`${isUnnamed ? `${field}: ` : ""}${sentence(userMessage)}`);
+    throw new UsageError(`${isUnnamed ? `${field}: ` : ""}${ensureFullStop(userMessage)}`);
   }
 }

@@ -2,7 +2,7 @@ import { rm } from "node:fs/promises";
 import { readRestoreFacts } from "#core/engine/archive/identity/index.ts";
 import { readPrimary } from "#core/engine/consul/index.ts";
 import { systemClock } from "#core/kernel/clock.ts";
-import { areOtherServers, type ServerIds, serverIdsIn } from "#core/kernel/consul-servers.ts";
+import { areOtherServers, extractServerIds, type ServerIds } from "#core/kernel/consul-servers.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { otherServersText } from "#core/platform/clusters/names.ts";
 import {
@@ -38,7 +38,7 @@ function examineIn(file: string, options: CheckOptions): Promise<ExaminationResu
   const fresh = {
     async take(token: string | undefined, signal: AbortSignal): Promise<void> {
       const { meta } = await fetchSnapshot(target, file, token, signal);
-      if (areOtherServers(serverIds, serverIdsIn(meta)))
+      if (areOtherServers(serverIds, extractServerIds(meta)))
         throw new AppError({ code: "conflict", reason: "other_servers", userMessage: otherServersText });
     },
     open: async () => readFile(file),

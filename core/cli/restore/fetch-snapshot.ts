@@ -1,7 +1,7 @@
 import { open, rm } from "node:fs/promises";
 import { type VerifyReport, verifyArchive } from "#core/engine/archive/index.ts";
 import { createTransfer, explainSilence, fromFault } from "#core/engine/consul/index.ts";
-import { serversIn } from "#core/kernel/consul-servers.ts";
+import { extractServers } from "#core/kernel/consul-servers.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { assertForwarded } from "#core/platform/clusters/index.ts";
 import { isWriteError, unwritableText } from "../new-file.ts";
@@ -43,7 +43,7 @@ export async function fetchSnapshot(
       },
     );
     if (!report.ok) throw (await transfer.cutByLimit()) ?? toDamageError(report);
-    await assertForwarded({ client, address: answer.address, datacenter }, serversIn(report.meta));
+    await assertForwarded({ client, address: answer.address, datacenter }, extractServers(report.meta));
     await handle.sync();
     await handle.close();
     return report;

@@ -1,7 +1,7 @@
 import { verifyArchive } from "#core/engine/archive/index.ts";
 import { nullIfExpected, toAppError } from "#core/kernel/errors.ts";
-import { sentence } from "#core/kernel/sentence.ts";
-import { countOf, someOf } from "#core/kernel/words.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import {
   type Archived,
   createArchived,
@@ -48,7 +48,7 @@ export async function checkNodes(
 ): Promise<{ nodes: NodesResult; steps: NextStep[] }> {
   const nodes: NodesResult = { repaired: [], endedSessions: 0, stale: null, problem: null };
   const recordProblem = (error: unknown): null => {
-    nodes.problem ??= sentence(toAppError(error).userMessage);
+    nodes.problem ??= ensureFullStop(toAppError(error).userMessage);
     return null;
   };
   if (repair !== "no")
@@ -69,7 +69,7 @@ function repairSteps(nodes: readonly Pick<ReplacedNode, "name" | "oldAddress" | 
   if (trouble === null) return [];
   return [
     {
-      title: `Repair the nodes: ${trouble.title} (${someOf(nodes.map(({ name }) => name))})`,
+      title: `Repair the nodes: ${trouble.title} (${formatShortList(nodes.map(({ name }) => name))})`,
       text: `${trouble.detail} Use a token from FILE with node:write.`,
       command: "snapkeep restore --repair-only FILE",
     },
@@ -79,13 +79,13 @@ function repairSteps(nodes: readonly Pick<ReplacedNode, "name" | "oldAddress" | 
 function stepsOf({ stale, unsynced, sessions, members }: RepairPlan): NextStep[] {
   const locks = sessions.flatMap((session) => session.locks);
   const waitStep: NextStep = {
-    title: `Wait for the agents of ${someOf(unsynced)}`,
+    title: `Wait for the agents of ${formatShortList(unsynced)}`,
     text: unsyncedText,
     command: null,
   };
   const endSessionsStep: NextStep = {
-    title: `End ${countOf(sessions.length, "session")} of hosts that no longer exist`,
-    text: `They have no TTL${locks.length === 0 ? "" : `, and lock ${someOf(locks)}`}. Ending a session with the behavior "delete" deletes its keys.`,
+    title: `End ${pluralize(sessions.length, "session")} of hosts that no longer exist`,
+    text: `They have no TTL${locks.length === 0 ? "" : `, and lock ${formatShortList(locks)}`}. Ending a session with the behavior "delete" deletes its keys.`,
     command: "snapkeep restore --repair-only --end-sessions FILE",
   };
   const otherAgentStep: NextStep = {
@@ -104,8 +104,8 @@ function stepsOf({ stale, unsynced, sessions, members }: RepairPlan): NextStep[]
 /** What was repaired, or why that failed. */
 export function repairText({ repaired, endedSessions, problem }: NodesResult): string {
   if (problem !== null) return `Could not repair the nodes: ${problem}`;
-  const ended = endedSessions === 0 ? "" : ` Ended ${countOf(endedSessions, "session")}.`;
+  const ended = endedSessions === 0 ? "" : ` Ended ${pluralize(endedSessions, "session")}.`;
   return repaired.length === 0
     ? `No node needed a repair.${ended}`
-    : `Repaired ${countOf(repaired.length, "node")}: ${someOf(repaired, 10)}.${ended}`;
+    : `Repaired ${pluralize(repaired.length, "node")}: ${formatShortList(repaired, 10)}.${ended}`;
 }

@@ -1,5 +1,5 @@
 import { readSecretFile } from "#core/kernel/secret-file.ts";
-import { anyOf } from "#core/kernel/words.ts";
+import { formatOrList } from "#core/kernel/words.ts";
 import { preflightNames } from "#core/restore/full/names.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { hasTerminal } from "../ask.ts";
@@ -85,6 +85,6 @@ function acceptedIn({
   if (accepted.length > 0 && strict !== true) throw new UsageError("--accept requires --strict.");
   const unknownName = accepted.find((name) => !preflightNames.some((checkName) => checkName === name));
   if (unknownName !== undefined)
-    throw new UsageError(`Unknown warning '${visible(unknownName)}'. Use ${anyOf(preflightNames)}.`);
+    throw new UsageError(`Unknown warning '${visible(unknownName)}'. Use ${formatOrList(preflightNames)}.`);
   return accepted;
 }

@@ -1,6 +1,6 @@
 import type { IdentityReport } from "#core/engine/archive/identity/index.ts";
 import type { Outcome } from "#core/engine/consul/index.ts";
-import { shellQuote } from "#core/kernel/words.ts";
+import { quoteForShell } from "#core/kernel/words.ts";
 import {
   type CheckResult,
   deletedTokenSteps,
@@ -102,7 +102,7 @@ export function nextSteps(
   const rollbackStep: NextStep = {
     title: "To roll back, restore the safety snapshot",
     text: "Use a token that is valid now.",
-    command: `snapkeep restore ${shellQuote(safetyFile ?? "")}`,
+    command: `snapkeep restore ${quoteForShell(safetyFile ?? "")}`,
   };
   const steps = [
     ...(outcome === "unproven" ? [compareStep] : []),

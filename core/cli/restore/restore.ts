@@ -3,7 +3,7 @@ import { Readable } from "node:stream";
 import { type RestoreFacts, readRestoreFacts } from "#core/engine/archive/identity/index.ts";
 import { assertUnchanged, type Outcome, sendArchive } from "#core/engine/consul/index.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
-import { countOf, formatCount } from "#core/kernel/words.ts";
+import { formatCount, pluralize } from "#core/kernel/words.ts";
 import { otherTrustDomain } from "#core/restore/full/preflight/index.ts";
 import { joinSteps } from "#core/restore/verdict/index.ts";
 import { type ArchiveFile, asBuffers, assertFree, unreadable } from "../archive-file.ts";
@@ -101,7 +101,7 @@ function factsText({ report, datacenter, versions }: RestoreFacts): string {
   const { meta, records, archiveBytes } = report;
   const from = datacenter === null ? "" : `, from ${visible(datacenter)}`;
   const version = versions[0] === undefined ? "" : `, Consul ${visible(versions.join(", "))}`;
-  return `Verified: ${formatBytes(archiveBytes)}, ${countOf(records.total, "record")}, raft index ${formatCount(meta?.index ?? 0)}${from}${version}`;
+  return `Verified: ${formatBytes(archiveBytes)}, ${pluralize(records.total, "record")}, raft index ${formatCount(meta?.index ?? 0)}${from}${version}`;
 }
 
 function indexText({ appliedIndex }: RestoreTarget): string {

@@ -1,6 +1,6 @@
 import type { RestoreFacts } from "#core/engine/archive/identity/index.ts";
-import { serverIdsIn } from "#core/kernel/consul-servers.ts";
-import { labelsAmong } from "#core/kernel/datacenter-label.ts";
+import { extractServerIds } from "#core/kernel/consul-servers.ts";
+import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import { readAnsweringServers } from "#core/platform/clusters/index.ts";
 import { originOf, type Route } from "#core/restore/origin/index.ts";
 import type { RestoreTarget } from "./target.ts";
@@ -10,7 +10,7 @@ export async function routeOf(facts: RestoreFacts, { client, datacenter }: Resto
   const withoutCluster = { clusterId: null, clusterName: "" };
   const label = { ...withoutCluster, datacenter: facts.datacenter };
   const file = {
-    serverIds: serverIdsIn(facts.report.meta),
+    serverIds: extractServerIds(facts.report.meta),
     datacenters: facts.datacenter === null ? [] : [facts.datacenter],
   };
   const target = {
@@ -18,5 +18,10 @@ export async function routeOf(facts: RestoreFacts, { client, datacenter }: Resto
     datacenter,
     servers: await readAnsweringServers({ client, datacenter }),
   };
-  return { origin: originOf({ label, file }, target, [target]), label, target, labelOf: labelsAmong([]) };
+  return {
+    origin: originOf({ label, file }, target, [target]),
+    label,
+    target,
+    labelOf: createDatacenterLabeler([]),
+  };
 }

@@ -1,6 +1,6 @@
 import { rm } from "node:fs/promises";
 import path from "node:path";
-import { type ServerIds, serverIdsIn } from "#core/kernel/consul-servers.ts";
+import { extractServerIds, type ServerIds } from "#core/kernel/consul-servers.ts";
 import { renameToFree } from "../new-file.ts";
 import { fetchSnapshot } from "./fetch-snapshot.ts";
 import type { RestoreTarget } from "./target.ts";
@@ -36,6 +36,6 @@ export async function takeSafety(target: RestoreTarget, file: string): Promise<S
     file,
     bytes: report.archiveBytes,
     raftIndex: report.meta?.index ?? 0,
-    serverIds: serverIdsIn(report.meta),
+    serverIds: extractServerIds(report.meta),
   };
 }

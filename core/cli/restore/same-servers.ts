@@ -1,9 +1,9 @@
-import { areOtherServers, idsOf, type ServerIds } from "#core/kernel/consul-servers.ts";
+import { areOtherServers, type ServerIds, toServerIds } from "#core/kernel/consul-servers.ts";
 import { OtherServersError, readAnsweringServers } from "#core/platform/clusters/index.ts";
 import type { RestoreTarget } from "./target.ts";
 
 export const readTargetIds = async ({ client, datacenter }: RestoreTarget): Promise<ServerIds> =>
-  idsOf(await readAnsweringServers({ client, datacenter }));
+  toServerIds(await readAnsweringServers({ client, datacenter }));
 
 /**
  * The question before a restore can stay open for hours. The command knows no other cluster, so only the IDs count.

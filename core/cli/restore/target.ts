@@ -13,7 +13,7 @@ import {
 } from "#core/engine/consul/index.ts";
 import { type Env, readEnv } from "#core/kernel/env.ts";
 import { AppError, isAppError, nullIfExpected } from "#core/kernel/errors.ts";
-import { sentence } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { assertForwarded, readAnsweringServers } from "#core/platform/clusters/index.ts";
 import { readEnvOf } from "../archive-file.ts";
@@ -103,8 +103,8 @@ async function explainDenial(error: unknown, client: ConsulClient, hasToken: boo
   if (!isAppError(error) || error.code !== "consul_denied") return error;
   const help = hasToken
     ? `${tokenHelp} It also needs agent:read.`
-    : `ACLs are enabled, but no token is set. Set CONSUL_HTTP_TOKEN to a management token. ${sentence(firstTokenHelp(await readReportedPrimary(client, "")))}`;
-  const userMessage = `${sentence(error.userMessage)} ${help}`;
+    : `ACLs are enabled, but no token is set. Set CONSUL_HTTP_TOKEN to a management token. ${ensureFullStop(firstTokenHelp(await readReportedPrimary(client, "")))}`;
+  const userMessage = `${ensureFullStop(error.userMessage)} ${help}`;
   return new AppError({ code: error.code, userMessage, cause: error });
 }
 

@@ -1,5 +1,5 @@
-import { AppError, conflict } from "#core/kernel/errors.ts";
-import { sentence } from "#core/kernel/sentence.ts";
+import { AppError, createConflictError } from "#core/kernel/errors.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { PreflightLine, PreflightName } from "#core/restore/full/contract.ts";
 import { type CheckResult, warningText } from "#core/restore/full/preflight/index.ts";
 import { visible } from "../visible-text.ts";
@@ -23,7 +23,8 @@ export const warningsIn = (lines: readonly CheckResult[]): Warning[] =>
     .filter(({ result }) => result !== "pass")
     .map(({ name, title, detail, todo }) => ({ name, title, detail, todo: todos[name] ?? todo }));
 
-export const toText = ({ title, detail, todo }: Warning): string => `${title}: ${sentence(detail)} ${todo}`;
+export const toText = ({ title, detail, todo }: Warning): string =>
+  `${title}: ${ensureFullStop(detail)} ${todo}`;
 
 /**
  * Refuses an archive that Consul can't load. It would crash the leader, then the next leader, and each of
@@ -44,7 +45,7 @@ export function assertAccepted(
 ): void {
   const unaccepted = warnings.filter(({ name }) => !accepted.includes(name));
   if (isStrict && unaccepted.length > 0)
-    throw conflict(
+    throw createConflictError(
       `With --strict, --accept must name all warnings. Missing: ${unaccepted.map(warningText).join("; ")}.`,
     );
 }

@@ -1,11 +1,11 @@
 import path from "node:path";
-import { readCommandAccess, tokenOfUser } from "#core/kernel/command-access.ts";
+import { appendUserToToken, readCommandAccess } from "#core/kernel/command-access.ts";
 import { readEnv } from "#core/kernel/env.ts";
-import { connectionFault, faultWords } from "#core/kernel/network-faults.ts";
-import { userName } from "#core/kernel/owner.ts";
-import { otherProxies, proxyHelp } from "#core/kernel/proxies.ts";
+import { describeNetworkFault, explainConnectionFault } from "#core/kernel/network-faults.ts";
+import { readProcessUserName } from "#core/kernel/owner.ts";
+import { formatProxyHint, readNonConsulProxies } from "#core/kernel/proxies.ts";
 import { isToken, readSecretFile } from "#core/kernel/secret-file.ts";
-import { unquoted } from "#core/kernel/typed-text.ts";
+import { stripQuotes } from "#core/kernel/typed-text.ts";
 import { RequestFailed, UsageError } from "../exit.ts";
 import { visible } from "../visible-text.ts";
 
@@ -36,7 +36,10 @@ export async function* requestBytes(flags: ServerFlags, path: string): AsyncGene
   try {
     yield* response.body;
   } catch (error) {
-    throw new RequestFailed(`The download was interrupted: ${visible(faultWords(error))}. Try again.`, true);
+    throw new RequestFailed(
+      `The download was interrupted: ${visible(describeNetworkFault(error))}. Try again.`,
+      true,
+    );
   }
 }
 
@@ -60,7 +63,7 @@ function findServer(flags: ServerFlags): () => Server {
 
 /** An address without a scheme gets https, so that the token is encrypted. Only loopback gets http. */
 function parseAddress(typed: string): string {
-  const text = unquoted(typed);
+  const text = stripQuotes(typed);
   const scheme = /^(?:localhost|127\.0\.0\.1|\[::1\])(?:[:/]|$)/i.test(text) ? "http" : "https";
   const full = text.includes("://") ? text : `${scheme}://${text}`;
   const url = URL.canParse(full) ? new URL(full) : null;
@@ -78,7 +81,11 @@ function findLocalServer(dataFolder: string): Server {
       `No Snapkeep server is running with ${visible(path.resolve(dataFolder))}. ${noServerAdvice}`,
       true,
     );
-  return { address: access.address, token: tokenOfUser(access.token, userName()), isLocal: true };
+  return {
+    address: access.address,
+    token: appendUserToToken(access.token, readProcessUserName()),
+    isLocal: true,
+  };
 }
 
 async function request<Answer>(server: Server, path: string, body?: object): Promise<Answer> {
@@ -94,7 +101,7 @@ async function request<Answer>(server: Server, path: string, body?: object): Pro
 
 async function send({ address, token, isLocal }: Server, path: string, init: RequestInit): Promise<Response> {
   const env = readEnv();
-  const proxies = otherProxies(env);
+  const proxies = readNonConsulProxies(env);
   // Loaded only here, because undici would slow down the start of every command.
   if (!isLocal) (await import("#core/kernel/dispatcher.ts")).prepareFetch(env, address);
   return fetch(`${address}/api/v1${path}`, {
@@ -102,9 +109,9 @@ async function send({ address, token, isLocal }: Server, path: string, init: Req
     headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },
     redirect: "manual",
   }).catch((error: unknown) => {
-    const reason = visible(connectionFault(error) ?? faultWords(error));
+    const reason = visible(explainConnectionFault(error) ?? describeNetworkFault(error));
     throw new RequestFailed(
-      `Can't reach Snapkeep at ${address}: ${reason}.${isLocal ? ` ${noServerAdvice}` : proxyHelp(proxies, address, error)}`,
+      `Can't reach Snapkeep at ${address}: ${reason}.${isLocal ? ` ${noServerAdvice}` : formatProxyHint(proxies, address, error)}`,
       true,
     );
   });

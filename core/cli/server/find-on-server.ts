@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import type { FileHandle } from "node:fs/promises";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { labelsAmong } from "#core/kernel/datacenter-label.ts";
+import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
 import type { DatacenterList } from "#core/platform/clusters/contract.ts";
 import { OutputFailed, UsageError } from "../exit.ts";
@@ -99,7 +99,7 @@ async function readDatacenter(flags: ServerFlags & DatacenterFlags) {
   const page = await api<DatacenterPage>(
     `/clusters/${encodeURIComponent(clusterId)}/datacenters/${encodeURIComponent(datacenter)}`,
   );
-  const labelOf = labelsAmong([...list.datacenters, ...list.unreached]);
+  const labelOf = createDatacenterLabeler([...list.datacenters, ...list.unreached]);
   return { ...page, name: visible(labelOf(chosen)) };
 }
 

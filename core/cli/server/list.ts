@@ -1,7 +1,7 @@
 import type { SnapshotPage, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { isMissing, snapshotStates } from "#core/backup/snapshots/names.ts";
 import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
-import { bytesText } from "#core/kernel/words.ts";
+import { formatByteSize } from "#core/kernel/words.ts";
 import type { ClusterView, DatacenterList } from "#core/platform/clusters/contract.ts";
 import { formatOf, names, oneOf, parseArguments, wholeNumber } from "../arguments.ts";
 import { list } from "../commands/server.ts";
@@ -77,7 +77,7 @@ function toCells(row: SnapshotRow): Row {
     ...[row.id, takenAt, row.clusterName, row.datacenter ?? "", state.join(", ")].map((text) =>
       visible(text),
     ),
-    { right: row.archiveBytes === null ? "" : bytesText(row.archiveBytes) },
+    { right: row.archiveBytes === null ? "" : formatByteSize(row.archiveBytes) },
     visible(row.note),
   ];
 }

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { labelsAmong } from "#core/kernel/datacenter-label.ts";
-import { sentence } from "#core/kernel/sentence.ts";
-import { bytesText } from "#core/kernel/words.ts";
+import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { formatByteSize } from "#core/kernel/words.ts";
 import type { DatacenterList } from "#core/platform/clusters/contract.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { take } from "../commands/server.ts";
@@ -25,7 +25,10 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const list = await api<DatacenterList>("/datacenters");
   const chosen = chooseDatacenter(list, values);
   if (!("datacenter" in chosen)) {
-    await complain(io, visible(`Snapkeep can't reach ${chosen.clusterName}. ${sentence(chosen.problem)}`));
+    await complain(
+      io,
+      visible(`Snapkeep can't reach ${chosen.clusterName}. ${ensureFullStop(chosen.problem)}`),
+    );
     return exitCodes.found;
   }
   const { clusterId, datacenter } = chosen;
@@ -37,7 +40,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     await complain(io, `The result of ${visible(id)} is unknown. ${snapshot.message}`);
     return exitCodes.found;
   }
-  const labelOf = labelsAmong([...list.datacenters, ...list.unreached]);
+  const labelOf = createDatacenterLabeler([...list.datacenters, ...list.unreached]);
   const { isGood, text } = judgeSnapshot(snapshot, labelOf(chosen));
   if (format === "json") await io.out.write(`${JSON.stringify(snapshot)}\n`);
   else if (isGood) await io.out.write(`${visible(id)}\n`);
@@ -75,11 +78,11 @@ export function judgeSnapshot(
   const isStaleOnRequest = state === "stale" && snapshot.mode === "stale";
   if (state !== "verified" && !isStaleOnRequest)
     return { isGood: false, text: `${name} isn't good (${state}). ${failureText ?? ""}`.trim() };
-  const size = bytesText(archiveBytes ?? 0);
+  const size = formatByteSize(archiveBytes ?? 0);
   const text = isStaleOnRequest
     ? `${name} is stale, ${size}. The archive is intact, but may lack recent writes.`
     : `${name} is verified, ${size}.`;
   if (loadProblem === null) return { isGood: true, text };
   const { isCertain, title, detail, todo } = loadProblem;
-  return { isGood: !isCertain, text: [text, ...[title, detail, todo].map(sentence)].join(" ") };
+  return { isGood: !isCertain, text: [text, ...[title, detail, todo].map(ensureFullStop)].join(" ") };
 }

@@ -1,5 +1,5 @@
 import path from "node:path";
-import { shellQuote } from "#core/kernel/words.ts";
+import { quoteForShell } from "#core/kernel/words.ts";
 
 /**
  * The shell commands for the data of a Snapkeep that ran without a service. Both folders can be mount points, so only the
@@ -10,12 +10,12 @@ export function earlierDataCommands(
   target: string,
 ): { keep: string; setAside: string } {
   const moveInto = (folder: string): string =>
-    `sudo install -d -m 700 ${folder} && sudo find -H ${shellQuote(earlierFolder)} -mindepth 1 -maxdepth 1 ` +
+    `sudo install -d -m 700 ${folder} && sudo find -H ${quoteForShell(earlierFolder)} -mindepth 1 -maxdepth 1 ` +
     `! -name lost+found ! -samefile ${folder} -exec mv --backup=numbered -t ${folder} {} +`;
-  const serviceFolder = shellQuote(target);
+  const serviceFolder = quoteForShell(target);
   return {
     // systemd only corrects the owner of the files if that of the folder is wrong, too.
     keep: `${moveInto(serviceFolder)} && sudo chown -R --reference=${serviceFolder} ${serviceFolder}`,
-    setAside: moveInto(shellQuote(path.join(earlierFolder, "old"))),
+    setAside: moveInto(quoteForShell(path.join(earlierFolder, "old"))),
   };
 }

@@ -2,7 +2,7 @@ import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { createServer } from "node:net";
 import path from "node:path";
 import { withNotedArchives } from "#core/kernel/archives-folder.ts";
-import { type Env, readEnv, unknownVariables } from "#core/kernel/env.ts";
+import { type Env, listUnknownVariables, readEnv } from "#core/kernel/env.ts";
 import { isPathSetting } from "#core/kernel/setting-text.ts";
 import { UsageError } from "../exit.ts";
 import { visible } from "../visible-text.ts";
@@ -87,7 +87,7 @@ function newSettings(existing: Variables, flags: Variables): Variables {
 
 /** What `snapkeep serve` would use in this shell. */
 function shellSettings(): Variables {
-  const skipped = [...unknownVariables(), ...(isDataFolderGiven() ? [] : ["SNAPKEEP_DATA"])];
+  const skipped = [...listUnknownVariables(), ...(isDataFolderGiven() ? [] : ["SNAPKEEP_DATA"])];
   const entries = Object.entries(process.env)
     .filter(([name]) => /^(?:SNAPKEEP_|CONSUL_(?:HTTP_|CA|CLIENT_|TLS_|LICENSE|BIN$))/.test(name))
     .filter(

@@ -1,5 +1,5 @@
 import path from "node:path";
-import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
+import { resolveArchivesFolder } from "#core/kernel/archives-folder.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { readSettings } from "#core/runtime/index.ts";
 import { withRecords } from "../admin/with-records.ts";
@@ -34,7 +34,7 @@ export async function foldersInUse(env: Env): Promise<Folders> {
       `Could not read the destinations. If one is a folder, run this command again. ${reasonOf(error)}`,
     );
   }
-  return { own: [path.resolve(env.SNAPKEEP_DATA), archivesFolderOf(env)], others, faults };
+  return { own: [path.resolve(env.SNAPKEEP_DATA), resolveArchivesFolder(env)], others, faults };
 }
 
 async function foldersOfDestinations(env: Env): Promise<string[]> {

@@ -1,6 +1,6 @@
 import { accessSync, constants, existsSync } from "node:fs";
 import path from "node:path";
-import { settingText } from "#core/kernel/setting-text.ts";
+import { normalizeSettingValue } from "#core/kernel/setting-text.ts";
 import type { Variables } from "./environment-file.ts";
 import { hasSystemd, readIfPossible, readUnit, unitFile, variablesOf } from "./systemd.ts";
 
@@ -25,7 +25,7 @@ export function applyServiceSettings(args: readonly string[], needs: "all" | "fo
   const unit = readUnit();
   const service = unit === null ? {} : variablesOf(unit);
   if (service.SNAPKEEP_DATA === undefined) return null;
-  if (!mayUse(settingText("SNAPKEEP_DATA", service.SNAPKEEP_DATA, undefined)))
+  if (!mayUse(normalizeSettingValue("SNAPKEEP_DATA", service.SNAPKEEP_DATA, undefined)))
     return "Snapkeep is a service on this host. To work with its data, run the command with sudo.";
   Object.assign(env, settingsFor(needs, service, env));
   // An environment file from the sample of version 0.1.0 is readable only by root.

@@ -1,6 +1,6 @@
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { reachable } from "#core/kernel/command-access.ts";
+import { toReachableAddress } from "#core/kernel/command-access.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { setupLink } from "#core/platform/access/names.ts";
 import { ownAddress } from "#core/runtime/index.ts";
@@ -12,7 +12,7 @@ const startMsMax = 120_000;
 
 /** Waits until the server answers. @returns whether it does, and what to tell the administrator */
 export async function waitForStart(env: Env, since: Date): Promise<{ isReady: boolean; lines: string[] }> {
-  const address = reachable(ownAddress(env));
+  const address = toReachableAddress(ownAddress(env));
   const endMs = performance.now() + startMsMax;
   while (!(await isResponding(address))) {
     if (readUnit()?.hasEnded !== false)

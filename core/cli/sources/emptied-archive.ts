@@ -1,6 +1,6 @@
 import { type Inspection, inspectArchive } from "#core/engine/archive/index.ts";
 import { fewerLeast, isLargeFall } from "#core/inspect/changes/index.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { ArchiveFile } from "../archive-file.ts";
 import { UsageError } from "../exit.ts";
 import { formatTime } from "../numbers.ts";
@@ -12,7 +12,7 @@ const recordsIn = ({ kv, counts }: Inspection): number =>
   kv.count + counts.configEntries + counts.aclPolicies + counts.serviceNames;
 
 const choiceText = ({ file, takenMs }: FolderArchive, records: number): string =>
-  `  ${visible(file)} (${formatTime(takenMs)}, ${countOf(records, "key or record", "keys and records")})`;
+  `  ${visible(file)} (${formatTime(takenMs)}, ${pluralize(records, "key or record", "keys and records")})`;
 
 /**
  * Schedules and safety snapshots also save a datacenter after its accident. This compares the latest archive with the

@@ -43,9 +43,9 @@ export async function findArchive(
 /** Prefers the archive folder of this host, which needs no running server. */
 async function findSnapshot(id: string, flags: SourceFlags, io: CommandIo): Promise<ArchiveFile> {
   // Loaded on demand, because validating the environment needs a library.
-  const { archivesFolderOf, readCommandEnv } = await import("#core/kernel/archives-folder.ts");
+  const { resolveArchivesFolder, readCommandEnv } = await import("#core/kernel/archives-folder.ts");
   const env = readEnvOf(readCommandEnv);
-  const folder = archivesFolderOf(env);
+  const folder = resolveArchivesFolder(env);
   const file = path.join(folder, `${id}.snap`);
   if (flags.address === undefined && (await exists(file))) return openFile(id, file, io);
   if ((flags.address ?? env.SNAPKEEP_ADDR) !== undefined)

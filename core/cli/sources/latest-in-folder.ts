@@ -1,8 +1,8 @@
 import { folderNameOf } from "#core/backup/destinations/index.ts";
 import { inspectArchive } from "#core/engine/archive/index.ts";
 import { hourMs } from "#core/kernel/durations.ts";
-import { sentence } from "#core/kernel/sentence.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { SnapshotChoice } from "#core/restore/full/contract.ts";
 import type { ArchiveFile } from "../archive-file.ts";
 import { UsageError } from "../exit.ts";
@@ -53,13 +53,13 @@ export async function latestInFolder(
       const earlier = candidates.slice(at + 1);
       if (search.isForRestore) assertComplete(await chooseInFolder(candidate, earlier, open));
       await assertNotEmptied({ ...candidate, inspection }, earlier, open);
-      const keys = countOf(inspection.kv.count, "key");
+      const keys = pluralize(inspection.kv.count, "key");
       await complain(io, `The latest good archive is ${visible(file)}, from ${time}, with ${keys}.`);
       return archive;
     }
     await complain(
       io,
-      visible(`Skipped ${file}. ${sentence(report.findings[0]?.text ?? problem?.title ?? "")}`),
+      visible(`Skipped ${file}. ${ensureFullStop(report.findings[0]?.text ?? problem?.title ?? "")}`),
     );
   }
   throw new UsageError(`No good archive found in ${visible(folder)}.`);

@@ -1,6 +1,6 @@
 import { isUtf8 } from "node:buffer";
 import { cleanText } from "#core/kernel/clean-text.ts";
-import { someOf } from "#core/kernel/words.ts";
+import { formatShortList } from "#core/kernel/words.ts";
 import { defaultArchiveLimits, type VerifyReport } from "./contract.ts";
 import type { KvRecord } from "./records/visitor.ts";
 import { createArchiveVerifier } from "./verify/verifier.ts";
@@ -65,7 +65,7 @@ export function importFault({ key, bytes }: Pick<KvRecord, "key" | "bytes">): st
 export function mixedPartitionsFault(partitions: ReadonlySet<string>): string | null {
   const names = [...new Set([...partitions].map((name) => name || "default"))].sort();
   if (names.length < 2) return null;
-  return `has keys of several partitions (${cleanText(someOf(names), 200)}), and consul kv import would write them all into one`;
+  return `has keys of several partitions (${cleanText(formatShortList(names), 200)}), and consul kv import would write them all into one`;
 }
 
 function toEntry(key: string, { flags, value, namespace, partition }: KvRecord): string {

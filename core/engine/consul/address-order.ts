@@ -1,6 +1,6 @@
 import { AppError, type ErrorCode, isAppError } from "#core/kernel/errors.ts";
-import { sentence } from "#core/kernel/sentence.ts";
-import { allOf } from "#core/kernel/words.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { formatAndList } from "#core/kernel/words.ts";
 import type { ConsulAddress } from "./address.ts";
 import { fromFault } from "./errors.ts";
 import { RateLimitError } from "./rate-limit.ts";
@@ -26,7 +26,7 @@ export function createAddressOrder(addresses: readonly ConsulAddress[]) {
   const withAsideNote = (problem: string): string =>
     asideTexts.length === 0
       ? problem
-      : `${sentence(problem)} Snapkeep has set aside ${allOf(asideTexts)}, where other servers answered. Choose the addresses on the Clusters page.`;
+      : `${ensureFullStop(problem)} Snapkeep has set aside ${formatAndList(asideTexts)}, where other servers answered. Choose the addresses on the Clusters page.`;
 
   return {
     /** In the saved order. */

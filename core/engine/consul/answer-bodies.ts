@@ -1,7 +1,7 @@
 import { pipeline, type Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
 import { AppError } from "#core/kernel/errors.ts";
-import { bytesText } from "#core/kernel/words.ts";
+import { formatByteSize } from "#core/kernel/words.ts";
 import type { QueryOptions } from "./client-types.ts";
 import type { ConsulAnswer } from "./gateway-answers.ts";
 import { headerOf, pairsOf } from "./headers.ts";
@@ -78,7 +78,7 @@ export async function readJson(
       return { json: await keepItems(startingWith([chunk], rest), bytesMax, keepOfItem), text: "" };
     bytes += chunk.length;
     if (bytes > bytesMax) {
-      const userMessage = `The response is larger than ${bytesText(bytesMax)}, which is Snapkeep's limit for this request.`;
+      const userMessage = `The response is larger than ${formatByteSize(bytesMax)}, which is Snapkeep's limit for this request.`;
       throw new AppError({ code: "consul_error", userMessage });
     }
     chunks.push(chunk);

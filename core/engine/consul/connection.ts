@@ -1,6 +1,6 @@
 import { AppError } from "#core/kernel/errors.ts";
 import type { Proxies } from "#core/kernel/proxies.ts";
-import { literalAddress, type TargetPolicy } from "#core/kernel/target-policy.ts";
+import { parseIpLiteral, type TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { ConsulAddress } from "./address.ts";
 
 /**
@@ -39,7 +39,7 @@ export function assertTarget(address: ConsulAddress, targets: TargetPolicy): voi
 
 /** Names are checked when they are resolved. IP addresses need no resolution and are checked here. */
 export function assertLiteral(address: ConsulAddress, targets: TargetPolicy): void {
-  const literal = address.socketPath === null ? literalAddress(address.host) : null;
+  const literal = address.socketPath === null ? parseIpLiteral(address.host) : null;
   const reason = literal === null ? null : targets.refusal(literal);
   if (reason === null) return;
   throw new AppError({

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import type { ErrorCode } from "#core/kernel/errors.ts";
-import { faultWords } from "#core/kernel/network-faults.ts";
+import { describeNetworkFault } from "#core/kernel/network-faults.ts";
 import { fromAnswer, fromFault, isBareStatus } from "./errors.ts";
 import type { ConsulAnswer } from "./gateway-answers.ts";
 
@@ -248,19 +248,19 @@ describe("a connection's fault names the address and the reason", () => {
   });
 
   it('Snapkeep\'s own timeout is reported as "timed out"', () => {
-    expect(faultWords(new DOMException("The operation was aborted due to timeout", "TimeoutError"))).toBe(
-      "timed out",
-    );
+    expect(
+      describeNetworkFault(new DOMException("The operation was aborted due to timeout", "TimeoutError")),
+    ).toBe("timed out");
   });
 
   it("the innermost cause is reported, also from several parallel attempts", () => {
     const attempts = new AggregateError([fault("ECONNREFUSED"), fault("ECONNREFUSED")]);
-    expect(faultWords(new Error("fetch failed", { cause: attempts }))).toBe("connection refused");
+    expect(describeNetworkFault(new Error("fetch failed", { cause: attempts }))).toBe("connection refused");
   });
 
   it("an error without a code is reported with its message", () => {
-    expect(faultWords(new Error("strange\nthing"))).toBe("strange thing");
-    expect(faultWords("text")).toBe("unknown error");
+    expect(describeNetworkFault(new Error("strange\nthing"))).toBe("strange thing");
+    expect(describeNetworkFault("text")).toBe("unknown error");
   });
 
   it("a port of Consul's that isn't its HTTP API is named", () => {

@@ -1,7 +1,7 @@
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { AppError, type ErrorReason, isAppError } from "#core/kernel/errors.ts";
-import { faultWords, innermostFault, type NetworkFault } from "#core/kernel/network-faults.ts";
-import { sentence } from "#core/kernel/sentence.ts";
+import { describeNetworkFault, findInnermostFault, type NetworkFault } from "#core/kernel/network-faults.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { toRefusal } from "./consul-refusals.ts";
 import { consulSays, withoutForwarding } from "./consul-texts.ts";
 import { type ConsulAnswer, foreignWords, gatewayWords } from "./gateway-answers.ts";
@@ -58,7 +58,7 @@ export const isBareStatus = (error: unknown, status: number): boolean =>
   isAppError(error) && error.response?.status === status && !error.response.hasText;
 
 function sentences(consulText: string, help: string): string {
-  return help === "" ? consulText : `${sentence(consulText)} ${help}`;
+  return help === "" ? consulText : `${ensureFullStop(consulText)} ${help}`;
 }
 
 function isSilentClose(fault: NetworkFault): boolean {
@@ -67,7 +67,7 @@ function isSilentClose(fault: NetworkFault): boolean {
 
 /** Whether the server, or a proxy in between, closed an established connection. */
 export function isClosed(error: unknown): boolean {
-  const { code } = innermostFault(error);
+  const { code } = findInnermostFault(error);
   return code === "UND_ERR_SOCKET" || code === "ECONNRESET" || code === "EPIPE";
 }
 
@@ -91,7 +91,7 @@ function portHelp(addressText: string): string {
 
 /** Turns a network error into an AppError with the address and the reason. */
 export function fromFault(error: unknown, addressText: string): AppError {
-  const fault = innermostFault(error);
+  const fault = findInnermostFault(error);
   const isClosed = isSilentClose(fault) && addressText.startsWith("https://");
   const tls = isClosed ? closedAfterHandshake : tlsWords(fault);
   const help = portHelp(addressText);
@@ -105,7 +105,7 @@ export function fromFault(error: unknown, addressText: string): AppError {
   }
   return new AppError({
     code: "consul_unreachable",
-    userMessage: `Can't connect to ${addressText}: ${faultWords(error)}.${help}`,
+    userMessage: `Can't connect to ${addressText}: ${describeNetworkFault(error)}.${help}`,
     retryable: true,
     cause: error,
   });

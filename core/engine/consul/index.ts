@@ -1,4 +1,4 @@
-export { faultWords, isNeverConnected } from "#core/kernel/network-faults.ts";
+export { describeNetworkFault, isNeverConnected } from "#core/kernel/network-faults.ts";
 export { parseConsulAddress } from "./address.ts";
 export { datacenterIn, mayDifferByAddress, moreTelling } from "./address-order.ts";
 export { applyMayTakeMs, deniedAfterRestoreMs, replicatedAfterRestoreMs } from "./after-restore.ts";

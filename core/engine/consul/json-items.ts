@@ -1,5 +1,5 @@
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { faultWords } from "#core/kernel/network-faults.ts";
+import { describeNetworkFault } from "#core/kernel/network-faults.ts";
 
 const quote = 0x22;
 const backslash = 0x5c;
@@ -101,7 +101,9 @@ function createCutter(itemBytesMax: number) {
 }
 
 export const interrupted = (error: unknown): AppError =>
-  isAppError(error) ? error : broken(`Consul's response was interrupted: ${faultWords(error)}.`, error);
+  isAppError(error)
+    ? error
+    : broken(`Consul's response was interrupted: ${describeNetworkFault(error)}.`, error);
 
 export function notAList(): AppError {
   return new AppError({ code: "consul_error", userMessage: "This address doesn't seem to be Consul." });

@@ -1,5 +1,5 @@
 import { AppError } from "#core/kernel/errors.ts";
-import { literalAddress, type TargetPolicy } from "#core/kernel/target-policy.ts";
+import { parseIpLiteral, type TargetPolicy } from "#core/kernel/target-policy.ts";
 
 export const redirectStatuses: ReadonlySet<number> = new Set([301, 302, 303, 307, 308]);
 /** The same limit as in Go's client. */
@@ -24,7 +24,7 @@ export function nextUrl(
   const next = URL.canParse(location, from.href) ? new URL(location, from) : null;
   if (next === null || !["http:", "https:"].includes(next.protocol))
     throw fail("the target isn't an HTTP URL");
-  const literal = literalAddress(next.hostname);
+  const literal = parseIpLiteral(next.hostname);
   const refusal = literal === null ? null : request.targets.refusal(literal);
   if (refusal !== null) throw fail(refusal);
   if (request.hasCredentials && !isSameHolder(from, next))

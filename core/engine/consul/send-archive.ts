@@ -3,8 +3,8 @@ import { Readable } from "node:stream";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { AppError, type ErrorReason } from "#core/kernel/errors.ts";
 import { borrowChunks } from "#core/kernel/free-buffer.ts";
-import { faultWords } from "#core/kernel/network-faults.ts";
-import { sentence } from "#core/kernel/sentence.ts";
+import { describeNetworkFault } from "#core/kernel/network-faults.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { ConsulClient } from "./client.ts";
 import { consulSays } from "./consul-texts.ts";
 import { fromAnswer, fromFault, tooLargeHelp } from "./errors.ts";
@@ -166,12 +166,12 @@ function fromStatus(answer: ConsulAnswer, sent: Sent): Outcome {
     return { state: "succeeded", text: "Consul responded with 200.", consulStatus };
   }
   if (!sent.started) {
-    const text = `${sentence(fromAnswer(answer).userMessage)} Nothing was sent to Consul.`;
+    const text = `${ensureFullStop(fromAnswer(answer).userMessage)} Nothing was sent to Consul.`;
     return { state: "refused", text, consulStatus };
   }
   const consulText = cleanText(answer.text);
   const help = consulStatus === 413 ? `. ${tooLargeHelp}` : "";
-  const words = sentence(
+  const words = ensureFullStop(
     gatewayWords(answer) ??
       `Consul responded with ${consulStatus}${consulText === "" ? " and no message" : `: ${consulText}`}${help}`,
   );
@@ -188,7 +188,7 @@ function fromStatus(answer: ConsulAnswer, sent: Sent): Outcome {
 
 function cutOff(error: unknown, sent: Sent): Outcome {
   const cut = limitThatCut(sent, !sent.whole);
-  const why = cut === null ? `${faultWords(error)}.` : `${cut.cutBy}. ${cut.help}`;
+  const why = cut === null ? `${describeNetworkFault(error)}.` : `${cut.cutBy}. ${cut.help}`;
   return {
     state: "unknown",
     text: `No response from ${sent.address}: ${why} Part of the archive had been sent, so the data may have been replaced.`,

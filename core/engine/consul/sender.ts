@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
 import { type Dispatcher, request } from "undici";
-import { basicAuth } from "#core/kernel/basic-auth.ts";
+import { toBasicAuthHeader } from "#core/kernel/basic-auth.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { addressSecrets, type Secrets } from "#core/kernel/foreign-text.ts";
+import { extractUrlSecrets, type Secrets } from "#core/kernel/foreign-text.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { noteOtherCa } from "#core/kernel/trust.ts";
 import { type ConsulAddress, parseConsulAddress } from "./address.ts";
@@ -52,7 +52,7 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
     const auth = connection.httpAuth ?? "";
     return {
       ...(sentToken === "" ? {} : { "x-consul-token": sentToken }),
-      ...(auth === "" ? {} : { authorization: basicAuth(auth) }),
+      ...(auth === "" ? {} : { authorization: toBasicAuthHeader(auth) }),
     };
   }
 
@@ -60,7 +60,7 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
   function secretsOf(token: string | undefined): Secrets {
     const { httpAuth, proxies } = connection;
     const auth = httpAuth ?? "";
-    const ofProxies = [proxies?.http, proxies?.https].flatMap((proxy) => addressSecrets(proxy ?? ""));
+    const ofProxies = [proxies?.http, proxies?.https].flatMap((proxy) => extractUrlSecrets(proxy ?? ""));
     return [token, connection.token, auth, auth.slice(auth.indexOf(":") + 1), ...ofProxies];
   }
 

@@ -1,5 +1,5 @@
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { faultWords, isNeverConnected } from "#core/kernel/network-faults.ts";
+import { describeNetworkFault, isNeverConnected } from "#core/kernel/network-faults.ts";
 import type { ConsulClient } from "./client.ts";
 import { fromAnswer, isClosed } from "./errors.ts";
 import { pageTitle } from "./server-text.ts";
@@ -74,7 +74,7 @@ function assertNoPage(
 function interruptedError(address: string, cause: unknown): AppError {
   return new AppError({
     code: "consul_broken_stream",
-    userMessage: `The transfer from ${address} was interrupted: ${faultWords(cause)}.`,
+    userMessage: `The transfer from ${address} was interrupted: ${describeNetworkFault(cause)}.`,
     retryable: true,
     cause,
   });

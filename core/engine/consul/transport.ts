@@ -1,11 +1,11 @@
 import { isIP, type LookupFunction } from "node:net";
 import type { SecureContext } from "node:tls";
 import { Agent, type Dispatcher, ProxyAgent } from "undici";
-import { basicAuthOf } from "#core/kernel/basic-auth.ts";
+import { extractBasicAuthHeader } from "#core/kernel/basic-auth.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { createProxyChoice, noProxies } from "#core/kernel/proxies.ts";
-import { literalAddress, refusalOfHost, type TargetPolicy } from "#core/kernel/target-policy.ts";
-import { secureContextOf } from "#core/kernel/trust.ts";
+import { lookUpHostRefusal, parseIpLiteral, type TargetPolicy } from "#core/kernel/target-policy.ts";
+import { loadSecureContext } from "#core/kernel/trust.ts";
 import type { ConsulAddress } from "./address.ts";
 import { bareServerName, type ConsulConnection } from "./connection.ts";
 
@@ -35,7 +35,7 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
     /** One address for each IP address of a name. A proxy resolves names itself, so behind one, the name stays whole. */
     async resolve(address: ConsulAddress): Promise<ConsulAddress[]> {
       const url = new URL(address.base);
-      const isName = address.socketPath === null && literalAddress(url.hostname) === null;
+      const isName = address.socketPath === null && parseIpLiteral(url.hostname) === null;
       const ips = isName && proxyFor(url, address) === null ? await allowedIps(url.hostname, targets) : [];
       return ips.length > 1 ? ips.map((ip) => ({ ...address, ip })) : [address];
     },
@@ -84,7 +84,7 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
       const proxy = proxyFor(url, address);
       if (proxy === null) return;
       for (const host of [proxy.hostname, url.hostname]) {
-        const refusal = refusalsByHost.get(host) ?? refusalOfHost(host, targets);
+        const refusal = refusalsByHost.get(host) ?? lookUpHostRefusal(host, targets);
         refusalsByHost.set(host, refusal);
         const reason = await refusal;
         if (reason !== null)
@@ -138,16 +138,16 @@ function createConnectOptions(connection: ConsulConnection, targets: TargetPolic
   let secureContext: SecureContext | undefined;
   return {
     proxy: ({ protocol }: URL) =>
-      protocol === "https:" ? { ...common, secureContext: secureContextOf({ ca }) } : common,
+      protocol === "https:" ? { ...common, secureContext: loadSecureContext({ ca }) } : common,
     consul({ protocol }: URL) {
       if (protocol !== "https:") return common;
-      secureContext ??= secureContextOf({ ca, cert, key });
+      secureContext ??= loadSecureContext({ ca, cert, key });
       return { ...common, secureContext, ...(servername === "" ? {} : { servername }) };
     },
   };
 }
 
 function proxyCredentials(proxy: URL): { token?: string } {
-  const token = basicAuthOf(proxy);
+  const token = extractBasicAuthHeader(proxy);
   return token === null ? {} : { token };
 }

@@ -2,7 +2,7 @@ import { closeSync, openSync, renameSync, rmSync } from "node:fs";
 import path from "node:path";
 import Sqlite from "better-sqlite3";
 import { AppError } from "#core/kernel/errors.ts";
-import { ownAsFolder } from "#core/kernel/owner.ts";
+import { inheritFolderOwner } from "#core/kernel/owner.ts";
 import { syncNow } from "#core/kernel/sync-folder.ts";
 import { inOneLine } from "./check.ts";
 import { isDamaged, openFault, wordsOf } from "./open-fault.ts";
@@ -29,7 +29,7 @@ export function copyOpenDatabase(db: Sqlite.Database, to: string): void {
     rmSync(partial, { force: true });
     // SQLite would make the file readable for all users, but it contains encrypted tokens and password hashes.
     closeSync(openSync(partial, "wx", 0o600));
-    ownAsFolder(partial);
+    inheritFolderOwner(partial);
     db.prepare("VACUUM INTO ?").run(partial);
     syncNow(partial);
     renameSync(partial, to);

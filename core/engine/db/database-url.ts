@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import type { Env } from "#core/kernel/env.ts";
-import { ownAsFolder } from "#core/kernel/owner.ts";
+import { inheritFolderOwner } from "#core/kernel/owner.ts";
 
 /** The file that marks a data folder as that of a PostgreSQL database. */
 export const postgresqlMarkName = "postgresql.used";
@@ -30,6 +30,6 @@ export function databaseUrl(env: Env): string | null {
 export function saveDatabaseUrl(env: Env, url: string): string {
   const file = fileOf(env);
   writeFileSync(file, `${url}\n`, { mode: 0o600 });
-  ownAsFolder(file);
+  inheritFolderOwner(file);
   return file;
 }

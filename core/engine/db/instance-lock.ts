@@ -1,6 +1,6 @@
 import Sqlite from "better-sqlite3";
 import { AppError } from "#core/kernel/errors.ts";
-import { ownAsFolder } from "#core/kernel/owner.ts";
+import { inheritFolderOwner } from "#core/kernel/owner.ts";
 import { isLocked, openFault } from "./open-fault.ts";
 
 /**
@@ -14,7 +14,7 @@ export function lockInstance(file: string): () => void {
   let db: Sqlite.Database | null = null;
   try {
     db = new Sqlite(file, { timeout: 0 });
-    ownAsFolder(file);
+    inheritFolderOwner(file);
     // Without a journal file, so that the lock also works on a full disk.
     db.pragma("journal_mode = MEMORY");
     db.pragma("locking_mode = EXCLUSIVE");

@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync, realpathSync, renameSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
-import { ownAsFolder } from "#core/kernel/owner.ts";
+import { inheritFolderOwner } from "#core/kernel/owner.ts";
 import { syncNow } from "#core/kernel/sync-folder.ts";
 import { markOfKey } from "./key-mark.ts";
 import { openFault } from "./open-fault.ts";
@@ -78,7 +78,7 @@ export function isKeyFileOf(dataFolder: string, known: string | null): boolean {
 function writeKey(file: string, key: string): void {
   try {
     writeFileSync(file, `${key}\n`, { mode: 0o600 });
-    ownAsFolder(file);
+    inheritFolderOwner(file);
     syncNow(file);
     syncNow(path.dirname(file));
   } catch (cause) {

@@ -2,7 +2,7 @@ import { statfsSync, statSync } from "node:fs";
 import path from "node:path";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { isOutOfSpace } from "#core/kernel/out-of-space.ts";
-import { userName } from "#core/kernel/owner.ts";
+import { readProcessUserName } from "#core/kernel/owner.ts";
 
 /** SQLite's error code from the driver: `SQLITE_BUSY`, `SQLITE_IOERR_WRITE`. */
 const codeOf = (cause: unknown): string =>
@@ -57,7 +57,7 @@ function ownerWords(file: string): string {
     return its === null || its === uid ? [] : [`${each} is owned by UID ${its}`];
   })[0];
   if (uid === undefined || uid === 0 || owner === undefined) return "";
-  return ` ${owner}, but Snapkeep runs as ${userName()} (${uid}). Change the owner with chown.`;
+  return ` ${owner}, but Snapkeep runs as ${readProcessUserName()} (${uid}). Change the owner with chown.`;
 }
 
 /** null if the file is missing, or a folder above it can't be entered. */

@@ -1,6 +1,6 @@
 import { AppError } from "#core/kernel/errors.ts";
-import { faultText, readInput } from "#core/kernel/input-words.ts";
-import { sentence } from "#core/kernel/sentence.ts";
+import { describeInputFault, readInput } from "#core/kernel/input-words.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { type AzureAccess, readAccess } from "./azure/access.ts";
 import { type DriverConfig, driverConfig } from "./driver-config.ts";
 
@@ -45,7 +45,7 @@ export function changedConfig(saved: DriverConfig, changes: ConfigFields): Drive
   };
   const base = saved.kind === "azure" ? inOwnFields(saved) : saved;
   const parsed = readInput(driverConfig, { ...base, ...dropped, ...changes, kind: saved.kind });
-  if (parsed.fault !== null) throw invalid(parsed.fault.path[0] ?? "place", faultText(parsed.fault));
+  if (parsed.fault !== null) throw invalid(parsed.fault.path[0] ?? "place", describeInputFault(parsed.fault));
   const isKept = secret !== null && !changes[secret] && secretOf(parsed.data) !== "";
   if (isKept && holderOf(parsed.data) !== holderOf(saved))
     throw invalid(secret, "Enter the secret again. The saved secret is only used for the previous location");
@@ -63,7 +63,7 @@ export function retypedConfig(saved: DriverConfig | null, typed: DriverConfig): 
 }
 
 const invalid = (field: string, why: string): AppError =>
-  new AppError({ code: "invalid_input", field, userMessage: sentence(why) });
+  new AppError({ code: "invalid_input", field, userMessage: ensureFullStop(why) });
 
 const secretOf = (config: DriverConfig): string => {
   if (config.kind === "folder") return "";

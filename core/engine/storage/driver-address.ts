@@ -1,7 +1,7 @@
 import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
-import { faultText, readInput } from "#core/kernel/input-words.ts";
-import { sentence } from "#core/kernel/sentence.ts";
+import { describeInputFault, readInput } from "#core/kernel/input-words.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { accountInAddress, readAccess } from "./azure/access.ts";
 import { type DriverConfig, driverConfig } from "./driver-config.ts";
 import { defaultPrefix } from "./names.ts";
@@ -46,7 +46,10 @@ export function configsOfAddress(
   const configs = readings.flatMap((read) => (read.fault === null ? [read.data] : []));
   const fault = readings[0]?.fault;
   if (configs.length > 0 || !fault) return configs;
-  throw new AppError({ code: "invalid_input", userMessage: `${address}: ${sentence(faultText(fault))}` });
+  throw new AppError({
+    code: "invalid_input",
+    userMessage: `${address}: ${ensureFullStop(describeInputFault(fault))}`,
+  });
 }
 
 /** The first name of a path, and everything after its slash. */

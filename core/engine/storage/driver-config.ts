@@ -1,7 +1,7 @@
 import path from "node:path";
 import { z } from "zod";
 import { caFileSetting } from "#core/kernel/ca-file.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { readAccess } from "./azure/access.ts";
 import { addressingStyles, defaultPrefix } from "./names.ts";
 import { serviceOf, styleBefore } from "./s3/address.ts";
@@ -104,7 +104,7 @@ function withAddressingStyle(stored: unknown): unknown {
 }
 
 /** Parses stored settings, also from versions without addressing styles. */
-export const storedConfig = storedJson(
+export const storedConfig = defineStoredJson(
   "the location of a destination",
   z.preprocess(withAddressingStyle, driverConfig),
 ).read;

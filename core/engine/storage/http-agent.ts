@@ -4,7 +4,7 @@ import { isIPv6, Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { openTunnel } from "#core/kernel/proxy-tunnel.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
-import { noteOtherCa, secureContextOf } from "#core/kernel/trust.ts";
+import { loadSecureContext, noteOtherCa } from "#core/kernel/trust.ts";
 
 /** `idleMs` ends a connection on which nothing moves. */
 type AgentOptions = { targets: TargetPolicy; ca: string | undefined; idleMs?: number };
@@ -18,7 +18,7 @@ export function createHttpAgent(
   const agent = protocol === "https:" ? new HttpsAgent(options) : new HttpAgent(options);
   const open = agent.createConnection.bind(agent);
   const connect: typeof open = (to, done) =>
-    open({ ...to, ...(protocol === "https:" && { secureContext: secureContextOf({ ca }) }) }, done);
+    open({ ...to, ...(protocol === "https:" && { secureContext: loadSecureContext({ ca }) }) }, done);
 
   function watched(socket: Duplex): Duplex {
     const late = Object.assign(new Error("The connection has stalled"), { code: "ETIMEDOUT" });

@@ -1,4 +1,4 @@
-import { shellQuote } from "#core/kernel/words.ts";
+import { quoteForShell } from "#core/kernel/words.ts";
 import { accountInAddress, readAccess } from "./azure/access.ts";
 import { folderPrefixOf } from "./driver-address.ts";
 import type { DriverConfig } from "./driver-config.ts";
@@ -29,16 +29,16 @@ export function restoreLocationOf(config: DriverConfig): RestoreLocation | null 
   }
 }
 
-const commandFor = (address: string): string => `snapkeep backup --restore ${shellQuote(address)}`;
+const commandFor = (address: string): string => `snapkeep backup --restore ${quoteForShell(address)}`;
 
 function toLocation({ root, prefix, variables, flags }: Parts, service: string | null): RestoreLocation {
   const address = `${root}${prefix}`;
   const words = [
-    ...Object.entries(variables).map(([name, value]) => `${name}=${shellQuote(value)}`),
+    ...Object.entries(variables).map(([name, value]) => `${name}=${quoteForShell(value)}`),
     // With "=", a prefix can start with a dash.
     folderPrefixOf(prefix) === prefix
       ? commandFor(address)
-      : `${commandFor(root)} --prefix=${shellQuote(prefix)}`,
+      : `${commandFor(root)} --prefix=${quoteForShell(prefix)}`,
     ...flags,
   ];
   return { address, service, restoreCommand: words.join(" ") };

@@ -2,10 +2,13 @@ import { z } from "zod";
 import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
 import type { Database, SqlDialect } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import { parseTransientJson, storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson, parseTransientJson } from "#core/kernel/stored-json.ts";
 import type { Counted } from "./rule/counts.ts";
 
-export const storedCounts = storedJson("the record counts of a datacenter", z.record(z.string(), z.number()));
+export const storedCounts = defineStoredJson(
+  "the record counts of a datacenter",
+  z.record(z.string(), z.number()),
+);
 
 export type CountStore = ReturnType<typeof createCountStore>;
 /** A snapshot with its counts. */

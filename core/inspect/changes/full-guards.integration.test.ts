@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from "vitest";
 import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import { daysAgo } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { createCountStore } from "./count-store.ts";
@@ -90,5 +90,5 @@ beforeAll(async () => {
 
 it.each(Object.entries(rows))("retention keeps the full snapshots if %s", (name, { kept }) => {
   const [latest, withoutLoss = latest] = kept.map((age) => `${name} ${age}`);
-  expect(found.get(keyOf(toDatacenter(name)))).toEqual({ latest, withoutLoss });
+  expect(found.get(toScopeKey(toDatacenter(name)))).toEqual({ latest, withoutLoss });
 });

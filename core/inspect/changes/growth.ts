@@ -1,7 +1,7 @@
 import type { ContentsIndex, KeyName, KvTotals } from "#core/engine/archive/contents-index/index.ts";
 import type { RecordKind } from "#core/engine/archive/contract.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { foldersBelow } from "./folders.ts";
 import { type SizeChange, steadyGrowthOf } from "./growth-rule.ts";
 import type { ChangeStore } from "./store.ts";
@@ -36,10 +36,10 @@ export function createGrowth(deps: {
 function oncePerSnapshot<T>(find: (latest: Latest) => Promise<T>): (latest: Latest) => Promise<T> {
   const known = new Map<string, { id: string; found: T }>();
   return async (latest) => {
-    const before = known.get(keyOf(latest));
+    const before = known.get(toScopeKey(latest));
     if (before?.id === latest.id) return before.found;
     const found = await find(latest);
-    known.set(keyOf(latest), { id: latest.id, found });
+    known.set(toScopeKey(latest), { id: latest.id, found });
     return found;
   };
 }

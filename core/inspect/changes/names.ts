@@ -1,6 +1,6 @@
 // Texts and lists, without zod, because the browser imports this file.
 import { tokenLabel } from "#core/engine/archive/names.ts";
-import { allOf } from "#core/kernel/words.ts";
+import { formatAndList } from "#core/kernel/words.ts";
 
 /** The effect of a loss, lowest first. A small one is a notice that is only listed, without a headline or an alert. */
 export const lossLevels = ["small", "notice", "warning", "critical"] as const;
@@ -44,7 +44,7 @@ const lossNouns: Record<LossKind, readonly [one: string, many: string]> = {
 
 /** `keys and nodes`. */
 export const kindWords = (kinds: readonly LossKind[]): string =>
-  allOf(kinds.map((kind) => lossNouns[kind][1]));
+  formatAndList(kinds.map((kind) => lossNouns[kind][1]));
 
 /** `602 keys and 1 ACL policy`. Never contains names, so it can be sent to notification channels. */
 export function lossWords(parts: readonly { kind: LossKind; count: number }[]): string {
@@ -52,7 +52,7 @@ export function lossWords(parts: readonly { kind: LossKind; count: number }[]): 
     const count = parts.reduce((sum, part) => sum + (part.kind === kind ? part.count : 0), 0);
     return count === 0 ? [] : [`${count.toLocaleString("en-US")} ${lossNouns[kind][count === 1 ? 0 : 1]}`];
   });
-  return allOf(words);
+  return formatAndList(words);
 }
 
 type Named = { names: readonly string[]; descriptions?: readonly string[] | undefined };

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { KindChanges } from "#core/engine/archive/changes/index.ts";
 import { recordKinds } from "#core/engine/archive/contract.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type PathChange, pathChange, type SnapshotChange } from "./contract.ts";
 import type { ChangeRecord } from "./store.ts";
 
@@ -19,7 +19,7 @@ const kindChanges = z.object({
   removed: count,
   churn: count,
 });
-const storedKinds = storedJson("the changes in a snapshot", z.array(kindChanges));
+const storedKinds = defineStoredJson("the changes in a snapshot", z.array(kindChanges));
 
 /** Also reads the rows of earlier versions, which have all counts. */
 export const parseKinds = (json: string): KindChanges[] => storedKinds.readOr(json, []);
@@ -30,7 +30,7 @@ export const totalsOf = (kinds: readonly KindChanges[]) => ({
   removed: kinds.reduce((sum, { removed }) => sum + removed, 0),
 });
 
-const storedPaths = storedJson("the changed folders of a snapshot", z.array(pathChange));
+const storedPaths = defineStoredJson("the changed folders of a snapshot", z.array(pathChange));
 
 export const toPaths = (json: string): PathChange[] => storedPaths.readOr(json, []);
 

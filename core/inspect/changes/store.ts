@@ -1,7 +1,7 @@
 import type { Loss, Prisma, SnapshotChange } from "#core/engine/db/generated/client.ts";
 import type { Database, SqlDialect, Tx } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
+import { type TimeCursor, toCursorFilter } from "#core/kernel/time-pages.ts";
 import { type Reach, withinReach } from "#core/platform/access/contract.ts";
 
 export type ChangeRecord = SnapshotChange;
@@ -100,7 +100,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
     /** The previous good snapshot. */
     before: ({ id, clusterId, datacenter, takenAt }: Waiting) =>
       prisma.snapshot.findFirst({
-        where: { AND: [{ clusterId, datacenter, ...good }, behind("takenAt", { at: takenAt, id })] },
+        where: { AND: [{ clusterId, datacenter, ...good }, toCursorFilter("takenAt", { at: takenAt, id })] },
         orderBy: newestFirst,
         select: { id: true, takenAt: true },
       }),
@@ -146,7 +146,9 @@ export function createChangeStore({ prisma, dialect }: Database) {
 
     page: (filter: ChangeFilter, after: TimeCursor | null, limit: number) =>
       prisma.snapshotChange.findMany({
-        where: { AND: [whereOf(filter), compared, behind("takenAt", after), withinReach(filter.reach)] },
+        where: {
+          AND: [whereOf(filter), compared, toCursorFilter("takenAt", after), withinReach(filter.reach)],
+        },
         orderBy: newestFirst,
         take: limit + 1,
       }),
@@ -176,7 +178,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
     /** The good snapshots of a datacenter, newest first. */
     goodOf: ({ clusterId, datacenter }: Datacenter, limit: number, cursor: TimeCursor | null = null) =>
       prisma.snapshot.findMany({
-        where: { AND: [{ clusterId, datacenter, ...good }, behind("takenAt", cursor)] },
+        where: { AND: [{ clusterId, datacenter, ...good }, toCursorFilter("takenAt", cursor)] },
         orderBy: newestFirst,
         take: limit,
         select: { id: true, takenAt: true, stateSha256: true },

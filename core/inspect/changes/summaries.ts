@@ -8,12 +8,12 @@ import {
 } from "#core/engine/archive/changes/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
-import { longAgo, type SeenClock } from "#core/kernel/clock.ts";
+import { getExpiryCutoff, type SeenClock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { isMislabelled } from "#core/restore/origin/index.ts";
 import { watchedPrefixes } from "./names.ts";
@@ -56,7 +56,7 @@ export function createSummaries(deps: SummariesDeps) {
   const stopping = new AbortController();
   /** Snapshots whose index could not be had, and when to try again. */
   const unreadable = new Map<string, number>();
-  /** Datacenters whose search for losses has failed, by `keyOf`, and when to try again. */
+  /** Datacenters whose search for losses has failed, by `toScopeKey`, and when to try again. */
   const unsearched = new Map<string, { dc: Datacenter; againAtMs: number }>();
   /** The earliest time to create the next missing index. */
   let nextMakingMs = 0;
@@ -172,7 +172,7 @@ export function createSummaries(deps: SummariesDeps) {
         else if (unreadable.has(snapshot.id) && nextMakingMs > nowMs)
           unreadable.set(snapshot.id, nextMakingMs);
       }
-      for (const dc of new Map(due.slice(0, atOnce).map((one) => [keyOf(one), one])).values())
+      for (const dc of new Map(due.slice(0, atOnce).map((one) => [toScopeKey(one), one])).values())
         await search(dc);
     }
   }
@@ -180,9 +180,9 @@ export function createSummaries(deps: SummariesDeps) {
   async function search(dc: Datacenter): Promise<void> {
     try {
       await deps.searchLosses(dc);
-      unsearched.delete(keyOf(dc));
+      unsearched.delete(toScopeKey(dc));
     } catch (error) {
-      unsearched.set(keyOf(dc), { dc, againAtMs: clock.monotonicMs() + searchAgainMs });
+      unsearched.set(toScopeKey(dc), { dc, againAtMs: clock.monotonicMs() + searchAgainMs });
       log.warn({ err: error, datacenter: dc.datacenter }, "snapshots could not be searched for losses");
     }
   }
@@ -192,7 +192,7 @@ export function createSummaries(deps: SummariesDeps) {
     const restoring = await deps.restoringDatacenters();
     if (restoring.size === 0) return false;
     const due = await store.due(atOnce + unreadable.size);
-    return due.every((one) => unreadable.has(one.id) || restoring.has(keyOf(one)));
+    return due.every((one) => unreadable.has(one.id) || restoring.has(toScopeKey(one)));
   }
 
   async function runRound(): Promise<void> {
@@ -207,8 +207,8 @@ export function createSummaries(deps: SummariesDeps) {
       isNews = true;
       throw error;
     });
-    await store.removeBefore(longAgo(clock, keptMs));
-    await store.removeAgesBefore(longAgo(clock, learnedMs));
+    await store.removeBefore(getExpiryCutoff(clock, keptMs));
+    await store.removeAgesBefore(getExpiryCutoff(clock, learnedMs));
   }
 
   const rounds = createRounds(runRound, {

@@ -2,7 +2,7 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { countRecords, type RecordCounts } from "#core/engine/archive/changes/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { CountedSnapshot, CountStore } from "./count-store.ts";
 import { explanationOf, isLarge, type StoredLoss, wasLargeAt } from "./losses/loss.ts";
 import type { LossStore } from "./losses/store.ts";
@@ -108,17 +108,17 @@ export function createUsualCounts(deps: {
   }
 
   /**
-   * By `keyOf`: the latest good snapshot of each datacenter with the usual records, and the latest one that doesn't
+   * By `toScopeKey`: the latest good snapshot of each datacenter with the usual records, and the latest one that doesn't
    * even lack a few. Usually both are the latest of all, and one older snapshot proves it without reading a month.
    */
   async function latestFull(datacenters: readonly Datacenter[], now: Date) {
     const found = new Map<string, { latest: string | null; withoutLoss: string | null }>();
     for (const { dc, id, counts, sample } of await store.latestWithSample(datacenters, usualPeriod(now)))
-      if (isCertainlyFull(counts, sample)) found.set(keyOf(dc), { latest: id, withoutLoss: id });
-    for (const dc of datacenters.filter((one) => !found.has(keyOf(one)))) {
+      if (isCertainlyFull(counts, sample)) found.set(toScopeKey(dc), { latest: id, withoutLoss: id });
+    for (const dc of datacenters.filter((one) => !found.has(toScopeKey(one)))) {
       const { history, explanations } = await usualBefore(dc, now);
       const { usual } = referencesAt(now.getTime(), history, explanations);
-      found.set(keyOf(dc), {
+      found.set(toScopeKey(dc), {
         latest: await latestWith(dc, usual, true),
         withoutLoss: await latestWith(dc, usual),
       });

@@ -9,7 +9,7 @@ import {
   revealReason,
 } from "#core/inspect/contents/contract.ts";
 import { flag } from "#core/kernel/flag.ts";
-import { typedString } from "#core/kernel/typed-string.ts";
+import { createTypedStringSchema } from "#core/kernel/typed-string.ts";
 import { differenceChanges } from "./names.ts";
 
 export * from "./names.ts";
@@ -40,10 +40,10 @@ export const comparisonSide = z.object({
   takenAt: z.string().nullable(),
   raftIndex: z.number().nullable(),
   archiveBytes: z.number().nullable(),
-  state: typedString<SnapshotState>(),
+  state: createTypedStringSchema<SnapshotState>(),
   byName: z.string(),
   note: z.string(),
-  source: typedString<SnapshotSource | "live">(),
+  source: createTypedStringSchema<SnapshotSource | "live">(),
 });
 export type ComparisonSide = z.infer<typeof comparisonSide>;
 

@@ -1,7 +1,7 @@
 import type { OnOutline, SnapshotService, StoredArchive } from "#core/backup/snapshots/index.ts";
 import { type Primary, readPrimary } from "#core/engine/consul/index.ts";
 import type { RemovableStore } from "#core/engine/storage/index.ts";
-import { type Servers, serversIn } from "#core/kernel/consul-servers.ts";
+import { extractServers, type Servers } from "#core/kernel/consul-servers.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
@@ -54,7 +54,7 @@ export function createComparisonJob({ snapshots, clusters, log, live, results }:
       onOutline,
     });
     const { report, takenAtMs } = taken;
-    onServers?.(serversIn(report.meta));
+    onServers?.(extractServers(report.meta));
     entry[side] = {
       ...entry[side],
       takenAt: new Date(takenAtMs).toISOString(),

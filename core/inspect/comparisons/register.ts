@@ -3,7 +3,7 @@ import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import type { CompareSummary } from "#core/engine/archive/compare/index.ts";
 import type { DifferenceSection } from "#core/engine/archive/thread/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { type AppError, noSuch } from "#core/kernel/errors.ts";
+import { type AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { Comparison, ComparisonSide, StartInput } from "./contract.ts";
@@ -98,7 +98,7 @@ export function createRegister(
     /** @throws AppError `not_found`. */
     get(id: string): Entry {
       const entry = entries.get(id);
-      if (entry === undefined) throw noSuch("comparison");
+      if (entry === undefined) throw createNotFoundError("comparison");
       entry.usedAtMs = clock.monotonicMs();
       return entry;
     },

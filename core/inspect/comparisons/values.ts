@@ -8,7 +8,7 @@ import {
   findRecord,
   toFieldDifference,
 } from "#core/inspect/contents/index.ts";
-import { AppError, conflict, toAppError } from "#core/kernel/errors.ts";
+import { AppError, createConflictError, toAppError } from "#core/kernel/errors.ts";
 import type { RecordDifference, ValueDifference } from "./contract.ts";
 
 export type RecordQuery = {
@@ -31,7 +31,9 @@ export function createValues(contents: ContentsService) {
         side === null ? [] : [namespaceWords(side.entry)],
       );
       if (new Set(namespaces).size > 1)
-        throw conflict(`A has this key in ${namespaces.join(", B in ")}. Its values can't be compared.`);
+        throw createConflictError(
+          `A has this key in ${namespaces.join(", B in ")}. Its values can't be compared.`,
+        );
       return { before, after };
     },
 

@@ -5,7 +5,7 @@ import {
   parseKeyId,
   shortKey,
 } from "#core/engine/archive/contents-index/index.ts";
-import { conflict } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import { namespaceWords } from "./names.ts";
 
 const namespacesMax = 5;
@@ -28,5 +28,5 @@ export async function findKey(
   if (others.length === 0) return only;
   const names = found.slice(0, namespacesMax).map(namespaceWords);
   const more = found.length > namespacesMax ? ` and ${found.length - namespacesMax} more` : "";
-  throw conflict(`This key exists ${found.length} times: ${names.join("; ")}${more}. ${whatToDo}`);
+  throw createConflictError(`This key exists ${found.length} times: ${names.join("; ")}${more}. ${whatToDo}`);
 }

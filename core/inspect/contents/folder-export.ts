@@ -2,8 +2,8 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { exportKeys, importFault, mixedPartitionsFault } from "#core/engine/archive/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
-import { AppError, conflict } from "#core/kernel/errors.ts";
-import { countOf, formatCount } from "#core/kernel/words.ts";
+import { AppError, createConflictError } from "#core/kernel/errors.ts";
+import { formatCount, pluralize } from "#core/kernel/words.ts";
 import { damaged } from "./archive-contents.ts";
 
 const namedMax = 20;
@@ -46,7 +46,7 @@ export function createFolderExport(
       }
       const mixed = mixedPartitionsFault(partitions);
       if (mixed !== null)
-        throw conflict(
+        throw createConflictError(
           `The folder ${quoted(folder)} ${mixed}. Use snapkeep browse --export, and split its output by the field "partition".`,
         );
       if (leftOut > 0) throw incomplete(folder, named, leftOut);
@@ -80,6 +80,6 @@ function incomplete(folder: string, named: readonly string[], count: number): Ap
   const more = count > named.length ? ` and ${formatCount(count - named.length)} more` : "";
   return new AppError({
     code: "conflict",
-    userMessage: `The folder ${quoted(folder)} has ${countOf(count, "key")} that consul kv import can't write: ${named.join(", ")}${more}. Download a folder without such keys, or use a partial restore.`,
+    userMessage: `The folder ${quoted(folder)} has ${pluralize(count, "key")} that consul kv import can't write: ${named.join(", ")}${more}. Download a folder without such keys, or use a partial restore.`,
   });
 }

@@ -1,7 +1,7 @@
 import { ticket } from "#core/backup/snapshots/contract.ts";
 import { type SnapshotService, snapshotTarget } from "#core/backup/snapshots/index.ts";
 import { type ActContext, operation } from "#core/engine/db/index.ts";
-import { ticketOwnerId } from "#core/kernel/operation.ts";
+import { requireTicketOwnerId } from "#core/kernel/operation.ts";
 import type { TicketService } from "#core/platform/access/index.ts";
 import {
   childrenInput,
@@ -161,7 +161,7 @@ export function createContentsOperations(deps: {
       detail: (input) => folderLabel(input.path),
       before: (input) => contents.assertExportable(input.id, input.path),
       run: async ({ caller, correlationId, tx }, input) => {
-        const userId = ticketOwnerId(caller);
+        const userId = requireTicketOwnerId(caller);
         const issued = await tickets.issue(
           { kind: "folder-export", objectId: input.id, userId, correlationId, context: input },
           tx,

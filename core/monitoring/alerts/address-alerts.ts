@@ -1,11 +1,11 @@
-import { allOf } from "#core/kernel/words.ts";
+import { formatAndList } from "#core/kernel/words.ts";
 import { type AddressSide, type ClusterView, serversText } from "#core/platform/clusters/contract.ts";
 import type { AlertFinding, ConditionContext, OutcomeRule, Said } from "./condition.ts";
 import { inEach, link } from "./condition-words.ts";
 import { datacenterOf } from "./datacenter-outcomes.ts";
 
 const sideText = (side: AddressSide): string =>
-  `${side.isInUse ? "In use" : "Set aside"}: ${allOf(side.addresses)}, with ${serversText(side)}.`;
+  `${side.isInUse ? "In use" : "Set aside"}: ${formatAndList(side.addresses)}, with ${serversText(side)}.`;
 
 /** It blames neither side, because Snapkeep can have set aside the one with the data. */
 const sidesText = (sides: readonly AddressSide[]): string =>

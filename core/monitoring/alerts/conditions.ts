@@ -1,8 +1,8 @@
 import { isMissing } from "#core/backup/snapshots/names.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
-import { sentence } from "#core/kernel/sentence.ts";
-import { objectiveWords } from "#core/kernel/time-words.ts";
-import { allOf, bytesText, countOf } from "#core/kernel/words.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { formatRpo } from "#core/kernel/time-words.ts";
+import { formatAndList, formatByteSize, pluralize } from "#core/kernel/words.ts";
 import { textForAll } from "#core/platform/approvals/index.ts";
 import { conditionOf, datacenterHref, troubleOf } from "#core/platform/clusters/names.ts";
 import { lackedMemory } from "#core/restore/temp-consul/index.ts";
@@ -74,7 +74,7 @@ export const conditions = {
       return {
         severity: "critical",
         title: `${name} has had no good snapshot since ${utc(lastGood.takenAt)}.`,
-        detail: `RPO: ${objectiveWords(objectiveMinutes)}.`,
+        detail: `RPO: ${formatRpo(objectiveMinutes)}.`,
         action: wayOut(facts),
       };
     }),
@@ -112,7 +112,7 @@ export const conditions = {
         const said = {
           severity: nowMs - Date.parse(since) < patienceMs ? "notice" : "critical",
           title: `Snapkeep has never connected to ${clusterName}.`,
-          detail: `${sentence(problem)} Check the address.`,
+          detail: `${ensureFullStop(problem)} Check the address.`,
           action: link("Check address…", "/clusters"),
         } as const;
         return { clusterId, clusterName, said };
@@ -234,7 +234,7 @@ export const conditions = {
           const said = {
             severity: "notice",
             title: "A change is waiting for approval.",
-            detail: `Requested by ${byName}: ${sentence(textForAll(asked))}`,
+            detail: `Requested by ${byName}: ${ensureFullStop(textForAll(asked))}`,
             action: link("View", changeHref(id)),
           } as const;
           return { id, clusterId, clusterName: names.get(clusterId) ?? "", datacenter, said };
@@ -261,7 +261,7 @@ export const conditions = {
     worst: "critical",
     isShared: true,
     find: ({ own: { store } }) => {
-      const diskSpace = store.freeBytes === null ? "" : `${bytesText(store.freeBytes)} left.`;
+      const diskSpace = store.freeBytes === null ? "" : `${formatByteSize(store.freeBytes)} left.`;
       const words = {
         ok: null,
         low: ["warning", "The archive disk is almost full.", diskSpace, "Free up space…"],
@@ -298,13 +298,13 @@ export const conditions = {
       const unreadable = ask.unreadableValues();
       if (unreadable.length > 0) {
         const title = "Snapkeep can't read some of its stored data.";
-        const detail = `It can't read ${allOf([...unreadable])}. Save that setting again, or restore the database from a backup.`;
+        const detail = `It can't read ${formatAndList([...unreadable])}. Save that setting again, or restore the database from a backup.`;
         const action = link("What to do", "/manual/troubleshooting#unreadable-values");
         found.push({ key: "unreadable", said: { severity: "warning", title, detail, action } });
       }
       const old = await ask.oldDatabase.view();
       if (old !== null) {
-        const title = `${countOf(old.snapshots, "earlier snapshot is", "earlier snapshots are")} exempt from retention.`;
+        const title = `${pluralize(old.snapshots, "earlier snapshot is", "earlier snapshots are")} exempt from retention.`;
         const detail = `${old.text} This database may be missing later pins or rules, so nothing from before ${utc(old.since)} is deleted automatically. Pin what you need, then release the rest, unless this is a test instance.`;
         found.push({
           key: "old",

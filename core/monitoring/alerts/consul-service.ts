@@ -8,7 +8,7 @@ import {
 } from "#core/engine/consul/index.ts";
 import { readCaFile } from "#core/kernel/ca-file.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { conflict } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { ChannelConfig } from "#core/monitoring/channels/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
@@ -119,7 +119,7 @@ async function reportTo(client: ConsulClient, service: string, fault: string | n
   for (const check of [alive, saving]) {
     const answer = await update(check);
     // The registration existed a moment ago, so requests go to different agents.
-    if (consulSays("checkNotFound", answer.text)) throw conflict(spreadText);
+    if (consulSays("checkNotFound", answer.text)) throw createConflictError(spreadText);
     if (answer.status !== 200) throw fromAnswer(answer);
   }
   const filter = encodeURIComponent(`CheckID == "${alive.CheckID}"`);

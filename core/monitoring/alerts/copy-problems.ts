@@ -1,4 +1,4 @@
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
 import { inEach, toDestinations, toRelease, utc } from "./condition-words.ts";
 
@@ -42,14 +42,14 @@ export async function copyProblems(known: ConditionContext): Promise<AlertFindin
       found.push(warning(`listing/${id}`, { title: `The files in ${name} can't be listed.`, detail }));
     }
     if (unchecked > 0) {
-      const title = `${countOf(unchecked, "archive is", "archives are")} stored only in ${name}, which is disabled.`;
+      const title = `${pluralize(unchecked, "archive is", "archives are")} stored only in ${name}, which is disabled.`;
       const detail =
         "Snapkeep doesn't check whether they still exist. Enable the destination, or delete those snapshots.";
       found.push(warning(`disabled/${id}`, { title, detail }));
     }
     if (unaccepted === 0) continue;
     const words = {
-      title: `${countOf(unaccepted, "unknown snapshot was", "unknown snapshots were")} found in ${name}.`,
+      title: `${pluralize(unaccepted, "unknown snapshot was", "unknown snapshots were")} found in ${name}.`,
       detail:
         "They may be newer than Snapkeep's database, or belong to a lost installation. You can restore them, but retention ignores them until you release them.",
     };

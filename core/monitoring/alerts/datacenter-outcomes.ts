@@ -1,5 +1,5 @@
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
-import { sentence } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { datacenterHref, troubleOf } from "#core/platform/clusters/names.ts";
 import type { Aftermath, ConditionContext, OpenAlert, Outcome, OutcomeRule } from "./condition.ts";
 import { link, nameOf, utc } from "./condition-words.ts";
@@ -90,7 +90,7 @@ const hasNewServers = ({ newServersSince }: DatacenterStatus["health"], since: D
 export function doubtAfterOutage(health: DatacenterStatus["health"], since: Date): string | null {
   const proof = "The next good snapshot will show whether its data is intact.";
   if (health.unclearAnswer !== undefined)
-    return `It has a leader again, but a request failed: ${sentence(health.unclearAnswer)} ${proof}`;
+    return `It has a leader again, but a request failed: ${ensureFullStop(health.unclearAnswer)} ${proof}`;
   return hasNewServers(health, since) ? `It has a leader again, but all its servers are new. ${proof}` : null;
 }
 

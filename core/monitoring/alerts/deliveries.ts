@@ -3,13 +3,13 @@ import type { Tx } from "#core/engine/db/index.ts";
 import { type Clock, hasCome } from "#core/kernel/clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
-import { fullText, toAppError } from "#core/kernel/errors.ts";
+import { formatFullMessage, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
 import { createOneJobPerKey } from "#core/kernel/one-job-per-key.ts";
-import { notInRehearsal } from "#core/kernel/rehearsal.ts";
+import { createRehearsalError } from "#core/kernel/rehearsal.ts";
 import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { type ChannelConfig, channelConfig } from "#core/monitoring/channels/contract.ts";
 import { type AlertText, type Message, send } from "#core/monitoring/channels/index.ts";
@@ -17,7 +17,7 @@ import { readMessage, type StoredMessage, settleEnded } from "./ended.ts";
 import { settleReplaced } from "./replaced.ts";
 import type { AlertStore, ChannelRecord, DeliveryRecord } from "./store.ts";
 
-const storedConfig = storedJson("the settings of a notification channel", channelConfig);
+const storedConfig = defineStoredJson("the settings of a notification channel", channelConfig);
 
 /** One day in total. After that, an open alert waits until the channel is saved or works again. */
 const waitsMs = [1, 5, 15, 60, 180, 360, 720].map((minutes) => minutes * minuteMs);
@@ -56,7 +56,8 @@ export function createDeliveries(deps: {
     deps.managed.withRenewed(id, storedConfig.read(box.decrypt(sealedConfig, configContext(id))));
 
   async function sendOne(delivery: DeliveryRecord): Promise<void> {
-    if (deps.isRehearsal) return finish(delivery, "failed", { text: notInRehearsal("messages").userMessage });
+    if (deps.isRehearsal)
+      return finish(delivery, "failed", { text: createRehearsalError("messages").userMessage });
     const channel = await store.findChannel(delivery.channelId);
     if (channel === null || (!channel.enabled && delivery.kind !== "test")) {
       const text = channel === null ? "The channel was removed." : "The channel was disabled.";
@@ -89,7 +90,7 @@ export function createDeliveries(deps: {
     const { channel, message, arrived } = tried;
     const fault = toAppError(tried.error);
     // Only administrators read deliveries.
-    const text = fullText(fault);
+    const text = formatFullMessage(fault);
     log.warn({ channel: channel.name, reason: text }, "notification could not be delivered");
     const left: StoredMessage = {
       ...message,

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { AlertText } from "#core/monitoring/channels/index.ts";
 import { severities } from "#core/monitoring/channels/names.ts";
 import type { DeliveryRecord } from "./store.ts";
@@ -35,7 +35,7 @@ const queuedMessage = z.looseObject({
   isSettled: z.boolean().optional(),
 });
 export type StoredMessage = z.infer<typeof queuedMessage>;
-const storedMessage = storedJson("a notification", queuedMessage);
+const storedMessage = defineStoredJson("a notification", queuedMessage);
 
 type Row = Pick<DeliveryRecord, "id" | "kind" | "messageJson" | "state">;
 type Read = Row & { message: StoredMessage };

@@ -1,4 +1,4 @@
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { AlertFinding, ConditionContext, Said } from "./condition.ts";
 import { link, toDestinations } from "./condition-words.ts";
 
@@ -31,8 +31,8 @@ function unencryptedSaid({ name, unencrypted }: ConditionContext["own"]["listing
   if (unencrypted === null) return null;
   const { copies, backupFiles, example, haveStayed } = unencrypted;
   const what = [
-    ...(copies > 0 ? [countOf(copies, "copy", "copies")] : []),
-    ...(backupFiles > 0 ? [`${countOf(backupFiles, "file")} of database backups`] : []),
+    ...(copies > 0 ? [pluralize(copies, "copy", "copies")] : []),
+    ...(backupFiles > 0 ? [`${pluralize(backupFiles, "file")} of database backups`] : []),
   ].join(" and ");
   const detail = haveStayed
     ? "Snapkeep doesn't replace copies without a local archive, locked files, or those of another instance. They stay readable until they are deleted."

@@ -1,8 +1,8 @@
 import type { Clock } from "#core/kernel/clock.ts";
-import { type LabelOf, labelsAmong } from "#core/kernel/datacenter-label.ts";
-import { conflict, fullText, toAppError } from "#core/kernel/errors.ts";
+import { createDatacenterLabeler, type LabelOf } from "#core/kernel/datacenter-label.ts";
+import { createConflictError, formatFullMessage, toAppError } from "#core/kernel/errors.ts";
 import { createOneJobPerKey } from "#core/kernel/one-job-per-key.ts";
-import { notInRehearsal } from "#core/kernel/rehearsal.ts";
+import { createRehearsalError } from "#core/kernel/rehearsal.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { send } from "#core/monitoring/channels/index.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
@@ -43,11 +43,14 @@ export function createHeartbeats(deps: {
     labelOf: LabelOf,
   ): Promise<string | null> {
     // The pings of a copy would hide that production is dead.
-    if (deps.isRehearsal) throw notInRehearsal("messages");
+    if (deps.isRehearsal) throw createRehearsalError("messages");
     const yielded = await deps.yieldedDestination();
     if (yielded !== null)
-      throw conflict(`Ping not sent: Another instance with a copy of this database is using ${yielded}.`);
-    if (its.length === 0) throw conflict("Ping not sent: This channel doesn't monitor any datacenter.");
+      throw createConflictError(
+        `Ping not sent: Another instance with a copy of this database is using ${yielded}.`,
+      );
+    if (its.length === 0)
+      throw createConflictError("Ping not sent: This channel doesn't monitor any datacenter.");
     const why = faultOf(its, labelOf, clock.nowMs());
     const config = deliveries.configOf(channel);
     if (config.kind === "consul") {
@@ -58,7 +61,7 @@ export function createHeartbeats(deps: {
         [why === null ? "" : `Reported as critical. ${why}`, notice ?? ""].filter(Boolean).join(" ") || null
       );
     }
-    if (why !== null) throw conflict(`Ping not sent: ${why}`);
+    if (why !== null) throw createConflictError(`Ping not sent: ${why}`);
     await send(config, { id: "", kind: "test", alarms: [], link: "" }, targets);
     return null;
   }
@@ -73,9 +76,9 @@ export function createHeartbeats(deps: {
         (channel.clusterId ?? clusterId) === clusterId && (channel.datacenter ?? datacenter) === datacenter,
     );
     await lanes.startUnlessBusy(channel.id, async () => {
-      const outcome = await ping(channel, its, labelsAmong(datacenters)).then(
+      const outcome = await ping(channel, its, createDatacenterLabeler(datacenters)).then(
         (text) => ({ state: "sent" as const, text }),
-        (error: unknown) => ({ state: "failed" as const, text: fullText(toAppError(error)) }),
+        (error: unknown) => ({ state: "failed" as const, text: formatFullMessage(toAppError(error)) }),
       );
       pings.set(channel.id, { at: new Date(clock.nowMs()).toISOString(), ...outcome });
     });

@@ -9,7 +9,7 @@ import {
   type ShownLoss,
 } from "#core/inspect/changes/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 import type { AlertFinding, ConditionContext, ConditionKind, OutcomeRule } from "./condition.ts";
 import { link, nameOf, utc } from "./condition-words.ts";
@@ -30,9 +30,9 @@ export const lossAlerts = (condition: "removal" | "loss"): Omit<ConditionKind, "
   async find(known) {
     const list = lists.get(known) ?? known.ask.losses.alerting();
     lists.set(known, list);
-    const datacenters = new Map(known.datacenters.map((one) => [keyOf(one), one]));
+    const datacenters = new Map(known.datacenters.map((one) => [toScopeKey(one), one]));
     return (await list).flatMap((loss): AlertFinding[] => {
-      const dc = datacenters.get(keyOf(loss));
+      const dc = datacenters.get(toScopeKey(loss));
       if (dc === undefined || isLarge(loss) !== (condition === "removal")) return [];
       const { clusterId, clusterName, datacenter } = dc;
       // The key stays the same if the loss becomes large.

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { hourMs } from "#core/kernel/durations.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { Message } from "#core/monitoring/channels/index.ts";
 import { isWorse, severities } from "#core/monitoring/channels/names.ts";
 import { conditionNames, kindOf } from "./find-conditions.ts";
@@ -15,7 +15,7 @@ export type Sendable = AlertRecord & { sends?: "once" | "nothing" };
 export type Alerts = { open: readonly Sendable[]; ended: readonly AlertRecord[] };
 type Kind = Exclude<Message["kind"], "test">;
 
-const storedChoice = storedJson("the alerts that a channel gets", z.array(z.enum(conditionNames)));
+const storedChoice = defineStoredJson("the alerts that a channel gets", z.array(z.enum(conditionNames)));
 
 /** A channel whose choice can't be read gets all alerts. */
 export const chosenAlerts = (onlyJson: string) => storedChoice.readOr(onlyJson, []);

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { Tx } from "#core/engine/db/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type Severity, severities, worstOf } from "#core/monitoring/channels/names.ts";
 import { nameOf, readMessage } from "./ended.ts";
 import { kindOf } from "./find-conditions.ts";
@@ -17,7 +17,7 @@ const latestMessage = z.object({
 type LatestMessage = z.infer<typeof latestMessage>;
 /** Versions before 1.2 stored only the time. */
 const onlyTime = z.string().transform((at): LatestMessage => ({ at }));
-const storedMessages = storedJson(
+const storedMessages = defineStoredJson(
   "when an alert was sent",
   z.record(z.string(), z.union([latestMessage, onlyTime])),
 );

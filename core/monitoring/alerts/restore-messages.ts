@@ -1,8 +1,8 @@
 import type { Clock } from "#core/kernel/clock.ts";
-import { labelsAmong } from "#core/kernel/datacenter-label.ts";
+import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import { newDeliveryId } from "#core/kernel/ids.ts";
-import { sentence } from "#core/kernel/sentence.ts";
-import { utcShort } from "#core/kernel/time-words.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { formatUtcShort } from "#core/kernel/time-words.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { RestoreNews } from "#core/restore/full/index.ts";
@@ -35,7 +35,9 @@ export function createRestoreMessages(deps: {
   const { store, deliveries, clock } = deps;
   return async (restore: RestoreNews): Promise<void> => {
     const now = new Date(clock.nowMs());
-    const labelOf = labelsAmong((await deps.clusters.list()).map(({ id }) => ({ clusterId: id })));
+    const labelOf = createDatacenterLabeler(
+      (await deps.clusters.list()).map(({ id }) => ({ clusterId: id })),
+    );
     const text = {
       key: restore.id,
       severity: "notice",
@@ -53,9 +55,9 @@ export function createRestoreMessages(deps: {
 function wordsOf(restore: RestoreNews, label: string, now: Date): { title: string; detail: string } {
   const { byName, approvedByName, snapshotTakenAt, returnOf, removed, reason } = restore;
   const to =
-    snapshotTakenAt === null ? "" : ` to the ${utcShort(snapshotTakenAt, now.getTime())} UTC snapshot`;
+    snapshotTakenAt === null ? "" : ` to the ${formatUtcShort(snapshotTakenAt, now.getTime())} UTC snapshot`;
   return {
     title: `${byName} ${returnOf === null ? "restored" : "rolled back"} ${label}${to}.`,
-    detail: `${removed?.text ?? removedUnknownText} Reason: ${sentence(reason)}${approvedByName ? ` Approved by ${approvedByName}.` : ""}`,
+    detail: `${removed?.text ?? removedUnknownText} Reason: ${ensureFullStop(reason)}${approvedByName ? ` Approved by ${approvedByName}.` : ""}`,
   };
 }

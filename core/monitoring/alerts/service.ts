@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import { assertTarget, parseConsulAddress } from "#core/engine/consul/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
-import { AppError, conflict, noSuch } from "#core/kernel/errors.ts";
+import { AppError, createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newChannelId, newDeliveryId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
@@ -56,15 +56,15 @@ export function createAlertService(deps: Deps) {
 
   async function find(id: string): Promise<ChannelRecord> {
     const found = await store.findChannel(id);
-    if (found === null) throw noSuch("channel");
+    if (found === null) throw createNotFoundError("channel");
     return found;
   }
 
   /** If the objective isn't met, a test doesn't ping the service either, because it would count as a sign of life. */
   async function tryBeat(channel: ChannelRecord): Promise<void> {
-    if (!channel.enabled) throw conflict("The channel is disabled.");
+    if (!channel.enabled) throw createConflictError("The channel is disabled.");
     const ping = await deps.heartbeats.pingChannel(channel, (await deps.facts()).datacenters);
-    if (ping?.state !== "sent") throw conflict(ping?.text ?? "Could not send to the channel.");
+    if (ping?.state !== "sent") throw createConflictError(ping?.text ?? "Could not send to the channel.");
   }
 
   const testMessage = (name: string, byName: string): Message => ({
@@ -118,7 +118,7 @@ export function createAlertService(deps: Deps) {
 
     async save(input: z.output<typeof saveChannelInput>, byName: string, tx: Tx) {
       const before = input.id === undefined ? null : await store.findChannel(input.id, tx);
-      if (input.id !== undefined && before === null) throw noSuch("channel");
+      if (input.id !== undefined && before === null) throw createNotFoundError("channel");
       if (before !== null) managed.assertFree(before.id);
       if (input.clusterId !== null) await clusters.get(input.clusterId);
       assertAgent(input.config, deps.targets);
@@ -160,24 +160,27 @@ export function createAlertService(deps: Deps) {
       const message = testMessage(channel.name, byName);
       const sent = await deliveries.sendNow(channel, message);
       if (sent?.state === "waiting")
-        throw conflict("No response yet. Snapkeep keeps waiting. See Notifications for the result.");
-      if (sent?.state !== "sent") throw conflict(sent?.text ?? "Could not deliver the notification.");
+        throw createConflictError(
+          "No response yet. Snapkeep keeps waiting. See Notifications for the result.",
+        );
+      if (sent?.state !== "sent")
+        throw createConflictError(sent?.text ?? "Could not deliver the notification.");
       await store.retryNow(id);
-      if (sent.text !== null) throw conflict(`Not delivered to all recipients: ${sent.text}`);
+      if (sent.text !== null) throw createConflictError(`Not delivered to all recipients: ${sent.text}`);
     },
 
     /** Sends a test with unsaved settings, and stores nothing. @throws AppError with the other server's words. */
     async tryOut(input: z.output<typeof tryChannelInput>, byName: string): Promise<void> {
       const { config, name } = input;
       if (config.kind === "consul")
-        throw conflict("Save the channel first. A test registers its service in Consul.");
+        throw createConflictError("Save the channel first. A test registers its service in Consul.");
       if (config.kind === "heartbeat") return tryBeat(draftOf(input));
       const signal = AbortSignal.timeout(trialMs);
       const missed = await send(config, testMessage(name || "a new channel", byName), deps.targets, {
         arrived: () => undefined,
         signal,
       });
-      if (missed !== null) throw conflict(`Not delivered to all recipients: ${missed}`);
+      if (missed !== null) throw createConflictError(`Not delivered to all recipients: ${missed}`);
     },
 
     async deliveries({ cursor, limit }: z.output<typeof deliveryListInput>): Promise<DeliveryPage> {

@@ -2,9 +2,9 @@ import { type ActContext, operation } from "#core/engine/db/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Caller, Rights } from "#core/kernel/operation.ts";
-import { everywhere, keyOf } from "#core/kernel/scope.ts";
-import { inUnits } from "#core/kernel/time-words.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { everywhere, toScopeKey } from "#core/kernel/scope.ts";
+import { formatInUnits } from "#core/kernel/time-words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { evaluate } from "#core/platform/access/contract.ts";
 import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
@@ -26,7 +26,10 @@ const viewerOf = (caller: Caller): Rights | null => (caller.kind === "system" ? 
 
 function targetOf(id: string | null, scopes: readonly SilenceScope[]) {
   const byKey = new Map(
-    scopes.map(({ clusterId, datacenter }) => [keyOf({ clusterId, datacenter }), { clusterId, datacenter }]),
+    scopes.map(({ clusterId, datacenter }) => [
+      toScopeKey({ clusterId, datacenter }),
+      { clusterId, datacenter },
+    ]),
   );
   return { kind: "silence", id, label: scopeWords(scopes), scopes: [...byKey.values()] };
 }
@@ -54,8 +57,8 @@ async function hold({ approvals, clusters }: Deps, context: ActContext, input: C
     input,
     clusterId: guarded.id,
     datacenter: input.datacenter,
-    alsoIn: covered.length > 1 ? countOf(covered.length - 1, "more cluster") : null,
-    text: `silence all alerts for ${inUnits(input.minutes * minuteMs, 3)}${from}`,
+    alsoIn: covered.length > 1 ? pluralize(covered.length - 1, "more cluster") : null,
+    text: `silence all alerts for ${formatInUnits(input.minutes * minuteMs, 3)}${from}`,
     state: "silence",
   });
 }

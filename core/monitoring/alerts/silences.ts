@@ -1,11 +1,11 @@
 import type { Tx } from "#core/engine/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
-import { AppError, conflict, noSuch } from "#core/kernel/errors.ts";
+import { AppError, createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newSilenceId } from "#core/kernel/ids.ts";
 import type { Rights } from "#core/kernel/operation.ts";
 import { everywhere } from "#core/kernel/scope.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { touches } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { silenceLimits } from "./names.ts";
@@ -33,14 +33,14 @@ export function createSilences(deps: {
 
   async function find(id: string, tx?: Tx): Promise<Silence> {
     const found = (await current(tx)).find((one) => one.id === id);
-    if (found === undefined) throw noSuch("silence");
+    if (found === undefined) throw createNotFoundError("silence");
     return found;
   }
 
   /** Leaves out alerts that were resolved a moment ago, so that the rest of their group is silenced. */
   async function ofAlerts(ids: ReadonlySet<string>, viewer: Rights | null): Promise<SilenceScope[]> {
     const open = (await store.openAlerts()).filter(({ id }) => ids.has(id)).filter(isSeenBy(viewer));
-    if (open.length === 0) throw noSuch("open alert");
+    if (open.length === 0) throw createNotFoundError("open alert");
     return open.map(({ clusterId, clusterName, datacenter, key, condition, severity }) => ({
       clusterId,
       clusterName,
@@ -83,7 +83,7 @@ export function createSilences(deps: {
       if (datacenter === null) return;
       const { datacenters } = await deps.facts();
       if (!datacenters.some((one) => one.clusterId === clusterId && one.datacenter === datacenter))
-        throw noSuch("datacenter");
+        throw createNotFoundError("datacenter");
     },
 
     /** A silence that isn't stored yet. A start in the past doesn't move its end. */
@@ -105,8 +105,8 @@ export function createSilences(deps: {
     async add(silence: Silence, tx: Tx): Promise<void> {
       const others = await current(tx);
       if (others.length >= silenceLimits.atOnce)
-        throw conflict(
-          `At most ${countOf(silenceLimits.atOnce, "silence")} can be active or planned. End one first.`,
+        throw createConflictError(
+          `At most ${pluralize(silenceLimits.atOnce, "silence")} can be active or planned. End one first.`,
         );
       await store.putSilences([...others, silence], tx);
     },

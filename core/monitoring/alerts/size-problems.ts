@@ -1,6 +1,6 @@
 import { kindWords } from "#core/engine/archive/names.ts";
 import { jumpOf, type SizeChange } from "#core/inspect/changes/index.ts";
-import { bytesText, formatCount } from "#core/kernel/words.ts";
+import { formatByteSize, formatCount } from "#core/kernel/words.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
 import { link, nameOf, utc } from "./condition-words.ts";
 
@@ -37,7 +37,7 @@ export async function sizeProblems({
 }
 
 function titleOf({ bytes, earlierBytes, sinceMs }: SizeChange, name: string): string {
-  const [now, earlier] = [bytesText(bytes), bytesText(earlierBytes)];
+  const [now, earlier] = [formatByteSize(bytes), formatByteSize(earlierBytes)];
   return sinceMs === null
     ? `The latest snapshot of ${name} is ${now} instead of the usual ${earlier}.`
     : `The snapshots of ${name} have grown from ${earlier} to ${now} since ${utc(new Date(sinceMs).toISOString())}.`;

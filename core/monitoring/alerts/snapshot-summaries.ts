@@ -1,7 +1,7 @@
 import type { SnapshotChange } from "#core/inspect/changes/contract.ts";
-import { changeWords } from "#core/kernel/change-words.ts";
+import { formatChangeCounts } from "#core/kernel/change-words.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { labelsAmong } from "#core/kernel/datacenter-label.ts";
+import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import { newDeliveryId } from "#core/kernel/ids.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Deliveries } from "./deliveries.ts";
@@ -33,7 +33,7 @@ export function createSnapshotSummaries(deps: {
       clusterId: id,
       clusterName: name,
     }));
-    const title = `Snapshot of ${labelsAmong(clusters)(change)}: ${changeWords(counts)}`;
+    const title = `Snapshot of ${createDatacenterLabeler(clusters)(change)}: ${formatChangeCounts(counts)}`;
     const channels = (await store.channels()).filter(
       (channel) =>
         (channel.clusterId === null || channel.clusterId === clusterId) &&

@@ -1,7 +1,7 @@
 import type { Alarm, Channel, Delivery, Prisma } from "#core/engine/db/generated/client.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
-import { sortedByName } from "#core/kernel/compare-names.ts";
-import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
+import { sortByName } from "#core/kernel/compare-names.ts";
+import { type TimeCursor, toCursorFilter } from "#core/kernel/time-pages.ts";
 import { type Silence, type SilenceScope, storedSilences } from "./silence.ts";
 
 export type AlertRecord = Alarm;
@@ -81,7 +81,7 @@ export function createAlertStore({ prisma, transaction }: Database) {
       if (text !== JSON.stringify(await readSilences(tx))) await writeSetting(tx, silencesKey, text);
     },
 
-    channels: (tx: Tx = prisma) => tx.channel.findMany({ orderBy: { name: "asc" } }).then(sortedByName),
+    channels: (tx: Tx = prisma) => tx.channel.findMany({ orderBy: { name: "asc" } }).then(sortByName),
     findChannel: (id: string, tx: Tx = prisma) => tx.channel.findUnique({ where: { id } }),
     putChannel: (row: ChannelRecord, tx: Tx) =>
       tx.channel.upsert({ where: { id: row.id }, create: row, update: row }),
@@ -121,7 +121,7 @@ export function createAlertStore({ prisma, transaction }: Database) {
       prisma.delivery.findFirst({ where: { channelId }, orderBy: [{ at: "desc" }, { id: "desc" }] }),
     deliveries: (before: TimeCursor | null, limit: number) =>
       prisma.delivery.findMany({
-        where: behind("at", before),
+        where: toCursorFilter("at", before),
         orderBy: [{ at: "desc" }, { id: "desc" }],
         take: limit + 1,
       }),

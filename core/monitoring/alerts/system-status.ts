@@ -5,7 +5,7 @@ import { readTokenSelf } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import type { ErrorCode } from "#core/kernel/errors.ts";
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import type { ClusterView, DatacenterHealth, UnreachedCluster } from "#core/platform/clusters/contract.ts";
 import { type ClusterService, type HealthMonitor, readCertificate } from "#core/platform/clusters/index.ts";
 
@@ -189,7 +189,7 @@ export function createStatusReader(deps: {
         movedAddress,
       } = one;
       const dc = { clusterId, datacenter };
-      const key = keyOf(dc);
+      const key = toScopeKey(dc);
       const good = latest.good.get(key) ?? null;
       const isIts = (copy: CopyFault) => copy.clusterId === clusterId && copy.datacenter === datacenter;
       const its = late.filter(

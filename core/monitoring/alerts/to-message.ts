@@ -1,14 +1,14 @@
 import type { LabelOf } from "#core/kernel/datacenter-label.ts";
 import { newDeliveryId } from "#core/kernel/ids.ts";
-import { topicHref } from "#core/kernel/manual.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { buildManualTopicHref } from "#core/kernel/manual.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { Message } from "#core/monitoring/channels/index.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 import { alertAction } from "./contract.ts";
 import { commonScope, titleWithLabel } from "./names.ts";
 import type { AlertRecord } from "./store.ts";
 
-export const storedAction = storedJson("the action of an alert", alertAction);
+export const storedAction = defineStoredJson("the action of an alert", alertAction);
 
 /** @param alertsUrl the page with all alerts. */
 export function toMessage(
@@ -32,7 +32,7 @@ export function toMessage(
       link: linkOf([alert], alertsUrl),
       ...(kind === "resolved"
         ? {}
-        : { manual: new URL(topicHref("alert", alert.condition), alertsUrl).href }),
+        : { manual: new URL(buildManualTopicHref("alert", alert.condition), alertsUrl).href }),
     })),
   };
 }

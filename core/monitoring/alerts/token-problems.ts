@@ -1,5 +1,5 @@
-import { keyOf } from "#core/kernel/scope.ts";
-import { sentence } from "#core/kernel/sentence.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 import { openRepairsOf } from "#core/restore/full/index.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
@@ -16,17 +16,17 @@ export async function tokenProblems(known: ConditionContext): Promise<AlertFindi
     ...(await ask.restores.busyDatacenters()),
     ...(await ask.restores.withOpenRepairs())
       .filter((row) => !openRepairsOf(row)?.hasOtherServers)
-      .map(keyOf),
+      .map(toScopeKey),
   ]);
   const open = new Map((await ask.alerts.openAlerts()).map(({ key, since }) => [key, since.getTime()]));
   const rejected = inEach(({ health: { tokenProblem }, ...dc }, name) => {
     if (tokenProblem === undefined) return null;
-    if (restored.has(keyOf(dc))) return "as before";
+    if (restored.has(toScopeKey(dc))) return "as before";
     const sinceMs = open.get(`${dc.clusterId}/${dc.datacenter}/token`) ?? nowMs;
     return {
       severity: Math.abs(nowMs - sinceMs) < renewalMs ? "notice" : "warning",
       title: `${name} rejects Snapkeep's ACL token.`,
-      detail: `${sentence(tokenProblem)} No snapshots can be taken. If the servers were rebuilt, restore a snapshot. Otherwise, replace the token.`,
+      detail: `${ensureFullStop(tokenProblem)} No snapshots can be taken. If the servers were rebuilt, restore a snapshot. Otherwise, replace the token.`,
       action: link("Open", datacenterHref(dc)),
     };
   });

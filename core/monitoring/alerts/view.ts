@@ -1,5 +1,5 @@
 import { toJson } from "#core/engine/db/index.ts";
-import { basicAuthOf } from "#core/kernel/basic-auth.ts";
+import { extractBasicAuthHeader } from "#core/kernel/basic-auth.ts";
 import { type ChannelConfig, secretFields } from "#core/monitoring/channels/contract.ts";
 import { titleOf } from "#core/monitoring/channels/index.ts";
 import { type AlertView, type ChannelView, type DeliveryPage, delivery } from "./contract.ts";
@@ -47,7 +47,7 @@ export function channelHost(config: ChannelConfig): string {
 function settingsOf(config: ChannelConfig | null): Pick<ChannelView, "secrets" | "settings"> {
   if (config === null) return { settings: {}, secrets: [] };
   const { kind, ...fields } = config;
-  const hasLoginInUrl = "url" in config && basicAuthOf(new URL(config.url)) !== null;
+  const hasLoginInUrl = "url" in config && extractBasicAuthHeader(new URL(config.url)) !== null;
   const hidden: readonly string[] = [...secretFields[kind], ...(hasLoginInUrl ? ["url"] : [])];
   const given = Object.entries(fields).filter(([, value]) => value !== undefined && value !== "");
   return {

@@ -1,6 +1,6 @@
 import type { Tx } from "#core/engine/db/index.ts";
-import { longAgo, type SeenClock } from "#core/kernel/clock.ts";
-import { labelsAmong } from "#core/kernel/datacenter-label.ts";
+import { getExpiryCutoff, type SeenClock } from "#core/kernel/clock.ts";
+import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
@@ -50,7 +50,7 @@ export function createWatch(deps: WatchDeps) {
   let news: NodeJS.Timeout | null = null;
   let isStopped = false;
   let tookMs = 0;
-  let labelOf = labelsAmong([]);
+  let labelOf = createDatacenterLabeler([]);
 
   /** One check at a time: an older one must not overwrite the result of a newer one. */
   function check(): Promise<SystemStatus> {
@@ -72,7 +72,7 @@ export function createWatch(deps: WatchDeps) {
       log.warn({ err: error, condition }, failure);
     });
     const outcomes = await judgeOpenAlerts(deps, found, known);
-    labelOf = labelsAmong([...facts.datacenters, ...facts.own.unreached]);
+    labelOf = createDatacenterLabeler([...facts.datacenters, ...facts.own.unreached]);
     await store.transaction(async (tx) => {
       await planAll(await noteAlerts(deps, { ...found, outcomes, now }, tx), now, tx);
     });
@@ -85,8 +85,8 @@ export function createWatch(deps: WatchDeps) {
   async function runRound(): Promise<void> {
     const { datacenters } = await check();
     await deps.heartbeats.beat(datacenters);
-    await store.removeAlertsBefore(longAgo(clock, keptMs));
-    await store.removeDeliveriesBefore(longAgo(clock, keptMs));
+    await store.removeAlertsBefore(getExpiryCutoff(clock, keptMs));
+    await store.removeDeliveriesBefore(getExpiryCutoff(clock, keptMs));
   }
 
   /** A check that hangs or fails can't report itself. This needs neither its turn nor its facts. */

@@ -5,13 +5,13 @@ import { createTransport } from "nodemailer";
 import { readCaFile } from "#core/kernel/ca-file.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
-import { AppError, conflict, isAppError } from "#core/kernel/errors.ts";
-import { foreignFailure, withoutSecrets } from "#core/kernel/foreign-text.ts";
-import { connectionFault } from "#core/kernel/network-faults.ts";
-import { sentence } from "#core/kernel/sentence.ts";
-import { literalAddress, type TargetPolicy } from "#core/kernel/target-policy.ts";
+import { AppError, createConflictError, isAppError } from "#core/kernel/errors.ts";
+import { createForeignError, withoutSecrets } from "#core/kernel/foreign-text.ts";
+import { explainConnectionFault } from "#core/kernel/network-faults.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { parseIpLiteral, type TargetPolicy } from "#core/kernel/target-policy.ts";
 import { readTlsFault } from "#core/kernel/tls-faults.ts";
-import { noteOtherCa, secureContextOf } from "#core/kernel/trust.ts";
+import { loadSecureContext, noteOtherCa } from "#core/kernel/trust.ts";
 import { mailboxesIn } from "./mailboxes.ts";
 import { headline, lines, linkLines, type Message, type Try } from "./message.ts";
 import { recordSmtpReplies } from "./smtp-replies.ts";
@@ -91,7 +91,7 @@ async function attempt(
   const mayAwaitTls = port === tlsPort.port && encryption !== "tls";
   let socket: Socket | undefined;
   const transport = createTransport({
-    host: literalAddress(host) ?? host,
+    host: parseIpLiteral(host) ?? host,
     port,
     getSocket: (_, done) =>
       void openSmtpSocket(config, targets, signal).then((connection) => {
@@ -103,7 +103,7 @@ async function attempt(
     secure: encryption === "tls",
     requireTLS: encryption === "starttls",
     ignoreTLS: encryption === "none",
-    tls: encryption === "none" ? {} : { secureContext: secureContextOf({ ca }) },
+    tls: encryption === "none" ? {} : { secureContext: loadSecureContext({ ca }) },
     ...(username ? { auth: { user: username, pass: password ?? "" } } : {}),
     ...patience,
     ...(mayAwaitTls && { greetingTimeout: tlsPort.greetingTimeout }),
@@ -150,7 +150,7 @@ function domainOf(from: string): string {
 const isFullName = (name: string): boolean => name.includes(".") && !/^localhost\./i.test(name);
 
 const noGreeting = ({ host, port }: EmailConfig): AppError =>
-  conflict(
+  createConflictError(
     `${host} sent no greeting. Port ${port} usually expects TLS from the start. Set the encryption to TLS, or use port 587 with STARTTLS.`,
   );
 
@@ -164,7 +164,7 @@ function refusedIn(
   if (sent.rejected.length === 0) return null;
   const said = sent.rejectedErrors?.map(({ message }) => message).join("; ") ?? "";
   const why = cleanText(withoutSecrets(said, [password]));
-  return `${host} refused ${sent.rejected.map(String).join(", ")}. ${sentence(why)}`.trim();
+  return `${host} refused ${sent.rejected.map(String).join(", ")}. ${ensureFullStop(why)}`.trim();
 }
 
 function failed(config: EmailConfig, cause: unknown, ca: string | undefined): AppError {
@@ -174,14 +174,14 @@ function failed(config: EmailConfig, cause: unknown, ca: string | undefined): Ap
   const fault = { ...(cause as SmtpFault), message, code: originalCode ?? code };
   // The usual advice, to connect without TLS, would expose the password on a port that offers STARTTLS.
   if (encryption === "tls" && readTlsFault(fault)?.problem === "plain")
-    return conflict(
+    return createConflictError(
       `${host} doesn't use TLS from the start on port ${port}. Set the encryption to STARTTLS, or use port 465 with TLS.`,
     );
   noteOtherCa(fault, ca);
-  const why = responseCode === undefined ? connectionFault(fault) : null;
+  const why = responseCode === undefined ? explainConnectionFault(fault) : null;
   const isOver = responseCode !== undefined || settled.has(code ?? "");
   const userMessage = `${host} did not accept the email${why === null ? "" : `: ${why}`}.`;
-  return foreignFailure(
+  return createForeignError(
     { code: isOver ? "conflict" : "outcome_unknown", userMessage },
     { said: why === null ? message : "", secrets: [password], cause },
   );

@@ -3,7 +3,7 @@ import { type AddressInfo, connect, createServer, type Server } from "node:net";
 import os from "node:os";
 import { SMTPServer } from "smtp-server";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
-import { fullText } from "#core/kernel/errors.ts";
+import { formatFullMessage } from "#core/kernel/errors.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { email } from "./email.ts";
 
@@ -59,7 +59,7 @@ async function sendThrough(refusals: Refusals) {
     { id: "nd-1", kind: "test", link: "https://snapkeep.test/alerts", alarms: [] },
     createTargetPolicy(true),
     {},
-  ).then(() => "sent", fullText);
+  ).then(() => "sent", formatFullMessage);
   return { result, greetings };
 }
 

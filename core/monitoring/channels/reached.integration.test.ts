@@ -11,7 +11,7 @@ import os from "node:os";
 import path from "node:path";
 import { SMTPServer, type SMTPServerOptions } from "smtp-server";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { type AppError, fullText } from "#core/kernel/errors.ts";
+import { type AppError, formatFullMessage } from "#core/kernel/errors.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
@@ -71,7 +71,7 @@ const configs = (origin: string): ChannelConfig[] => {
 const said = (config: ChannelConfig, targets = open): Promise<string> =>
   send(config, message, targets).then(
     () => "sent",
-    (error: AppError) => fullText(error),
+    (error: AppError) => formatFullMessage(error),
   );
 
 describe("every channel names why its server can't be reached", () => {

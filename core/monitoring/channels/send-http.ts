@@ -1,17 +1,17 @@
 import { request } from "undici";
-import { basicAuthOf } from "#core/kernel/basic-auth.ts";
+import { extractBasicAuthHeader } from "#core/kernel/basic-auth.ts";
 import { readCaFile } from "#core/kernel/ca-file.ts";
 import { createDispatcher } from "#core/kernel/dispatcher.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { addressSecrets, foreignFailure } from "#core/kernel/foreign-text.ts";
+import { createForeignError, extractUrlSecrets } from "#core/kernel/foreign-text.ts";
 import {
-  connectionFault,
-  faultWords,
-  innermostFault,
+  describeNetworkFault,
+  explainConnectionFault,
+  findInnermostFault,
   isNeverConnected,
 } from "#core/kernel/network-faults.ts";
-import { proxyHelp } from "#core/kernel/proxies.ts";
-import { literalAddress, type TargetPolicy } from "#core/kernel/target-policy.ts";
+import { formatProxyHint } from "#core/kernel/proxies.ts";
+import { parseIpLiteral, type TargetPolicy } from "#core/kernel/target-policy.ts";
 import { readTlsFault } from "#core/kernel/tls-faults.ts";
 import { noteOtherCa } from "#core/kernel/trust.ts";
 
@@ -44,13 +44,13 @@ export async function sendHttp(
   waitMs = timeoutMs,
 ): Promise<void> {
   const { protocol, hostname, host } = new URL(url);
-  const literal = literalAddress(hostname);
+  const literal = parseIpLiteral(hostname);
   const reason = literal === null ? null : targets.refusal(literal);
   if (reason !== null || !/^https?:$/.test(protocol))
     throw failed(host, reason ?? "only HTTP and HTTPS are supported");
   const ca = readCaFile(caFile);
-  const authorization = basicAuthOf(new URL(url));
-  const hidden = [...addressSecrets(url), authorization?.split(" ")[1], ...secrets];
+  const authorization = extractBasicAuthHeader(new URL(url));
+  const hidden = [...extractUrlSecrets(url), authorization?.split(" ")[1], ...secrets];
   const dispatcher = createDispatcher(targets, { timeout: waitMs, ca });
   try {
     const answer = await request(url, {
@@ -65,15 +65,15 @@ export async function sendHttp(
     const isGood = answer.statusCode >= 200 && answer.statusCode <= 299;
     if (isGood && !isRefusal(said)) return;
     const userMessage = `Can't send to ${host}: it responded with ${answer.statusCode}.`;
-    throw foreignFailure({ code: "conflict", userMessage }, { said, secrets: hidden });
+    throw createForeignError({ code: "conflict", userMessage }, { said, secrets: hidden });
   } catch (error) {
     if (isAppError(error)) throw error;
     noteOtherCa(error, ca);
-    const why = connectionFault(error);
+    const why = explainConnectionFault(error);
     const code = isNeverConnected(error) || isTls(error) ? "conflict" : "outcome_unknown";
-    const userMessage = `Can't send to ${host}${why === null ? "" : `: ${why}`}.${proxyHelp(targets.proxies, url, error)}`;
-    const said = why === null ? faultWords(error) : "";
-    throw foreignFailure({ code, userMessage }, { said, secrets: hidden, cause: error });
+    const userMessage = `Can't send to ${host}${why === null ? "" : `: ${why}`}.${formatProxyHint(targets.proxies, url, error)}`;
+    const said = why === null ? describeNetworkFault(error) : "";
+    throw createForeignError({ code, userMessage }, { said, secrets: hidden, cause: error });
   } finally {
     await dispatcher.destroy();
   }
@@ -107,4 +107,4 @@ const failed = (host: string, why: string): AppError =>
   new AppError({ code: "conflict", userMessage: `Can't send to ${host}: ${why}.` });
 
 /** Nothing is sent before the certificate is checked. */
-const isTls = (cause: unknown): boolean => readTlsFault(innermostFault(cause)) !== null;
+const isTls = (cause: unknown): boolean => readTlsFault(findInnermostFault(cause)) !== null;

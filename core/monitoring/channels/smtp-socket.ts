@@ -1,9 +1,9 @@
 import { once } from "node:events";
 import net, { type Socket } from "node:net";
-import { conflict } from "#core/kernel/errors.ts";
-import { faultWords, innermostFault } from "#core/kernel/network-faults.ts";
-import { sentence } from "#core/kernel/sentence.ts";
-import { literalAddress, type TargetPolicy } from "#core/kernel/target-policy.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
+import { describeNetworkFault, findInnermostFault } from "#core/kernel/network-faults.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { parseIpLiteral, type TargetPolicy } from "#core/kernel/target-policy.ts";
 
 /** For each address of a name but the last. Node's quarter of a second would give up on a distant server. */
 const attemptMs = 3_000;
@@ -12,7 +12,7 @@ const attemptMs = 3_000;
 export function smtpHostFault(host: string): string | null {
   if (host.includes("://"))
     return "The SMTP server can't be a URL. Enter only its name or IP address, such as smtp.example.com.";
-  if (host.includes(":") && literalAddress(host) === null)
+  if (host.includes(":") && parseIpLiteral(host) === null)
     return "The SMTP server can't include a port. Enter only its name or IP address, and set the port separately.";
   return null;
 }
@@ -28,11 +28,11 @@ export async function openSmtpSocket(
   signal: AbortSignal | undefined,
 ): Promise<Socket> {
   const hostFault = smtpHostFault(host);
-  if (hostFault !== null) throw conflict(hostFault);
+  if (hostFault !== null) throw createConflictError(hostFault);
   // Node doesn't look up an IP address.
-  const literal = literalAddress(host);
+  const literal = parseIpLiteral(host);
   const refusal = literal === null ? null : targets.refusal(literal);
-  if (refusal !== null) throw conflict(`Connections to ${host} are not allowed: ${refusal}.`);
+  if (refusal !== null) throw createConflictError(`Connections to ${host} are not allowed: ${refusal}.`);
   const socket = net.connect({
     host: literal ?? host,
     port,
@@ -45,8 +45,8 @@ export async function openSmtpSocket(
     return socket;
   } catch (error) {
     socket.destroy();
-    const { code, message } = innermostFault(error);
-    const why = code === "ETARGETREFUSED" ? String(message) : faultWords(error);
-    throw conflict(`Can't connect to ${host}: ${sentence(why)}`);
+    const { code, message } = findInnermostFault(error);
+    const why = code === "ETARGETREFUSED" ? String(message) : describeNetworkFault(error);
+    throw createConflictError(`Can't connect to ${host}: ${ensureFullStop(why)}`);
   }
 }

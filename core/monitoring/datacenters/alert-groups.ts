@@ -1,7 +1,7 @@
 import { groupBy } from "#core/kernel/group-by.ts";
-import { keyOf } from "#core/kernel/scope.ts";
-import { sentence } from "#core/kernel/sentence.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { AlertView, ConditionName } from "#core/monitoring/alerts/contract.ts";
 import { worstFirst } from "#core/monitoring/channels/names.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
@@ -76,19 +76,24 @@ export function groupAlerts(
   known: readonly ConnectionState[],
   sizes: ReadonlyMap<string, number>,
 ): AlertGroup[] {
-  const outages = new Map(alerts.filter(isOutage).map((alert) => [keyOf(alert), alert]));
-  const denials = new Map(known.map(({ health, denial }) => [keyOf(health), denial]));
+  const outages = new Map(alerts.filter(isOutage).map((alert) => [toScopeKey(alert), alert]));
+  const denials = new Map(known.map(({ health, denial }) => [toScopeKey(health), denial]));
   const inCluster = groupBy(known, ({ health }): string | null => health.clusterId);
-  const denialOf = (alert: AlertView) => (isConsequence(alert) ? (denials.get(keyOf(alert)) ?? null) : null);
+  const denialOf = (alert: AlertView) =>
+    isConsequence(alert) ? (denials.get(toScopeKey(alert)) ?? null) : null;
   // An outage that has turned into another fault has words of its own.
   const responding = new Set(
     known.flatMap(({ health }) =>
-      health.state === "ok" || health.state === "no_leader" ? [keyOf(health)] : [],
+      health.state === "ok" || health.state === "no_leader" ? [toScopeKey(health)] : [],
     ),
   );
   const causeOf = (alert: AlertView): string => {
-    const outage = isConsequence(alert) ? outages.get(keyOf(alert)) : isOutage(alert) ? alert : undefined;
-    if (outage !== undefined) return responding.has(keyOf(outage)) ? outage.id : ownCause(outage);
+    const outage = isConsequence(alert)
+      ? outages.get(toScopeKey(alert))
+      : isOutage(alert)
+        ? alert
+        : undefined;
+    if (outage !== undefined) return responding.has(toScopeKey(outage)) ? outage.id : ownCause(outage);
     return denialOf(alert) === null ? ownCause(alert) : `token ${alert.clusterId}`;
   };
   const groups = [...groupBy(alerts, causeOf)].flatMap(([id, all]) => {
@@ -113,12 +118,12 @@ function datacentersOf(all: readonly Pick<AlertView, "clusterId" | "clusterName"
   const datacenters = all.flatMap(({ clusterId, clusterName, datacenter }) =>
     clusterId === null || datacenter === null ? [] : [{ clusterId, clusterName, datacenter }],
   );
-  return [...new Map(datacenters.map((dc) => [keyOf(dc), dc])).values()];
+  return [...new Map(datacenters.map((dc) => [toScopeKey(dc), dc])).values()];
 }
 
 const tokenWords = (alert: AlertView, denial: string): Words => ({
   title: `${deniedText(alert)}.`,
-  detail: sentence(denial),
+  detail: ensureFullStop(denial),
   action: replaceToken,
 });
 
@@ -139,7 +144,7 @@ function wordsOf(
     return { title, detail, action: { kind: "link", label, href: datacenterHref(dc) } };
   }
   const isOneCluster = datacenters.every((one) => one.clusterId === clusterId);
-  const who = `${countOf(datacenters.length, "datacenter")}${isOneCluster ? ` in ${clusterName}` : ""}`;
+  const who = `${pluralize(datacenters.length, "datacenter")}${isOneCluster ? ` in ${clusterName}` : ""}`;
   const isWhole = condition === "unreachable" && sizes.get(clusterId ?? "") === datacenters.length;
   const isShared =
     action?.kind === "link" &&

@@ -1,4 +1,4 @@
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { UnreachedCluster } from "#core/platform/clusters/contract.ts";
 import { conditionOf } from "#core/platform/clusters/names.ts";
@@ -49,8 +49,8 @@ export function fleetOf({ situations, unreached, alerts, sizes }: Fleet, limit?:
     .sort((a, b) => worstFirst(a.verdict, b.verdict) || gapsOf(b) - gapsOf(a));
   const counts = countTones(rows.map(({ verdict }) => verdict));
   const heard = alerts.filter(({ silence }) => silence === null);
-  const situationOf = new Map(situations.map((one) => [keyOf(one.health), one]));
-  const current = heard.filter((alert) => !isOutdated(alert, situationOf.get(keyOf(alert))));
+  const situationOf = new Map(situations.map((one) => [toScopeKey(one.health), one]));
+  const current = heard.filter((alert) => !isOutdated(alert, situationOf.get(toScopeKey(alert))));
   const groups = groupAlerts(current, situations, sizes);
   return {
     summary: summaryOf(counts, unreached),

@@ -1,5 +1,5 @@
-import { utcDayKey, utcShort } from "#core/kernel/time-words.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { formatUtcShort, toUtcDayKey } from "#core/kernel/time-words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { Zone } from "#core/kernel/zone.ts";
 import type { TimelineRow } from "./contract.ts";
 import { say } from "./phrase.ts";
@@ -33,7 +33,7 @@ export function fold(
   const groupOf = (one: TimelineRow): string | null =>
     isRoutine(one)
       ? JSON.stringify([
-          utcDayKey(zone.toLocal(Date.parse(one.at))),
+          toUtcDayKey(zone.toLocal(Date.parse(one.at))),
           one.kind,
           one.kind === "failed" && one.detail,
         ])
@@ -50,10 +50,10 @@ export function fold(
     const oldestMs = Date.parse(oldest.at);
     if (run.length === 1) return { row: newest, oldestMs };
     if (newest.kind === "failed") {
-      const detail = `${run.length} attempts since ${utcShort(oldest.at, nowMs)}. ${newest.detail}`;
+      const detail = `${run.length} attempts since ${formatUtcShort(oldest.at, nowMs)}. ${newest.detail}`;
       return { row: { ...newest, detail }, oldestMs };
     }
-    const title = say(`${countOf(run.length, "snapshot")} with no unusual changes`);
+    const title = say(`${pluralize(run.length, "snapshot")} with no unusual changes`);
     const cursor = toCursor({ fromMs: oldestMs, untilMs: Date.parse(newest.at) + 1, isUnfolded: true });
     // The oldest one names it, so that an unfolded row stays open when a snapshot joins it.
     return {

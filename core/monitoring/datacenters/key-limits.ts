@@ -1,32 +1,32 @@
 // What the timeline of a key has left out, so that a limit never looks like "nothing found".
 import type { FoundKeys } from "#core/inspect/changes/contract.ts";
 import type { KeyHistory } from "#core/inspect/contents/contract.ts";
-import { utcShort } from "#core/kernel/time-words.ts";
-import { countOf, formatCount } from "#core/kernel/words.ts";
+import { formatUtcShort } from "#core/kernel/time-words.ts";
+import { formatCount, pluralize } from "#core/kernel/words.ts";
 import type { Presence } from "./key-presence.ts";
 import { sentences } from "./phrase.ts";
 
 export function historyLimitsText(history: KeyHistory, nowMs: number): string {
   const { unread, unchecked, unsearchedUntil, olderSteps, isMissingWhole, last } = history;
   return sentences(
-    unread === 0 ? "" : `${countOf(unread, "snapshot")} could not be searched.`,
+    unread === 0 ? "" : `${pluralize(unread, "snapshot")} could not be searched.`,
     unsearchedUntil === null
       ? ""
-      : `Snapshots up to ${utcShort(unsearchedUntil, nowMs)} weren't searched. Search at the top of the page to include them.`,
-    olderSteps === 0 ? "" : `${countOf(olderSteps, "older change isn't", "older changes aren't")} listed.`,
+      : `Snapshots up to ${formatUtcShort(unsearchedUntil, nowMs)} weren't searched. Search at the top of the page to include them.`,
+    olderSteps === 0 ? "" : `${pluralize(olderSteps, "older change isn't", "older changes aren't")} listed.`,
     isMissingWhole || !last?.isNewest
       ? ""
       : "Not all older snapshots were checked for keys that this folder has lost. Search for a key's name to find it.",
     unchecked === 0
       ? ""
-      : `For ${countOf(unchecked, "snapshot")}, only the size of this large folder was compared. Search a subfolder to see every write.`,
+      : `For ${pluralize(unchecked, "snapshot")}, only the size of this large folder was compared. Search a subfolder to see every write.`,
   );
 }
 
 /** If keys are missing, their sentence already says "at least". */
 export function presenceLimitText(presence: Presence | null): string {
   if (presence === null || presence.missing > 0 || [0, presence.keys].includes(presence.present)) return "";
-  return `Only ${formatCount(presence.present)} of its ${countOf(presence.keys, "key")} were checked.`;
+  return `Only ${formatCount(presence.present)} of its ${pluralize(presence.keys, "key")} were checked.`;
 }
 
 export function similarLimitsText(similar: FoundKeys | null): string {

@@ -3,8 +3,8 @@ import type { ChangeService, Losses } from "#core/inspect/changes/index.ts";
 import type { HistoryStep, KeyHistory } from "#core/inspect/contents/contract.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { utcShort, utcTime } from "#core/kernel/time-words.ts";
-import { bytesText, countOf, formatCount } from "#core/kernel/words.ts";
+import { formatUtcShort, formatUtcTime } from "#core/kernel/time-words.ts";
+import { formatByteSize, formatCount, pluralize } from "#core/kernel/words.ts";
 import { toWithin } from "#core/restore/differences/index.ts";
 import type { KeyVersions, Phrase, Timeline, TimelineRow, timelineInput } from "./contract.ts";
 import { historyLimitsText, presenceLimitText, similarLimitsText } from "./key-limits.ts";
@@ -25,8 +25,8 @@ const minuteOf = (at: string): string => at.slice(0, "2026-12-18T14:02".length);
 
 /** `between 14:02 and 15:02`, with seconds where minutes would be the same. */
 function spanWords(from: string, to: string, nowMs: number): string {
-  const timeOf = minuteOf(from) === minuteOf(to) ? utcTime : undefined;
-  return `between ${utcShort(from, nowMs, timeOf)} and ${utcShort(to, nowMs, timeOf)}`;
+  const timeOf = minuteOf(from) === minuteOf(to) ? formatUtcTime : undefined;
+  return `between ${formatUtcShort(from, nowMs, timeOf)} and ${formatUtcShort(to, nowMs, timeOf)}`;
 }
 
 const withinOf = ({ kind, keyId }: KeyHistory): string => toWithin([{ keyId, isFolder: kind === "folder" }]);
@@ -41,8 +41,8 @@ function stepRow(step: HistoryStep, history: KeyHistory, nowMs: number): Timelin
   const shownId = change === "removed" && before !== null ? before.snapshotId : step.snapshotId;
   const oldest = `in the oldest snapshot${history.unread === 0 && history.unsearchedUntil === null ? "" : " that was searched"}`;
   const facts = [
-    ...(kind === "folder" && keys > 0 ? [countOf(keys, "key")] : []),
-    ...(keys > 0 ? [bytesText(valueBytes)] : []),
+    ...(kind === "folder" && keys > 0 ? [pluralize(keys, "key")] : []),
+    ...(keys > 0 ? [formatByteSize(valueBytes)] : []),
     ...(modifyIndex === null ? [] : [`ModifyIndex ${modifyIndex}`]),
   ];
   return row({
@@ -65,7 +65,7 @@ function nowPhrase(name: Phrase, presence: Presence | null, existsNow: boolean |
   if (missing === 0) return say(name, " exists now.");
   const least = present + missing < keys ? "At least " : "";
   return say(
-    `${least}${formatCount(missing)} of ${countOf(keys, "key")} in `,
+    `${least}${formatCount(missing)} of ${pluralize(keys, "key")} in `,
     name,
     ` ${missing === 1 ? "is" : "are"} missing now.`,
   );
@@ -82,11 +82,11 @@ function heldText(
       ? "No snapshot has a key that starts with this name."
       : "None of the searched snapshots has a key that starts with this name.";
   if (missing !== null)
-    return `In this folder, the ${utcShort(missing.last.takenAt, nowMs)} snapshot has ${countOf(missing.keys, "key")} that the latest snapshot doesn't.`;
-  const keys = kind === "key" ? "" : `, with ${countOf(last.keys, "key")}`;
+    return `In this folder, the ${formatUtcShort(missing.last.takenAt, nowMs)} snapshot has ${pluralize(missing.keys, "key")} that the latest snapshot doesn't.`;
+  const keys = kind === "key" ? "" : `, with ${pluralize(last.keys, "key")}`;
   return last.isNewest
     ? `It is in the latest snapshot${keys}.`
-    : `It was last seen in the ${utcShort(last.takenAt, nowMs)} snapshot${keys}.`;
+    : `It was last seen in the ${formatUtcShort(last.takenAt, nowMs)} snapshot${keys}.`;
 }
 
 function versionsOf(history: KeyHistory, nowMs: number): KeyVersions | undefined {
@@ -100,7 +100,7 @@ function versionsOf(history: KeyHistory, nowMs: number): KeyVersions | undefined
       return { id: rowIdOf(step), snapshotId, takenAt, change, before, valueBytes, isLatest };
     }),
     note: sentences(
-      `From snapshots up to ${utcShort(searchedUntil, nowMs)}. Later writes aren't listed.`,
+      `From snapshots up to ${formatUtcShort(searchedUntil, nowMs)}. Later writes aren't listed.`,
       historyLimitsText(history, nowMs),
     ),
   };

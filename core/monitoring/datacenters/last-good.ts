@@ -1,7 +1,7 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { isTakenForLoss } from "#core/backup/snapshots/names.ts";
 import type { Losses, StoredLoss } from "#core/inspect/changes/index.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 
 export type LastGoodDeps = {
   snapshots: Pick<SnapshotService, "lastGood">;
@@ -60,6 +60,6 @@ export async function findLastGood(
 ): Promise<GoodSnapshot> {
   if (!isTakenForLoss(latest)) return latest;
   return chooseLastGood(latest, await losses.urgentIn(dc), async ({ takenAt }) =>
-    (await snapshots.lastGood([dc], new Date(Date.parse(takenAt) - 1))).get(keyOf(dc)),
+    (await snapshots.lastGood([dc], new Date(Date.parse(takenAt) - 1))).get(toScopeKey(dc)),
   );
 }

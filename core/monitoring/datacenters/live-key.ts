@@ -2,8 +2,8 @@ import type { z } from "zod";
 import type { HistoryStep, KeyHistory } from "#core/inspect/contents/contract.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { utcShort } from "#core/kernel/time-words.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { formatUtcShort } from "#core/kernel/time-words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { LiveKey, liveKeyInput } from "./contract.ts";
 import { rowIdOf } from "./key-timeline.ts";
 import { sentences } from "./phrase.ts";
@@ -20,13 +20,13 @@ const compareBudgetMs = 5_000;
 const cannotTell = (text: string): LiveKey => ({ state: "unknown", versionId: null, text });
 
 function describeMatch({ version, uncompared }: Match, nowMs: number): string {
-  if (version !== null) return `Consul has the version from ${utcShort(version.takenAt, nowMs)}.`;
+  if (version !== null) return `Consul has the version from ${formatUtcShort(version.takenAt, nowMs)}.`;
   if (uncompared.length === 0) return "No listed version has the same value and flags.";
-  return `Snapkeep could not compare it with ${countOf(uncompared.length, "version")} of the same size.`;
+  return `Snapkeep could not compare it with ${pluralize(uncompared.length, "version")} of the same size.`;
 }
 
 function toLiveKey({ steps: [newest], searchedUntil }: KeyHistory, match: Match, nowMs: number): LiveKey {
-  const snapshot = `the ${utcShort(searchedUntil, nowMs)} snapshot`;
+  const snapshot = `the ${formatUtcShort(searchedUntil, nowMs)} snapshot`;
   const versionId = match.version && rowIdOf(match.version);
   const matchText = describeMatch(match, nowMs);
   if (newest === undefined || newest.change === "removed")

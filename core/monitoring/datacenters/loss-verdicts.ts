@@ -1,8 +1,8 @@
 import { type Loss, lossWords } from "#core/inspect/changes/contract.ts";
 import type { LargeLoss } from "#core/inspect/changes/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
-import { ageWords } from "#core/kernel/time-words.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { formatElapsedTime } from "#core/kernel/time-words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { agentAdvice, intendedAction, lossPhrase, restoreActions, restoreAll } from "./loss-words.ts";
 import { say } from "./phrase.ts";
 import { leadingLoss, recentLosses, type Situation } from "./situation.ts";
@@ -31,10 +31,12 @@ function lossFound(loss: Loss, all: Situation): Omit<RuleResult, "tone"> {
       loss.isRestorable
         ? `${subject} in the ${time(loss.snapshot.takenAt, all)} snapshot.`
         : goneWords(loss, all),
-      `Detected ${seenMs < minuteMs ? "less than a minute" : ageWords(seenMs)} ago.`,
+      `Detected ${seenMs < minuteMs ? "less than a minute" : formatElapsedTime(seenMs)} ago.`,
     ],
     otherProblems: others.some(({ leads }) => leads)
-      ? [`there ${others.length === 1 ? "is" : "are"} ${countOf(others.length, "more loss", "more losses")}`]
+      ? [
+          `there ${others.length === 1 ? "is" : "are"} ${pluralize(others.length, "more loss", "more losses")}`,
+        ]
       : [],
     actions: actions.length > 0 ? actions : [intendedAction(loss)],
   };

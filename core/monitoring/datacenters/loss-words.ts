@@ -1,6 +1,6 @@
 import { type Loss, lossWords } from "#core/inspect/changes/contract.ts";
 import type { LargeLoss } from "#core/inspect/changes/index.ts";
-import { allOf } from "#core/kernel/words.ts";
+import { formatAndList } from "#core/kernel/words.ts";
 import { plannedKeysMax } from "#core/restore/partial/names.ts";
 import type { DatacenterAction, Phrase } from "./contract.ts";
 import { named, say } from "./phrase.ts";
@@ -27,7 +27,7 @@ export function lossPhrase({ parts, folder }: NonNullable<Loss["original"]>): Ph
 }
 
 const restWords = (rest: readonly string[]): string =>
-  rest.length === 0 ? "" : `${rest.length === 1 ? " and" : ","} ${allOf(rest)}`;
+  rest.length === 0 ? "" : `${rest.length === 1 ? " and" : ","} ${formatAndList(rest)}`;
 
 /** A loss lies between the snapshot with it and the first one without it, whenever it was noticed. */
 export const removedByMs = ({ firstSeenAt, missingIn }: Loss): number =>

@@ -2,8 +2,8 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { type Loss, lossWords } from "#core/inspect/changes/contract.ts";
 import type { Losses } from "#core/inspect/changes/index.ts";
 import { nullIfNotFound } from "#core/kernel/errors.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
-import { someOf } from "#core/kernel/words.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import { formatShortList } from "#core/kernel/words.ts";
 import { type Reach, touches } from "#core/platform/access/contract.ts";
 import type { NeededSnapshots } from "./contract.ts";
 import { offeredSnapshotOf } from "./loss-words.ts";
@@ -33,7 +33,7 @@ export function createNeededSnapshots({ snapshots, losses, outages, whyLossNeeds
       return sentences(
         held.length === 0
           ? ""
-          : `This is the last snapshot with ${someOf(held.map(heldWords))} that ${dc.datacenter} is missing.`,
+          : `This is the last snapshot with ${formatShortList(held.map(heldWords))} that ${dc.datacenter} is missing.`,
         offeredIds.has(snapshotId) ? `It has writes that ${dc.datacenter} may have lost.` : "",
       );
     };
@@ -47,8 +47,8 @@ export function createNeededSnapshots({ snapshots, losses, outages, whyLossNeeds
       if (clusterId == null || datacenter == null) continue;
       const dc = { clusterId, datacenter };
       if (!touches(reach, dc)) continue;
-      const reasonsOf = reasonsByDatacenter.get(keyOf(dc)) ?? (await readReasons(dc));
-      reasonsByDatacenter.set(keyOf(dc), reasonsOf);
+      const reasonsOf = reasonsByDatacenter.get(toScopeKey(dc)) ?? (await readReasons(dc));
+      reasonsByDatacenter.set(toScopeKey(dc), reasonsOf);
       const refusal = await whyLossNeeds(snapshotId);
       const text = refusal ?? reasonsOf(snapshotId);
       if (text !== "") rows.push({ snapshotId, text, blocksDeletion: refusal !== null });

@@ -1,7 +1,7 @@
 import { type Loss, lossWords } from "#core/inspect/changes/contract.ts";
 import { isEnterprise } from "#core/kernel/consul-version.ts";
-import { sentence } from "#core/kernel/sentence.ts";
-import { countOf, formatCount, someOf } from "#core/kernel/words.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { formatCount, formatShortList, pluralize } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { describeLeader } from "#core/platform/clusters/names.ts";
 import type { LiveState } from "./contract.ts";
@@ -25,7 +25,7 @@ export function nowOf(all: Situation, serverBuild: string | null = null): LiveSt
     const words = {
       tone: "bad",
       title: "No response from Consul",
-      detail: sentence(health.problem ?? ""),
+      detail: ensureFullStop(health.problem ?? ""),
     } as const;
     return { ...common, ...words, checkedAt: health.checkedAt };
   }
@@ -72,10 +72,10 @@ function lossesWords(recent: readonly Loss[], { live }: Situation): Words {
     tone: isBad ? "bad" : leadingLoss(live) ? "warning" : "neutral",
     title: `${lossWords(counted.flatMap(({ parts }) => parts))} ${verb}`,
     detail: sentences(
-      names.length === 0 ? "" : `Deleted: ${someOf(names.map(textOf))}.`,
+      names.length === 0 ? "" : `Deleted: ${formatShortList(names.map(textOf))}.`,
       others === 0
         ? ""
-        : `There ${others === 1 ? "is" : "are"} ${countOf(others, "more loss", "more losses")}.`,
+        : `There ${others === 1 ? "is" : "are"} ${pluralize(others, "more loss", "more losses")}.`,
       check.problem ?? "",
     ),
   };

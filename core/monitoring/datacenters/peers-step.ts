@@ -1,4 +1,4 @@
-import { allOf, formatCount } from "#core/kernel/words.ts";
+import { formatAndList, formatCount } from "#core/kernel/words.ts";
 import type { OutageStep } from "./contract.ts";
 import { mayDropEntries, newestOf, standingOf, withEarlier } from "./outages/standing.ts";
 import { sentences } from "./phrase.ts";
@@ -30,7 +30,7 @@ function whyNoFile(quorum: Quorum | null): string | null {
           "No server returned its raft configuration.",
           quorum.answers.some(({ answers }) => answers) ? "Reading it needs operator:read." : "",
         );
-  if (unknown.length > 0) return `The state of ${allOf(namesOf(unknown))} is unknown.`;
+  if (unknown.length > 0) return `The state of ${formatAndList(namesOf(unknown))} is unknown.`;
   if (!isQuorumLost) return "Enough servers for a quorum may still be running.";
   if (remaining.length === 0) return "No voting server is responding.";
   // Before raft protocol 3, the ID is the address, and the file has another format.
@@ -48,7 +48,7 @@ function instructionsOf(quorum: Quorum | null): Pick<OutageStep, "title" | "text
     };
   const { all, silent } = votersOf(quorum);
   const remaining = all.filter((peer) => !silent.includes(peer));
-  const [left, gone] = [allOf(namesOf(remaining)), allOf(namesOf(silent))];
+  const [left, gone] = [formatAndList(namesOf(remaining)), formatAndList(namesOf(silent))];
   const how =
     remaining.length === 1
       ? "in its data folder, readable for Consul's user, and start it again"

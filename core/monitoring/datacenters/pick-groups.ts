@@ -1,6 +1,6 @@
 import { type ComingBack, lossWords, type MissingPart, shownNames } from "#core/inspect/changes/contract.ts";
 import { createRoutine } from "#core/inspect/changes/index.ts";
-import { someOf } from "#core/kernel/words.ts";
+import { formatShortList } from "#core/kernel/words.ts";
 import { selectionsMax } from "#core/restore/partial/contract.ts";
 import type { PickGroup } from "./contract.ts";
 import { named, say } from "./phrase.ts";
@@ -30,7 +30,9 @@ function missingGroup(part: ComingBack["parts"][number], pickedId: string | unde
   return {
     id: `missing:${lossId}:${kind}:${keyPath?.keyId ?? (selections.length === 0 ? "withheld" : "")}`,
     title:
-      text !== "" ? named(text) : say(keyPath === null ? someOf(shownNames(part), 2) : "Keys in all folders"),
+      text !== ""
+        ? named(text)
+        : say(keyPath === null ? formatShortList(shownNames(part), 2) : "Keys in all folders"),
     count,
     countText,
     selections,

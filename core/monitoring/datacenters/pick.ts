@@ -6,10 +6,10 @@ import { type Losses, routineMs } from "#core/inspect/changes/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
-import { noSuch } from "#core/kernel/errors.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
-import { ageWords } from "#core/kernel/time-words.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { createNotFoundError } from "#core/kernel/errors.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import { formatElapsedTime } from "#core/kernel/time-words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { groupNamesMax, type PickedSnapshot, type PickGroup, type pickInput } from "./contract.ts";
 import { presenceOf } from "./key-presence.ts";
 import type { Outages } from "./outages/service.ts";
@@ -100,7 +100,7 @@ export function createPick({ snapshots, contents, losses, outages, clock }: Deps
       id: "key",
       title: named(name),
       count,
-      countText: countOf(count, "key"),
+      countText: pluralize(count, "key"),
       names: [],
       // Unless the picked change has removed all keys, only a comparison tells its own from later ones.
       isPreselected: rowId === undefined || rowId.startsWith("removed:"),
@@ -116,7 +116,7 @@ export function createPick({ snapshots, contents, losses, outages, clock }: Deps
       id: "key:missing",
       title: say("Missing keys in ", named(name)),
       count: missing,
-      countText: `${present + missing < count ? "at least " : ""}${countOf(missing, "key")}`,
+      countText: `${present + missing < count ? "at least " : ""}${pluralize(missing, "key")}`,
       selections,
     };
     return { comesBack: [onlyMissing], existing: { ...whole, isPreselected: false }, note };
@@ -129,7 +129,7 @@ export function createPick({ snapshots, contents, losses, outages, clock }: Deps
   ): Promise<PickedSnapshot & Lists> {
     const { clusterId, datacenter, snapshotId: id, key = "", rowId } = input;
     const snapshot = await snapshots.get(id);
-    if (keyOf(snapshot) !== keyOf(input)) throw noSuch("snapshot");
+    if (toScopeKey(snapshot) !== toScopeKey(input)) throw createNotFoundError("snapshot");
     const isOlder = latest !== null && latest.takenAt > snapshot.takenAt;
     const changed = isOlder ? await changedBetween(id, latest.id) : null;
     const dc = { clusterId, datacenter };
@@ -141,7 +141,7 @@ export function createPick({ snapshots, contents, losses, outages, clock }: Deps
     if (await outages.showsAccident(dc, id))
       return { snapshot, ...lists, everythingText: accidentText, showsAccident: true };
     const ageMs = clock.nowMs() - Date.parse(snapshot.takenAt);
-    const everythingText = `A full restore discards the changes made since this snapshot (${ageMs < minuteMs ? "less than a minute" : ageWords(ageMs)} ago)${removesWords(back, changed)}`;
+    const everythingText = `A full restore discards the changes made since this snapshot (${ageMs < minuteMs ? "less than a minute" : formatElapsedTime(ageMs)} ago)${removesWords(back, changed)}`;
     return { snapshot, ...lists, everythingText };
   };
 }
@@ -150,9 +150,9 @@ export function createPick({ snapshots, contents, losses, outages, clock }: Deps
 function removesWords(back: ComingBack | null, changed: ChangedData | null): string {
   const newerKeys = back?.newerKeys ?? null;
   if (newerKeys === 0) return ". No keys would be removed.";
-  if (newerKeys !== null) return ` and removes ${countOf(newerKeys, "newer key")}.`;
+  if (newerKeys !== null) return ` and removes ${pluralize(newerKeys, "newer key")}.`;
   const added = changed?.added ?? 0;
   const latest =
-    added === 0 ? "" : ` The latest snapshot has ${countOf(added, "key")} that this one doesn't.`;
+    added === 0 ? "" : ` The latest snapshot has ${pluralize(added, "key")} that this one doesn't.`;
   return ` and removes newer keys.${latest}`;
 }

@@ -1,4 +1,4 @@
-import { utcShort } from "#core/kernel/time-words.ts";
+import { formatUtcShort } from "#core/kernel/time-words.ts";
 import { intendedAction } from "./loss-words.ts";
 import { say } from "./phrase.ts";
 import { connectAndRestore, newerStaleText, rebuildOf, restoreOntoLabel } from "./rebuilt.ts";
@@ -16,7 +16,7 @@ export function rebuiltVerdict(all: Situation): RuleResult | null {
   const mustChoose = toRestore?.pick === "none" && !all.newerStale?.isComplete;
   const reason = toRestore?.reason ?? "";
   const { snapshotId, takenAt } = rebuild.snapshot;
-  const snapshot = `${utcShort(takenAt, nowMs)} UTC snapshot`;
+  const snapshot = `${formatUtcShort(takenAt, nowMs)} UTC snapshot`;
   if (rebuild.lacking === null)
     return {
       tone: "bad",

@@ -2,7 +2,7 @@ import { readServerBuild } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 
 /** The edition rarely changes, and the list of members that names it can be long. */
@@ -18,17 +18,17 @@ export function createServerBuilds({ clusters, clock, log }: Deps) {
   async function read(dc: Datacenter): Promise<void> {
     const client = await clusters.client(dc.clusterId);
     const build = await readServerBuild({ client, datacenter: dc.datacenter });
-    if (build !== null) builds.set(keyOf(dc), build);
+    if (build !== null) builds.set(toScopeKey(dc), build);
   }
 
   return {
     /** null: unknown. */
-    of: (dc: Datacenter): string | null => builds.get(keyOf(dc)) ?? null,
+    of: (dc: Datacenter): string | null => builds.get(toScopeKey(dc)) ?? null,
 
     /** Asks in the background, so that no page waits for it. */
     refresh(dc: Datacenter): void {
-      if (clock.monotonicMs() < (nextAskMs.get(keyOf(dc)) ?? 0)) return;
-      nextAskMs.set(keyOf(dc), clock.monotonicMs() + askEveryMs);
+      if (clock.monotonicMs() < (nextAskMs.get(toScopeKey(dc)) ?? 0)) return;
+      nextAskMs.set(toScopeKey(dc), clock.monotonicMs() + askEveryMs);
       read(dc).catch((error: unknown) => log.warn({ err: error }, "Consul's edition could not be read"));
     },
   };

@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import type { Losses } from "#core/inspect/changes/index.ts";
 import type { Rights } from "#core/kernel/operation.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { suggestedOf } from "#core/restore/full/choice/index.ts";
 import type {
   CardList,
@@ -71,8 +71,10 @@ export function createDatacenterService(deps: Deps) {
     /** For other lists of datacenters. One that the health check doesn't know any more is `unknown`. */
     async kinds(viewer: Rights | null): Promise<(dc: Datacenter) => VerdictKind> {
       const all = await situations.allWithoutChoice(viewer);
-      const kinds = new Map(all.map((situation) => [keyOf(situation.health), verdictOf(situation).kind]));
-      return (dc) => kinds.get(keyOf(dc)) ?? "unknown";
+      const kinds = new Map(
+        all.map((situation) => [toScopeKey(situation.health), verdictOf(situation).kind]),
+      );
+      return (dc) => kinds.get(toScopeKey(dc)) ?? "unknown";
     },
     get: async (viewer: Rights | null, dc: Datacenter) =>
       pageOf(await situations.of(viewer, dc), builds.of(dc)),

@@ -1,11 +1,11 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Losses } from "#core/inspect/changes/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { labelsAmong } from "#core/kernel/datacenter-label.ts";
-import { noSuch, nullIfExpected } from "#core/kernel/errors.ts";
+import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
+import { createNotFoundError, nullIfExpected } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { Rights } from "#core/kernel/operation.ts";
-import { type Datacenter, everywhere, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, everywhere, toScopeKey } from "#core/kernel/scope.ts";
 import type { AlertService } from "#core/monitoring/alerts/index.ts";
 import { onePerCause } from "#core/monitoring/alerts/names.ts";
 import type { Fact } from "#core/monitoring/protection/contract.ts";
@@ -72,13 +72,18 @@ export function createSituations(deps: SituationDeps) {
     const list = await deps.health.datacenters();
     const seen = list.datacenters.filter((one) => touches(reach, one));
     const unreached = list.unreached.filter((one) => touches(reach, { ...one, datacenter: null }));
-    return { list, seen, unreached, labelOf: labelsAmong([...list.datacenters, ...list.unreached]) };
+    return {
+      list,
+      seen,
+      unreached,
+      labelOf: createDatacenterLabeler([...list.datacenters, ...list.unreached]),
+    };
   }
 
   async function read(viewer: Rights | null, only?: Datacenter) {
     const { list, seen, unreached, labelOf } = await listFor(viewer);
-    const wanted = only === undefined ? seen : seen.filter((one) => keyOf(one) === keyOf(only));
-    if (only !== undefined && wanted.length === 0) throw noSuch("datacenter");
+    const wanted = only === undefined ? seen : seen.filter((one) => toScopeKey(one) === toScopeKey(only));
+    if (only !== undefined && wanted.length === 0) throw createNotFoundError("datacenter");
     const nowMs = clock.nowMs();
     // This comes first, so that the losses include all that a finished search has found.
     const searchedUntil = await losses.searchedUntil();
@@ -92,7 +97,7 @@ export function createSituations(deps: SituationDeps) {
       deps.alerts.open(viewer).then(onePerCause),
     ]);
     const statuses = wanted.map(({ clusterId, datacenter, objectiveMinutes }) => {
-      const key = keyOf({ clusterId, datacenter });
+      const key = toScopeKey({ clusterId, datacenter });
       return {
         clusterId,
         datacenter,
@@ -102,12 +107,12 @@ export function createSituations(deps: SituationDeps) {
       };
     });
     const facts = await deps.protection.factsOf(statuses);
-    const liveOf = new Map(lives.map((one) => [keyOf(one), one]));
-    const alertsOf = groupBy(alerts, (alert) => keyOf(alert));
+    const liveOf = new Map(lives.map((one) => [toScopeKey(one), one]));
+    const alertsOf = groupBy(alerts, (alert) => toScopeKey(alert));
     const situations = wanted.map((health, at): FullSituation => {
-      const lastGood = good.get(keyOf(health)) ?? null;
-      const latest = suggested.get(keyOf(health));
-      const attempt = attempts.get(keyOf(health));
+      const lastGood = good.get(toScopeKey(health)) ?? null;
+      const latest = suggested.get(toScopeKey(health));
+      const attempt = attempts.get(toScopeKey(health));
       const denial = attempt?.failureCode === "consul_denied" ? (attempt.failureText ?? "") : null;
       const scopes = [health, { clusterId: health.clusterId, datacenter: null }, everywhere];
       return {
@@ -118,11 +123,11 @@ export function createSituations(deps: SituationDeps) {
         lastGoodForPrograms: null,
         laterCopy: latest?.id === lastGood?.id ? undefined : latest,
         toRestore: latest === undefined ? null : onlyLatest(latest),
-        awaitsSearch: (lastGood?.seenAt ?? "") > (searchedUntil.get(keyOf(health)) ?? ""),
-        lastVerifiedAt: verified.get(keyOf(health))?.takenAt ?? null,
+        awaitsSearch: (lastGood?.seenAt ?? "") > (searchedUntil.get(toScopeKey(health)) ?? ""),
+        lastVerifiedAt: verified.get(toScopeKey(health))?.takenAt ?? null,
         denial: denial ?? health.tokenProblem ?? null,
-        live: liveOf.get(keyOf(health)) ?? notChecked,
-        alerts: scopes.flatMap((scope) => alertsOf.get(keyOf(scope)) ?? []),
+        live: liveOf.get(toScopeKey(health)) ?? notChecked,
+        alerts: scopes.flatMap((scope) => alertsOf.get(toScopeKey(scope)) ?? []),
         facts: facts[at] ?? [],
         quorum: null,
       };
@@ -131,7 +136,7 @@ export function createSituations(deps: SituationDeps) {
     for (const situation of situations) {
       Object.assign(situation, await outageOf(situation.health));
       const dc = datacenterOf(situation);
-      const latest = good.get(keyOf(dc));
+      const latest = good.get(toScopeKey(dc));
       if (latest === undefined) continue;
       const { id, takenAt, archiveBytes } = await findLastGood(deps, dc, latest);
       situation.lastGoodForPrograms = { id, takenAt, archiveBytes };
@@ -183,12 +188,13 @@ export function createSituations(deps: SituationDeps) {
     },
     visible: async (viewer: Rights | null) => (await listFor(viewer)).seen,
     labels: async (viewer: Rights | null) => (await listFor(viewer)).labelOf,
-    lastGood: async (dc: Datacenter) => (await deps.snapshots.lastGood([dc])).get(keyOf(dc)) ?? null,
-    suggested: async (dc: Datacenter) => (await deps.snapshots.lastSuggested([dc])).get(keyOf(dc)) ?? null,
+    lastGood: async (dc: Datacenter) => (await deps.snapshots.lastGood([dc])).get(toScopeKey(dc)) ?? null,
+    suggested: async (dc: Datacenter) =>
+      (await deps.snapshots.lastSuggested([dc])).get(toScopeKey(dc)) ?? null,
     /** Asks the servers if the datacenter has no leader. */
     async askServers(dc: Datacenter): Promise<void> {
-      const key = keyOf(dc);
-      const health = (await deps.health.datacenters()).datacenters.find((one) => keyOf(one) === key);
+      const key = toScopeKey(dc);
+      const health = (await deps.health.datacenters()).datacenters.find((one) => toScopeKey(one) === key);
       if (health !== undefined) await deps.outages.check(health);
     },
   };

@@ -1,5 +1,5 @@
-import { describesExpiry } from "#core/kernel/tls-faults.ts";
-import { allOf, anyOf, countOf } from "#core/kernel/words.ts";
+import { isCertificateExpiryMessage } from "#core/kernel/tls-faults.ts";
+import { formatAndList, formatOrList, pluralize } from "#core/kernel/words.ts";
 import type { ServerAnswer } from "#core/platform/clusters/contract.ts";
 import { environmentClusterId } from "#core/platform/clusters/names.ts";
 import type { DatacenterAction, OutageStep } from "./contract.ts";
@@ -25,7 +25,9 @@ const expiredCertificate = /certificate has expired|expired certificate/i;
 export function stepsOf(situation: OutageSituation, restore: DatacenterAction | null = null): OutageStep[] {
   const { health, quorum } = situation;
   const problems = [health.problem ?? "", ...(quorum?.answers.map(({ answerText }) => answerText) ?? [])];
-  const first = problems.some((problem) => describesExpiry(problem) || expiredCertificate.test(problem))
+  const first = problems.some(
+    (problem) => isCertificateExpiryMessage(problem) || expiredCertificate.test(problem),
+  )
     ? [renewCertificate]
     : [];
   const last = newServersStep(situation, restore);
@@ -89,7 +91,7 @@ function staleStep({ responding }: Voters, situation: OutageSituation): OutageSt
       text: `The ${time(saved.takenAt, situation)} snapshot was taken during this outage, so go on with the next step.`,
     };
   const sources = responding.filter(({ isRestarted }) => !isRestarted);
-  const who = sources.length === 0 ? "a server" : anyOf(namesOf(sources));
+  const who = sources.length === 0 ? "a server" : formatOrList(namesOf(sources));
   const text = `Take a stale snapshot first, to save the current data of ${who}. After a restart, a server gives no snapshot until there is a leader.`;
   return {
     ...plain,
@@ -101,7 +103,7 @@ function staleStep({ responding }: Voters, situation: OutageSituation): OutageSt
 }
 
 function waitStep({ responding }: Voters): OutageStep {
-  const text = `Enough servers are responding, so the election should only take seconds. If it takes longer, read the logs of ${allOf(namesOf(responding))}, and check their disks and the network between them.`;
+  const text = `Enough servers are responding, so the election should only take seconds. If it takes longer, read the logs of ${formatAndList(namesOf(responding))}, and check their disks and the network between them.`;
   return { ...plain, name: "wait", title: "Wait for the election", text };
 }
 
@@ -109,13 +111,17 @@ function startStep({ all, responding, inGossip, silent, unknown, needed }: Voter
   if (all.length === 0) return startAny;
   const missing = needed - responding.length - inGossip.length;
   if (missing <= 0) {
-    const text = `Check ${allOf(namesOf([...silent, ...unknown, ...inGossip]))}. Gossip can take a minute to notice that a server has failed. Keep the data folders. If the servers are running, read their logs, and check the network between them.`;
+    const text = `Check ${formatAndList(namesOf([...silent, ...unknown, ...inGossip]))}. Gossip can take a minute to notice that a server has failed. Keep the data folders. If the servers are running, read their logs, and check the network between them.`;
     return { ...startAny, text };
   }
   const down = namesOf([...silent, ...unknown]);
   const which =
-    missing === down.length ? allOf(down) : missing === 1 ? anyOf(down) : `${missing} of ${allOf(down)}`;
-  const text = `Quorum needs ${countOf(missing, "more server")}. If you keep the data folders, no committed write is lost.`;
+    missing === down.length
+      ? formatAndList(down)
+      : missing === 1
+        ? formatOrList(down)
+        : `${missing} of ${formatAndList(down)}`;
+  const text = `Quorum needs ${pluralize(missing, "more server")}. If you keep the data folders, no committed write is lost.`;
   return { ...startAny, title: `Start ${which}`, text };
 }
 

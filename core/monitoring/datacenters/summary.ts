@@ -1,4 +1,4 @@
-import { allOf, formatCount, someOf } from "#core/kernel/words.ts";
+import { formatAndList, formatCount, formatShortList } from "#core/kernel/words.ts";
 import type { UnreachedCluster } from "#core/platform/clusters/contract.ts";
 import { type DatacenterVerdict, type Tone, tones, type VerdictList, verdictKinds } from "./contract.ts";
 import { sentences } from "./phrase.ts";
@@ -29,7 +29,7 @@ function othersWords(others: readonly Tone[], counts: Counts): string {
   const [first] = others;
   if (first === undefined) return "";
   const shares = others.map((tone) => `${formatCount(counts[tone])} ${predicateOf(tone, counts)}`);
-  if (others.length > 1) return `Of the others, ${allOf(shares)}.`;
+  if (others.length > 1) return `Of the others, ${formatAndList(shares)}.`;
   return `The other ${counts[first] === 1 ? `datacenter ${predicateOf(first, counts)}` : shares[0]}.`;
 }
 
@@ -41,7 +41,7 @@ export function summaryOf(counts: Counts, unreached: readonly UnreachedCluster[]
   const never =
     unreached.length === 0
       ? null
-      : `Snapkeep has never connected to ${someOf(unreached.map(({ clusterName }) => clusterName))}`;
+      : `Snapkeep has never connected to ${formatShortList(unreached.map(({ clusterName }) => clusterName))}`;
   if (worst === undefined)
     return {
       tone: never === null ? "neutral" : "bad",

@@ -2,9 +2,9 @@ import { isFoundCopy } from "#core/backup/snapshots/index.ts";
 import { type Loss, lossWords } from "#core/inspect/changes/contract.ts";
 import { withLabel } from "#core/kernel/datacenter-label.ts";
 import { parseRestoreNote } from "#core/kernel/restore-note.ts";
-import { sentence } from "#core/kernel/sentence.ts";
-import { utcShort } from "#core/kernel/time-words.ts";
-import { countOf, someOf } from "#core/kernel/words.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { formatUtcShort } from "#core/kernel/time-words.ts";
+import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import { parseFacts, parseSelections, selectionNames } from "#core/restore/partial/index.ts";
 import type { TimelineRow } from "./contract.ts";
 import { agentAdvice, intendedAction, lossPhrase, offeredSnapshotOf, removedByMs } from "./loss-words.ts";
@@ -113,7 +113,7 @@ export function lossRow(loss: Loss): TimelineRow {
         : loss.leads && loss.severity === "warning"
           ? "warning"
           : "neutral",
-    detail: advice === "" ? size : sentences(sentence(size), advice, "Consul would remove them again."),
+    detail: advice === "" ? size : sentences(ensureFullStop(size), advice, "Consul would remove them again."),
   });
 }
 
@@ -151,7 +151,7 @@ export function alertRow(one: AlertEntry, label: string, nowMs: number): Timelin
     href: "/alerts",
     title: say(withLabel(withoutStop(one.title), one, label)),
     tone: one.endedAt === null ? open[one.severity] : "neutral",
-    detail: one.endedAt === null ? "" : `Alert resolved at ${utcShort(one.endedAt.getTime(), nowMs)}`,
+    detail: one.endedAt === null ? "" : `Alert resolved at ${formatUtcShort(one.endedAt.getTime(), nowMs)}`,
   });
 }
 
@@ -188,7 +188,8 @@ const restoreWords: Record<RestoreEntry["state"], string> = {
 };
 
 export function restoreRow(one: RestoreEntry, nowMs: number): TimelineRow {
-  const to = one.snapshotTakenAt === null ? "" : ` to ${utcShort(one.snapshotTakenAt.getTime(), nowMs)}`;
+  const to =
+    one.snapshotTakenAt === null ? "" : ` to ${formatUtcShort(one.snapshotTakenAt.getTime(), nowMs)}`;
   return row({
     id: one.id,
     kind: "restore",
@@ -221,7 +222,7 @@ export function partialRestoreRow(one: PartialRestoreEntry): TimelineRow {
   const { applied, delete: deleted } = parseFacts(one).counts;
   const byName = one.approval?.requestedBy ?? one.byName;
   // A plan skips what already matches, and the counts don't say which selection that was.
-  const what = say(selected.length > 1 ? " from " : ": ", named(someOf(selected, namedMax)));
+  const what = say(selected.length > 1 ? " from " : ": ", named(formatShortList(selected, namedMax)));
   return row({
     id: one.id,
     kind: "partialRestore",
@@ -229,7 +230,7 @@ export function partialRestoreRow(one: PartialRestoreEntry): TimelineRow {
     href: `/recoveries/${one.id}`,
     title:
       one.state === "applied" && deleted === 0
-        ? say(`${byName} restored ${countOf(applied, noun)}`, what)
+        ? say(`${byName} restored ${pluralize(applied, noun)}`, what)
         : say(`Partial restore by ${byName}${undoneWords[one.state] ?? ""}`, what),
     detail: listed(
       partialWords[one.state] ?? "",
@@ -240,7 +241,7 @@ export function partialRestoreRow(one: PartialRestoreEntry): TimelineRow {
 }
 
 export function toUndoRow(undo: UndoEntry): TimelineRow {
-  const what = named(someOf(selectionNames(parseSelections(undo)), namedMax));
+  const what = named(formatShortList(selectionNames(parseSelections(undo)), namedMax));
   const isComplete = undo.isLast && undo.state === "undone";
   const byName = undo.byName ?? "Someone";
   return row({

@@ -10,7 +10,7 @@ import {
 } from "#core/inspect/changes/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import { createZone, usableZone, type Zone } from "#core/kernel/zone.ts";
+import { createZone, normalizeTimeZone, type Zone } from "#core/kernel/zone.ts";
 import { changeRow } from "./change-row.ts";
 import type { Timeline, TimelineRow, timelineInput } from "./contract.ts";
 import { firstRows, fold, type Position, readCursor, toCursor } from "./fold.ts";
@@ -213,7 +213,7 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
       Math.min(since.getTime(), ...offered.map(({ takenAt }) => Date.parse(takenAt))),
     );
     const at = readCursor(cursor) ?? { fromMs, untilMs: null, isUnfolded: false };
-    const zone = createZone(usableZone(input.timeZone));
+    const zone = createZone(normalizeTimeZone(input.timeZone));
     const { period, all } = await rowsAt(input, at, limit, {
       latest: latest && { id: latest.id, hasNewer: await hasNewer(input, latest.takenAt) },
       losses: open,

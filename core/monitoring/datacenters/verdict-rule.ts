@@ -1,4 +1,4 @@
-import { utcShort } from "#core/kernel/time-words.ts";
+import { formatUtcShort } from "#core/kernel/time-words.ts";
 import type { DatacenterAction, Phrase, Tone, VerdictKind } from "./contract.ts";
 import type { Situation } from "./situation.ts";
 import type { StatusText } from "./verdict-text.ts";
@@ -14,4 +14,5 @@ export type Rule = (situation: Situation) => RuleResult | null;
 /** A verdict before its sentences are chosen. */
 export type Draft = RuleResult & { kind: VerdictKind };
 
-export const time = (at: string, { nowMs }: Pick<Situation, "nowMs">): string => `${utcShort(at, nowMs)} UTC`;
+export const time = (at: string, { nowMs }: Pick<Situation, "nowMs">): string =>
+  `${formatUtcShort(at, nowMs)} UTC`;

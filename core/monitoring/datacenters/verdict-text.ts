@@ -1,4 +1,4 @@
-import { sentence } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { Phrase } from "./contract.ts";
 import { say, saySentences, textOf } from "./phrase.ts";
 
@@ -15,7 +15,7 @@ export type StatusText = {
 const wordsMax = 45;
 
 /** For a text that was written for an alert or a form, which show all of it. */
-export const splitSentences = (text: string): string[] => sentence(text).split(/(?<=\.) (?=[A-Z])/);
+export const splitSentences = (text: string): string[] => ensureFullStop(text).split(/(?<=\.) (?=[A-Z])/);
 
 /**
  * At most two sentences after the error. Other problems get the second one, so that a detail never hides them.
@@ -26,5 +26,5 @@ export function textBelowHeadline({ error, statements, otherProblems = [] }: Sta
   const fits = textOf(saySentences(first, next)).split(" ").length <= wordsMax;
   const clauses = otherProblems.flatMap((clause, at) => say(at === 0 ? "Also, " : ", and ", clause));
   const second = clauses.length > 0 ? say(clauses, ".") : fits ? next : "";
-  return saySentences(sentence(error ?? ""), first, second);
+  return saySentences(ensureFullStop(error ?? ""), first, second);
 }

@@ -1,8 +1,8 @@
 import { lossWords } from "#core/inspect/changes/contract.ts";
 import { withLabel } from "#core/kernel/datacenter-label.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
-import { ageWords, objectiveWords } from "#core/kernel/time-words.ts";
-import { allOf, countOf } from "#core/kernel/words.ts";
+import { formatElapsedTime, formatRpo } from "#core/kernel/time-words.ts";
+import { formatAndList, pluralize } from "#core/kernel/words.ts";
 import type { ConditionName } from "#core/monitoring/alerts/contract.ts";
 import { doubtAfterOutage, kindOf, movedText } from "#core/monitoring/alerts/index.ts";
 import type { FactName } from "#core/monitoring/protection/names.ts";
@@ -46,9 +46,9 @@ function lackWords(takenAt: string, all: Situation): string {
 function ageText(all: Situation): string {
   const takenAt = all.lastGood?.takenAt ?? "";
   const ageMs = all.nowMs - Date.parse(takenAt);
-  const age = ageMs < minuteMs ? "less than a minute" : ageWords(ageMs);
+  const age = ageMs < minuteMs ? "less than a minute" : formatElapsedTime(ageMs);
   const ago = all.isOnCard ? "" : `, ${age} ago`;
-  return `The latest good snapshot is from ${time(takenAt, all)}${ago} (RPO: ${objectiveWords(all.health.objectiveMinutes)}).`;
+  return `The latest good snapshot is from ${time(takenAt, all)}${ago} (RPO: ${formatRpo(all.health.objectiveMinutes)}).`;
 }
 
 const unreachable: Rule = (all) => {
@@ -71,7 +71,9 @@ const noLeader: Rule = (all) => {
   // Gossip notices failures one by one, and naming only the first would suggest that the other servers are fine.
   const silent = voters.isQuorumLost ? namesOf(voters.silent) : [];
   const why =
-    silent.length === 0 ? "" : `: ${allOf(silent)} ${silent.length === 1 ? "isn't" : "aren't"} responding`;
+    silent.length === 0
+      ? ""
+      : `: ${formatAndList(silent)} ${silent.length === 1 ? "isn't" : "aren't"} responding`;
   const since = health.since === null ? "" : `No leader since ${time(health.since, all)}.`;
   return {
     tone: "bad",
@@ -157,7 +159,7 @@ const warning: Rule = (all) => {
   // The servers can be rebuilt while an earlier restore still has its alert.
   const other = health.tokenProblem === undefined ? take : (connectAndRestore(all) ?? take);
   const more =
-    open.length === 1 ? [] : [`${countOf(open.length - 1, "more alert is", "more alerts are")} open`];
+    open.length === 1 ? [] : [`${pluralize(open.length - 1, "more alert is", "more alerts are")} open`];
   return {
     tone: worst.severity === "critical" ? "bad" : "warning",
     headline: say(title),

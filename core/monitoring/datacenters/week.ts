@@ -1,5 +1,5 @@
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
-import { createZone, startOfDay, usableZone } from "#core/kernel/zone.ts";
+import { createZone, normalizeTimeZone, startOfDay } from "#core/kernel/zone.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { daysPerWeek, type Week, type WeekBlock } from "./contract.ts";
 import type { WeekStore } from "./week-store.ts";
@@ -35,7 +35,7 @@ export async function readWeek(
   timeZone?: string,
 ): Promise<Week> {
   const blockMs = blockMsOf(dc);
-  const blocks = emptyBlocks(blockMs, nowMs, usableZone(timeZone));
+  const blocks = emptyBlocks(blockMs, nowMs, normalizeTimeZone(timeZone));
   const good = await store.goodByBlock(dc, blocks);
   for (const block of blocks) block.good = good.get(block.from) ?? "none";
   for (const [storedAt, name, times] of await store.troublesSince(dc, new Date(blocks[0]?.from ?? nowMs))) {

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { typedString } from "#core/kernel/typed-string.ts";
+import { createTypedStringSchema } from "#core/kernel/typed-string.ts";
 import { type AuditOutcome, type ChainReport, edit } from "#core/platform/audit/contract.ts";
 import type { DrillState } from "#core/restore/drills/names.ts";
 import type { RestoreState } from "#core/restore/full/names.ts";
@@ -34,7 +34,7 @@ const deleted = z.array(z.object({ byName: z.string(), count: z.number(), newest
 const proof = z.object({
   id: z.string(),
   at,
-  state: typedString<DrillState | RestoreState>(),
+  state: createTypedStringSchema<DrillState | RestoreState>(),
   byName: z.string(),
   durationMs: z.number().nullable(),
   /** The archive's records, and how many unexplained differences the comparison found. null: not compared. */
@@ -147,7 +147,7 @@ export const evidence = z.object({
           snapshotId: z.string().nullable(),
           selected: z.array(z.string()),
           /** As in the audit log. null: it is still running. */
-          outcome: typedString<AuditOutcome>().nullable(),
+          outcome: createTypedStringSchema<AuditOutcome>().nullable(),
           text: z.string().nullable(),
           byName: z.string(),
           approvedBy: z.string().nullable(),
@@ -210,7 +210,7 @@ export const evidence = z.object({
   chain: z.object({
     /** Archive files that only other hosts have. Their entries weren't checked. */
     archivesElsewhere: z.number(),
-    state: typedString<ChainReport["state"]>(),
+    state: createTypedStringSchema<ChainReport["state"]>(),
     lastEntry: z.number().nullable(),
     head: z.string().nullable(),
     checkedAt: at,

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { Evidence } from "./contract.ts";
 import { addGoodTime } from "./good-times.ts";
 import { changeTimesOf } from "./objectives.ts";
@@ -11,8 +11,8 @@ import { addDeletion, addRun, createTallies, type Tallies, type Tally } from "./
 type Reading = { store: EvidenceStore; span: Span; scope: ScopeFilter; tallies: Tallies };
 const identity = z.object({ wanted: z.number(), unexplained: z.number() });
 type Identity = z.infer<typeof identity>;
-const storedReport = storedJson("the report of a restore drill", identity.nullable());
-const storedVerdict = storedJson(
+const storedReport = defineStoredJson("the report of a restore drill", identity.nullable());
+const storedVerdict = defineStoredJson(
   "the comparison after a restore",
   z.object({ snapshot: identity.nullish() }),
 );

@@ -1,8 +1,8 @@
 import type { KeepRules } from "#core/backup/retention/contract.ts";
 import { objectiveOf } from "#core/backup/schedules/index.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
-import { cronWords } from "#core/kernel/cron.ts";
-import { type Datacenter as Known, keyOf } from "#core/kernel/scope.ts";
+import { describeCron } from "#core/kernel/cron.ts";
+import { type Datacenter as Known, toScopeKey } from "#core/kernel/scope.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import type { Evidence } from "./contract.ts";
 import { countPeriod, lastGoodBefore } from "./count-period.ts";
@@ -59,7 +59,7 @@ export async function gatherDatacenters(store: EvidenceStore, asked: ReportScope
       datacenter,
       ...covered,
       ...settings,
-      ...judgeObjectives(objectiveHistory[keyOf(tally)] ?? [], settings.objectiveMinutes, judged),
+      ...judgeObjectives(objectiveHistory[toScopeKey(tally)] ?? [], settings.objectiveMinutes, judged),
       runs: runsOf(tally),
       snapshots: { ...snapshots, checked: tally.checked, corrupt: tally.corrupt },
       deleted: tally.deleted,
@@ -104,7 +104,7 @@ async function readSettings(store: EvidenceStore, end: Date) {
       schedule:
         schedule === undefined
           ? null
-          : `${cronWords(schedule.cron)}, ${schedule.timeZone}${schedule.enabled ? "" : " (off)"}`,
+          : `${describeCron(schedule.cron)}, ${schedule.timeZone}${schedule.enabled ? "" : " (off)"}`,
       retention: rules === undefined ? null : `${rulesWords(rules)}${rules.enabled ? "" : " (off)"}`,
       copies: destinations.flatMap(({ id, name }) => {
         const counts = tally.copies.get(id);

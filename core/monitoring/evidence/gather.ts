@@ -3,7 +3,7 @@ import type { LabelOf } from "#core/kernel/datacenter-label.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { actorKinds, type ChainReport, type Told } from "#core/platform/audit/contract.ts";
-import { type ApprovalOf, editsOf, parseChanges, sentenceText } from "#core/platform/audit/index.ts";
+import { type ApprovalOf, listFieldEdits, parseChanges, sentenceText } from "#core/platform/audit/index.ts";
 import { rolesActions, rulesActions } from "./actions.ts";
 import { gatherAlerts } from "./alerts.ts";
 import type { Evidence, evidenceInput } from "./contract.ts";
@@ -108,7 +108,7 @@ function toChange(row: Entries[number], approvalOf: ApprovalOf): Evidence["chang
     action,
     target,
     sentence: sentenceText({ ...told, labelOf: labelInReport, approval: approvalOf(row) }),
-    edits: editsOf(told),
+    edits: listFieldEdits(told),
     reason: row.reason ?? "",
     silenced: action.startsWith("silence.") ? periodOf(told) : null,
   };

@@ -1,5 +1,5 @@
 import { groupBy } from "#core/kernel/group-by.ts";
-import { someOf } from "#core/kernel/words.ts";
+import { formatShortList } from "#core/kernel/words.ts";
 import type { Evidence } from "./contract.ts";
 import { labelOf } from "./labels.ts";
 import { html, type Markup } from "./markup.ts";
@@ -19,7 +19,7 @@ function assumedRows(datacenters: Evidence["datacenters"]): Row[] {
   );
   return [...groupBy(assumed, ({ until }) => day(until))].map(([until, group]) => [
     `No RPO is recorded before ${until}. The time until then is judged by the first known RPO.`,
-    someOf(group.map(({ label }) => label)),
+    formatShortList(group.map(({ label }) => label)),
   ]);
 }
 
@@ -34,14 +34,14 @@ function changeRows(datacenters: Evidence["datacenters"]): Row[] {
   changes.sort((a, b) => a.from.localeCompare(b.from));
   return [...groupBy(changes, ({ text }) => text)].map(([text, group]) => [
     text,
-    someOf(group.map(({ label }) => label)),
+    formatShortList(group.map(({ label }) => label)),
   ]);
 }
 
 const notNeededRows = (marks: Evidence["notNeeded"]): Row[] =>
   [...groupBy(marks, ({ safeguard }) => safeguard)].map(([safeguard, group]) => [
     `Marked as not needed: ${safeguard}`,
-    someOf(group.map(({ clusterName, at }) => `${clusterName} since ${day(at)}`)),
+    formatShortList(group.map(({ clusterName, at }) => `${clusterName} since ${day(at)}`)),
   ]);
 
 /** The first page has no room for the reasons. */

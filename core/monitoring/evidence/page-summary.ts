@@ -1,4 +1,4 @@
-import { countOf, formatCount, someOf } from "#core/kernel/words.ts";
+import { formatCount, formatShortList, pluralize } from "#core/kernel/words.ts";
 import type { Evidence } from "./contract.ts";
 import { labelledExceptions } from "./labels.ts";
 import { html, type Markup } from "./markup.ts";
@@ -14,7 +14,7 @@ export function summaryPart(found: Evidence): Markup {
   const [headline, sentence] = verdictWords(found);
   const rows = labelledExceptions(found).map(({ text, where }) => [
     text,
-    html`<span class="where">${someOf(where.map(({ name }) => name))}</span>`,
+    html`<span class="where">${formatShortList(where.map(({ name }) => name))}</span>`,
   ]);
   return html`<section class="summary">
 <h1>Backup evidence</h1>
@@ -25,17 +25,17 @@ ${rows.length === 0 ? "" : html`<h2>Exceptions</h2>${table(["Exception", "Where"
 ${standardsPart(found)}
 <h2>The period in figures</h2>
 ${table(["Figure", "Value"], figuresOf(found))}
-<p class="n">Schedules, retention rules and safeguards are shown as of ${day(madeAt)}. Each moment is judged by the RPO that applied then, with a margin of 10%, up to 90 minutes.${gaps.length === 0 ? "" : ` This report has ${countOf(gaps.length, "limitation")}. See “Not covered” below.`}</p>
+<p class="n">Schedules, retention rules and safeguards are shown as of ${day(madeAt)}. Each moment is judged by the RPO that applied then, with a margin of 10%, up to 90 minutes.${gaps.length === 0 ? "" : ` This report has ${pluralize(gaps.length, "limitation")}. See “Not covered” below.`}</p>
 </section>`;
 }
 
 function verdictWords({ verdict, exceptions, datacenters }: Evidence): [headline: string, sentence: string] {
   if (verdict === "empty") return ["No evidence", "Snapkeep has no record of any datacenter in this period."];
   const met = datacenters.filter((one) => one.snapshots.good > 0 && !missedObjective(one)).length;
-  const all = countOf(datacenters.length, "datacenter");
+  const all = pluralize(datacenters.length, "datacenter");
   const proven = formatCount(datacenters.filter(isProven).length);
   return [
-    verdict === "passed" ? "No exceptions" : countOf(exceptions.length, "exception"),
+    verdict === "passed" ? "No exceptions" : pluralize(exceptions.length, "exception"),
     `${formatCount(met)} of ${all} met the recovery point objective (RPO) at all times. A restore was proven for ${proven}.`,
   ];
 }
@@ -55,7 +55,7 @@ function figuresOf({ datacenters, people: holders, secrets, chain }: Evidence): 
   const passed = sum(({ drills }) => drills.filter(({ state }) => state === "passed").length);
   const countsOf = (all: Evidence["people"]) => {
     const tokens = all.filter(({ kind }) => kind === "token").length;
-    return `${countOf(all.length - tokens, "user")}, ${countOf(tokens, "API token")}`;
+    return `${pluralize(all.length - tokens, "user")}, ${pluralize(tokens, "API token")}`;
   };
   return [
     ["Good snapshots", sum(({ snapshots }) => snapshots.good)],

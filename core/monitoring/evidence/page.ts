@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { withLabel } from "#core/kernel/datacenter-label.ts";
-import { allOf } from "#core/kernel/words.ts";
+import { formatAndList } from "#core/kernel/words.ts";
 import { editText } from "#core/platform/audit/contract.ts";
 import type { Evidence } from "./contract.ts";
 import { labelledExceptions, labelOf } from "./labels.ts";
@@ -150,7 +150,7 @@ ${table(
   disclosures.map((one) => [
     one.requestedBy === undefined
       ? one.byName
-      : `${one.byName}, who approved requests by ${allOf(one.requestedBy)}`,
+      : `${one.byName}, who approved requests by ${formatAndList(one.requestedBy)}`,
     one.route === undefined ? one.action : `restore from ${one.route}`,
     one.clusterName ?? "none",
     one.datacenter ?? "unknown",

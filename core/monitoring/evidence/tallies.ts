@@ -1,5 +1,5 @@
 import { minuteMs } from "#core/kernel/durations.ts";
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import type { Evidence } from "./contract.ts";
 import { type GoodTimes, noGoodTimes } from "./good-times.ts";
 import type { RunRow } from "./store.ts";
@@ -30,16 +30,17 @@ const causesShown = 10;
 const causesKept = 100;
 const newestShown = 10;
 
-/** @param changesOf when the RPO of a datacenter changed, by `keyOf` */
+/** @param changesOf when the RPO of a datacenter changed, by `toScopeKey` */
 export function createTallies(changesOf: (key: string) => number[] = () => []) {
   const all = new Map<string, Tally>();
   return {
     all: (): Tally[] => [...all.values()],
-    find: (clusterId: string | null, datacenter: string | null) => all.get(keyOf({ clusterId, datacenter })),
+    find: (clusterId: string | null, datacenter: string | null) =>
+      all.get(toScopeKey({ clusterId, datacenter })),
     /** Finds or begins the tally of a datacenter. null for uploads that belong to none. */
     of(clusterId: string | null, datacenter: string | null, clusterName: string | null = null): Tally | null {
       if (clusterId === null || datacenter === null) return null;
-      const key = keyOf({ clusterId, datacenter });
+      const key = toScopeKey({ clusterId, datacenter });
       const found = all.get(key) ?? newTally(clusterId, datacenter, changesOf(key));
       found.clusterName ??= clusterName;
       all.set(key, found);

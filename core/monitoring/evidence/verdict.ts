@@ -1,4 +1,4 @@
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { Evidence } from "./contract.ts";
 import { type ExceptionKind, exceptionKinds } from "./names.ts";
 
@@ -43,19 +43,20 @@ const rules: Record<ExceptionKind, Rule> = {
   },
   "no-snapshot": {
     find: inEach((one) => wasCovered(one) && one.snapshots.good === 0),
-    text: (count) => `${countOf(count, "datacenter")} had no good snapshot.`,
+    text: (count) => `${pluralize(count, "datacenter")} had no good snapshot.`,
   },
   objective: {
     find: inEach((one) => one.snapshots.good > 0 && missedObjective(one)),
-    text: (count) => `${countOf(count, "datacenter")} missed the recovery point objective.`,
+    text: (count) => `${pluralize(count, "datacenter")} missed the recovery point objective.`,
   },
   losses: {
     find: ({ losses }) => losses.map((one) => ({ name: nameOf(one), count: 1 })),
-    text: (count) => `${countOf(count, "loss", "losses")} of records raised an alert.`,
+    text: (count) => `${pluralize(count, "loss", "losses")} of records raised an alert.`,
   },
   damaged: {
     find: inEach(({ snapshots, copies }) => copies.reduce((sum, { bad }) => sum + bad, snapshots.corrupt)),
-    text: (count) => `${countOf(count, "archive or copy is", "archives or copies are")} damaged or missing.`,
+    text: (count) =>
+      `${pluralize(count, "archive or copy is", "archives or copies are")} damaged or missing.`,
   },
   restores: {
     find: inEach(
@@ -64,31 +65,31 @@ const rules: Record<ExceptionKind, Rule> = {
         partialRestores.filter(({ outcome }) => failedStates.includes(outcome ?? "")).length,
     ),
     text: (count) =>
-      `${countOf(count, "restore or rollback", "restores or rollbacks")} failed or had an unknown result.`,
+      `${pluralize(count, "restore or rollback", "restores or rollbacks")} failed or had an unknown result.`,
   },
   rollbacks: {
     find: inEach(
       ({ restores }) => restores.filter((one) => one.rollbackOf !== null && one.state === "succeeded").length,
     ),
-    text: (count) => `${countOf(count, "restore was", "restores were")} rolled back.`,
+    text: (count) => `${pluralize(count, "restore was", "restores were")} rolled back.`,
   },
   drills: {
     find: inEach(
       ({ drills }) => drills.filter(({ state }) => state === "failed" || state === "differs").length,
     ),
-    text: (count) => `${countOf(count, "restore drill")} failed or found differences.`,
+    text: (count) => `${pluralize(count, "restore drill")} failed or found differences.`,
   },
   unproven: {
     find: inEach((one) => one.snapshots.good > 0 && !isProven(one)),
-    text: (count) => `${countOf(count, "datacenter")} had no passed drill and no successful restore.`,
+    text: (count) => `${pluralize(count, "datacenter")} had no passed drill and no successful restore.`,
   },
   alerts: {
     find: ({ criticalAlerts }) => criticalAlerts.map((one) => ({ name: nameOf(one), count: one.count })),
-    text: (count) => `${countOf(count, "critical alert was", "critical alerts were")} active.`,
+    text: (count) => `${pluralize(count, "critical alert was", "critical alerts were")} active.`,
   },
   runs: {
     find: inEach(({ runs }) => runs.failed + runs.stale + runs.missed + runs.skipped),
-    text: (count) => `${countOf(count, "scheduled run")} produced no good snapshot.`,
+    text: (count) => `${pluralize(count, "scheduled run")} produced no good snapshot.`,
   },
 };
 

@@ -1,9 +1,9 @@
 import type { z } from "zod";
 import { type ActContext, withSavepoint } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { conflict } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import type { Operation } from "#core/kernel/operation.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { type ApprovalService, changedSinceRequest } from "#core/platform/approvals/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Settings } from "./protection.ts";
@@ -67,7 +67,9 @@ export function createApprovalGuard(deps: {
       await rollBack();
       context.subject.changes = null;
       if (operation.whileWaiting === undefined)
-        throw conflict(`This would ${asked.text}, which needs approval. Change that setting first.`);
+        throw createConflictError(
+          `This would ${asked.text}, which needs approval. Change that setting first.`,
+        );
       const stored = { ...input, ...operation.hiddenInRequest };
       const id = await approvals.request(context, { ...asked, input: stored, state });
       return operation.whileWaiting(id, input);
@@ -110,7 +112,7 @@ function requestFor(weaker: readonly Weakening[], after: Settings) {
     clusterId,
     datacenter: datacenter === "" || more.length > 0 ? null : datacenter,
     // Users of one cluster see no names of others.
-    alsoIn: others.length === 0 ? null : countOf(others.length, "more cluster"),
+    alsoIn: others.length === 0 ? null : pluralize(others.length, "more cluster"),
     text: [...new Set(weaker.map(({ text }) => text))].join(" and "),
     skipWithoutApprover: endsApprovals && others.length === 0,
   };

@@ -1,8 +1,8 @@
 import { keptWords } from "#core/backup/retention/names.ts";
-import { cronWords } from "#core/kernel/cron.ts";
+import { describeCron } from "#core/kernel/cron.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Permission } from "#core/kernel/permission.ts";
-import { someOf } from "#core/kernel/words.ts";
+import { formatShortList } from "#core/kernel/words.ts";
 import { proofDaysMost } from "#core/monitoring/alerts/names.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
 import { overdueAfterMs } from "#core/platform/clusters/names.ts";
@@ -44,7 +44,7 @@ const toChannels = linkTo("/alerts", "alert.manage");
 /** Reading a cron expression takes longer than all five facts, and a fleet has few different ones. */
 const knownWords = new Map<string, string>();
 function timetableWords({ cron, timeZone }: { cron: string; timeZone: string }): string {
-  const words = knownWords.get(cron) ?? cronWords(cron);
+  const words = knownWords.get(cron) ?? describeCron(cron);
   knownWords.set(cron, words);
   return /\d:\d/.test(words) ? `${words} (${timeZone})` : words;
 }
@@ -100,7 +100,7 @@ function copyFact({ destinations }: Protection, state: State): FactContent {
   const offHost = used.filter(({ id }) => offHostIds.has(id));
   const title = "No off-host copy";
   if (offHost.length > 0) {
-    const detail = `No good copy in ${someOf(offHost.map(({ name }) => name))}`;
+    const detail = `No good copy in ${formatShortList(offHost.map(({ name }) => name))}`;
     return { title, short: "No good copy", detail, action: toDestinations("View destinations") };
   }
   if (used.length === 0 && destinations.length > 0)

@@ -1,7 +1,7 @@
 import { type CopyStore, createLostWith, type Drivers, isOnHold } from "#core/backup/destinations/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { Fact, NotNeeded } from "./contract.ts";
 import { factsOf, type State } from "./facts.ts";
 import type { FactName } from "./names.ts";
@@ -39,7 +39,7 @@ export function createProtectionService(deps: {
     );
     const latest = new Map(
       found.map((row) => [
-        keyOf(row),
+        toScopeKey(row),
         { takenAt: row.takenAt, destinationName: names.get(row.destinationId) ?? "" },
       ]),
     );
@@ -58,14 +58,14 @@ export function createProtectionService(deps: {
       const scheduled = all.flatMap(({ status: { datacenter }, protection }) =>
         protection?.schedule?.enabled ? [{ scheduleId: protection.schedule.id, datacenter }] : [],
       );
-      const runs = new Map((await store.latestRuns(scheduled, now)).map((run) => [keyOf(run), run]));
+      const runs = new Map((await store.latestRuns(scheduled, now)).map((run) => [toScopeKey(run), run]));
       const lastDeliveries = await store.lastDeliveries(settings.channels.map(({ id }) => id));
       const { offHostIds, latest } = await readCopies(all, now);
       const marks = await store.marks();
       return all.map(({ status, protection }) => {
         const its = {
-          latestRun: runs.get(keyOf(status)) ?? null,
-          latestOffHost: latest.get(keyOf(status)) ?? null,
+          latestRun: runs.get(toScopeKey(status)) ?? null,
+          latestOffHost: latest.get(toScopeKey(status)) ?? null,
         };
         const state = { ...status, ...its, nowMs: now.getTime(), offHostIds, lastDeliveries };
         return protection === null ? [] : factsOf(protection, state, marks[status.clusterId] ?? {});

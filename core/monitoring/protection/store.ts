@@ -9,14 +9,14 @@ import {
   writeSetting,
 } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { notNeeded } from "./contract.ts";
 import { factLabels, factNames } from "./names.ts";
 
 const byDatacenter = "Snapshot_clusterId_datacenter_takenAt_id_mode_state_archiveBytes_raftIndex_idx";
 const marksKey = "gaps-not-needed";
 const marks = z.record(z.string(), z.partialRecord(z.enum(factNames), notNeeded));
-const storedMarks = storedJson("the protections that are marked as not needed", marks);
+const storedMarks = defineStoredJson("the protections that are marked as not needed", marks);
 /** The gaps that are not needed, by cluster ID. */
 export type Marks = z.infer<typeof marks>;
 

@@ -1,9 +1,9 @@
 import type { Rules } from "#core/backup/retention/index.ts";
 import { ruleNames } from "#core/backup/retention/names.ts";
 import { objectiveOf } from "#core/backup/schedules/index.ts";
-import { yearOf } from "#core/kernel/cron.ts";
+import { measureYearlyRuns } from "#core/kernel/cron.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import {
   type ChannelSettings,
   type ClusterSettings,
@@ -110,8 +110,8 @@ function ofObjective(before: Protection, after: Protection, now: Date): Texts {
 }
 
 function durationText(minutes: number): string {
-  if (minutes % 1_440 === 0) return countOf(minutes / 1_440, "day");
-  return minutes % 60 === 0 ? countOf(minutes / 60, "hour") : countOf(minutes, "minute");
+  if (minutes % 1_440 === 0) return pluralize(minutes / 1_440, "day");
+  return minutes % 60 === 0 ? pluralize(minutes / 60, "hour") : pluralize(minutes, "minute");
 }
 
 const snapshotWords = { name: "the schedule", work: "take snapshots" };
@@ -127,7 +127,7 @@ function ofSchedule(
   if (after === null) return [`remove ${name}`];
   if (!after.enabled) return [`disable ${name}`];
   if (after.cron === before.cron && after.timeZone === before.timeZone) return [];
-  const [old, next] = [yearOf(before, now), yearOf(after, now)];
+  const [old, next] = [measureYearlyRuns(before, now), measureYearlyRuns(after, now)];
   const isRarer = next.longestGapMs > old.longestGapMs || next.runs < old.runs;
   return [isRarer && `${work} less often: ${after.cron} instead of ${before.cron}`];
 }
@@ -155,7 +155,7 @@ function ofDestination(before: DestinationSettings, after: DestinationSettings):
     ...ofLock(name, before.lock, after.lock),
     ofKeeping(before, after),
     after.checkDays > before.checkDays &&
-      `check copies in ${name} every ${after.checkDays} days instead of every ${countOf(before.checkDays, "day")}`,
+      `check copies in ${name} every ${after.checkDays} days instead of every ${pluralize(before.checkDays, "day")}`,
     // The text names the kit, so that an approval applies to no other one.
     before.recoveryKit !== null &&
       after.recoveryKit !== before.recoveryKit &&
@@ -180,7 +180,7 @@ function ofLock(name: string, before: Lock | null, after: Lock | null): Texts {
   if (before === null) return [];
   if (after === null) return [`turn off Object Lock in ${name}`];
   const words = ({ days }: Lock) =>
-    days === "rules" ? "by the retention rules" : `for ${countOf(days, "day")}`;
+    days === "rules" ? "by the retention rules" : `for ${pluralize(days, "day")}`;
   const isShorter =
     before.days === "rules" || after.days === "rules" ? before.days !== after.days : after.days < before.days;
   return [
@@ -206,7 +206,7 @@ function ofLocalArchives(before: readonly DestinationSettings[], after: Destinat
     enabled &&
     giveUpDays !== null &&
     giveUpDays < (old?.giveUpDays ?? Number.POSITIVE_INFINITY) &&
-    `remove local archives older than ${countOf(giveUpDays, "day")} that have a copy in ${where}`
+    `remove local archives older than ${pluralize(giveUpDays, "day")} that have a copy in ${where}`
   );
 }
 

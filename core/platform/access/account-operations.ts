@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { ActContext } from "#core/engine/db/index.ts";
 import { operation } from "#core/engine/db/index.ts";
-import { AppError, noSuch } from "#core/kernel/errors.ts";
+import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import type { UserCaller } from "#core/kernel/operation.ts";
 import {
   accountView,
@@ -87,7 +87,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       auditAction: "session.end",
       target,
       run: async ({ caller, tx }, { id }) => {
-        if (!(await store.endSession(selfOf(caller).userId, id, tx))) throw noSuch("session");
+        if (!(await store.endSession(selfOf(caller).userId, id, tx))) throw createNotFoundError("session");
         return { id };
       },
     }),

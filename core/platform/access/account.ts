@@ -1,5 +1,5 @@
 import type { Clock } from "#core/kernel/clock.ts";
-import { noSuch } from "#core/kernel/errors.ts";
+import { createNotFoundError } from "#core/kernel/errors.ts";
 import type { UserCaller } from "#core/kernel/operation.ts";
 import type { AccountView, SessionView } from "./contract.ts";
 import type { Passkeys } from "./passkeys.ts";
@@ -19,7 +19,7 @@ export function createAccount(deps: {
   return {
     async get(self: UserCaller): Promise<AccountView> {
       const user = await store.findUser(self.userId);
-      if (user === null) throw noSuch("person");
+      if (user === null) throw createNotFoundError("person");
       return {
         id: user.id,
         name: self.name,

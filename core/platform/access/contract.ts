@@ -1,7 +1,7 @@
 import type { Caller, Rights } from "#core/kernel/operation.ts";
 import { covers, type Grant, type Permission, permissions } from "#core/kernel/permission.ts";
 import { everywhere, type Scope } from "#core/kernel/scope.ts";
-import { anyOf } from "#core/kernel/words.ts";
+import { formatOrList } from "#core/kernel/words.ts";
 import { type Role, roles } from "./names.ts";
 
 export * from "./account-shapes.ts";
@@ -55,7 +55,7 @@ const holds = (grant: Grant, permission: Permission): boolean => {
 
 /** "restorer or administrator". */
 export const neededRoles = (permission: Permission): string =>
-  anyOf(roles.filter((role) => permissionsOfRole[role].includes(permission)));
+  formatOrList(roles.filter((role) => permissionsOfRole[role].includes(permission)));
 
 /**
  * Whether these roles allow an action. A pure function, so that pages and the server give the same answer.

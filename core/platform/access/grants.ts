@@ -1,13 +1,13 @@
 import { z } from "zod";
 import type { Grant } from "#core/kernel/permission.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { grantView } from "./contract.ts";
 
 // Without a cluster, a role applies everywhere, so a datacenter alone would give more access than it says.
 const stored = z
   .array(grantView)
   .refine((grants) => grants.every((grant) => grant.clusterId !== null || grant.datacenter === null));
-const storedGrants = storedJson("the roles of a user", stored);
+const storedGrants = defineStoredJson("the roles of a user", stored);
 
 /** Parses stored roles. Invalid data gives no permissions. */
 export function parseGrants(json: string | null | undefined): Grant[] {

@@ -1,12 +1,12 @@
 import { z } from "zod";
 import type { Clock } from "#core/kernel/clock.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type AccessStore, userKeys } from "./store.ts";
 
 const keptMs = 30 * 24 * 3_600_000;
 const addressesMax = 20;
 const stored = z.array(z.object({ from: z.string(), atMs: z.number() }));
-const storedAddresses = storedJson("the sign-in addresses of a user", stored);
+const storedAddresses = defineStoredJson("the sign-in addresses of a user", stored);
 
 async function read(store: AccessStore, clock: Clock, userId: string) {
   const text = await store.readSetting(userKeys.addresses(userId));

@@ -10,7 +10,7 @@ import {
 } from "@simplewebauthn/server";
 import type { Tx } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { AppError, noSuch } from "#core/kernel/errors.ts";
+import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import { createChallenges } from "./challenges.ts";
 import type { PasskeySupport, PasskeyView } from "./contract.ts";
 import type { AccessStore } from "./store.ts";
@@ -111,10 +111,10 @@ export function createPasskeys(deps: { store: AccessStore; clock: Clock; baseUrl
     },
 
     async rename(userId: string, id: string, name: string, tx: Tx): Promise<void> {
-      if (!(await store.renamePasskey(userId, id, name, tx))) throw noSuch("passkey");
+      if (!(await store.renamePasskey(userId, id, name, tx))) throw createNotFoundError("passkey");
     },
     async remove(userId: string, id: string, tx: Tx): Promise<void> {
-      if ((await store.removePasskeys(userId, id, tx)) === 0) throw noSuch("passkey");
+      if ((await store.removePasskeys(userId, id, tx)) === 0) throw createNotFoundError("passkey");
     },
 
     /** Needs no user name: the browser offers its passkeys for this host. */

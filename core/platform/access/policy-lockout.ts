@@ -1,8 +1,8 @@
 import type { Tx } from "#core/engine/db/index.ts";
-import { conflict } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import type { UserCaller } from "#core/kernel/operation.ts";
 import type { Grant } from "#core/kernel/permission.ts";
-import { someOf } from "#core/kernel/words.ts";
+import { formatShortList } from "#core/kernel/words.ts";
 import { isLocal } from "./administrators.ts";
 import type { SignInPolicy } from "./contract.ts";
 import { parseGrants } from "./grants.ts";
@@ -43,7 +43,7 @@ export async function assertCallerStaysIn(
   const session = await store.findSession(caller.sessionId, tx);
   const user = await store.findUser(caller.userId, tx);
   if (session?.twoFactor === true || user === null || isLocal(user)) return;
-  throw conflict(
+  throw createConflictError(
     `${provider} didn't report two-factor authentication for your sign-in, so this would lock you out. Sign in with two-factor authentication first. If you already did, state in the policy that the provider enforces it.`,
   );
 }
@@ -62,7 +62,7 @@ export async function lockoutWarning({
     if (!(await wasReported(store, user.id, tx))) names.push(shownName(user));
   }
   if (names.length === 0) return null;
-  return `This policy can lock out ${someOf(names, 20)}. ${provider} may not have reported two-factor authentication for their last sign-in. If the provider enforces it, state that in the policy.`;
+  return `This policy can lock out ${formatShortList(names, 20)}. ${provider} may not have reported two-factor authentication for their last sign-in. If the provider enforces it, state that in the policy.`;
 }
 
 /** Earlier versions only recorded it in the session. */

@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
 import type { GenericOAuthConfig } from "better-auth/plugins/generic-oauth";
 import { z } from "zod";
-import { faultWords } from "#core/kernel/network-faults.ts";
-import { type Proxies, proxyHelp } from "#core/kernel/proxies.ts";
+import { describeNetworkFault } from "#core/kernel/network-faults.ts";
+import { formatProxyHint, type Proxies } from "#core/kernel/proxies.ts";
 import { providerId } from "./auth.ts";
 import type { ProviderProblem } from "./contract.ts";
 import type { OidcSettings } from "./oidc-settings.ts";
@@ -47,8 +47,12 @@ export async function discover(issuer: string, proxies: Proxies): Promise<Discov
   })
     .then((response) => (response.ok ? response.json() : null))
     .catch((cause: unknown) => {
-      const help = proxyHelp(proxies, issuer, cause);
-      throw new ProviderError("unreachable", `Can't reach the issuer: ${faultWords(cause)}.${help}`, cause);
+      const help = formatProxyHint(proxies, issuer, cause);
+      throw new ProviderError(
+        "unreachable",
+        `Can't reach the issuer: ${describeNetworkFault(cause)}.${help}`,
+        cause,
+      );
     });
   const parsed = discovery.safeParse(answer);
   if (!parsed.success) throw new ProviderError("unreachable", "Can't read the issuer's discovery document.");

@@ -4,8 +4,8 @@ import { Secret, TOTP } from "otpauth";
 import { encode } from "uqr";
 import type { Tx } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { AppError, conflict } from "#core/kernel/errors.ts";
-import { shellQuote } from "#core/kernel/words.ts";
+import { AppError, createConflictError } from "#core/kernel/errors.ts";
+import { quoteForShell } from "#core/kernel/words.ts";
 import type { Auth } from "./auth.ts";
 import type { TotpBegun } from "./contract.ts";
 import { randomText } from "./one-time-password.ts";
@@ -39,8 +39,8 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
     const text = await decrypt(row[field]);
     if (text !== null) return text;
     const name = (await store.findUser(row.userId, tx))?.username ?? "NAME";
-    throw conflict(
-      `Snapkeep can't check this code, because your authenticator app and recovery codes were set up with an instance key that is lost. Ask an administrator to run "snapkeep user reset-second-factor ${shellQuote(name)}" on the Snapkeep host.`,
+    throw createConflictError(
+      `Snapkeep can't check this code, because your authenticator app and recovery codes were set up with an instance key that is lost. Ask an administrator to run "snapkeep user reset-second-factor ${quoteForShell(name)}" on the Snapkeep host.`,
     );
   }
 

@@ -5,7 +5,7 @@ import {
   type Tx,
   writeSetting,
 } from "#core/engine/db/index.ts";
-import { sortedByName } from "#core/kernel/compare-names.ts";
+import { sortByName } from "#core/kernel/compare-names.ts";
 
 export type NewTicket = {
   id: string;
@@ -69,7 +69,7 @@ function users(db: Database) {
     findUserByAccount: (providerId: string, accountId: string, tx: Tx = db.prisma) =>
       tx.user.findFirst({ where: { accounts: { some: { providerId, accountId } } }, include: ways }),
     listUsers: (tx: Tx = db.prisma) =>
-      tx.user.findMany({ include: ways, orderBy: { name: "asc" } }).then(sortedByName),
+      tx.user.findMany({ include: ways, orderBy: { name: "asc" } }).then(sortByName),
     setGrants: (id: string, grantsJson: string, grantsFrom: string, tx: Tx = db.prisma) =>
       tx.user.update({ where: { id }, data: { grantsJson, grantsFrom } }),
     changeUser: (id: string, data: UserChange, tx: Tx = db.prisma) => tx.user.update({ where: { id }, data }),

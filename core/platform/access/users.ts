@@ -1,6 +1,6 @@
 import type { Tx } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { AppError, noSuch } from "#core/kernel/errors.ts";
+import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import type { Grant } from "#core/kernel/permission.ts";
 import { isLocal, type LocalSignIn, lockOut } from "./administrators.ts";
 import { type Auth, providerId } from "./auth.ts";
@@ -32,7 +32,7 @@ export function createUsers(deps: {
 
   async function get(id: string, tx?: Tx): Promise<UserRow> {
     const user = await store.findUser(id, tx);
-    if (user === null) throw noSuch("person");
+    if (user === null) throw createNotFoundError("person");
     return user;
   }
 

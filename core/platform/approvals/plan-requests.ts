@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { Scope } from "#core/kernel/scope.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { ApprovalRecord } from "./store.ts";
 
 /** The plan of a partial restore that hasn't been applied. Users need access to all of its scopes to read it. */
@@ -14,7 +14,7 @@ export type PlanRequest = Pick<ApprovalRecord, "id" | "byUserId" | "byName" | "a
 };
 
 /** Only these two fields leave a stored input, because the rest of it can contain an ACL token. */
-export const shownInput = storedJson(
+export const shownInput = defineStoredJson(
   "a change that waits for approval",
   z.object({ reason: z.string().default(""), accepted: z.array(z.string()).default([]) }),
 );

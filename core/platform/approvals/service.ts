@@ -1,14 +1,14 @@
 import { z } from "zod";
 import type { ActContext } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { labelsAmong, withLabel } from "#core/kernel/datacenter-label.ts";
+import { createDatacenterLabeler, withLabel } from "#core/kernel/datacenter-label.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
-import { AppError, conflict, noSuch } from "#core/kernel/errors.ts";
+import { AppError, createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newApprovalId } from "#core/kernel/ids.ts";
-import { type Caller, type RequestContext, userIdOf } from "#core/kernel/operation.ts";
+import { type Caller, findCallerUserId, type RequestContext } from "#core/kernel/operation.ts";
 import type { Permission } from "#core/kernel/permission.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { evaluate, type Reach, touches, type UserView } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { scopesOf, textForAll } from "./audience.ts";
@@ -16,7 +16,7 @@ import type { ApprovalList } from "./contract.ts";
 import { findPlanId, type PlanRequest, type RequestedPlan, shownInput } from "./plan-requests.ts";
 import type { ApprovalRecord, ApprovalStore } from "./store.ts";
 
-const storedInput = storedJson("a change that waits for approval", z.looseObject({}));
+const storedInput = defineStoredJson("a change that waits for approval", z.looseObject({}));
 
 /** What a change does. `text`: as a part of a sentence, "disable the schedule"; null: it needs no approval. */
 export type Effect = {
@@ -42,7 +42,9 @@ export type ChangeRequest = {
 const validMs = 7 * 24 * 3_600_000;
 const inputContext = encryptedColumns.Approval.sealedInput;
 export const changedSinceRequest = (): AppError =>
-  conflict("The settings have changed since this was requested. Decline it and make the change again.");
+  createConflictError(
+    "The settings have changed since this was requested. Decline it and make the change again.",
+  );
 type RequestTarget = Pick<ChangeRequest, "operation" | "clusterId" | "datacenter">;
 export type ApprovalService = ReturnType<typeof createApprovalService>;
 
@@ -65,7 +67,7 @@ export function createApprovalService(deps: {
 
   async function find(id: string): Promise<ApprovalRecord> {
     const found = await store.find(id);
-    if (found === null || found.at < oldestValid()) throw noSuch("request");
+    if (found === null || found.at < oldestValid()) throw createNotFoundError("request");
     return found;
   }
 
@@ -90,7 +92,7 @@ export function createApprovalService(deps: {
     const { permission, places: scopes } = requirementOf(change);
     return (await deps.users()).some(
       ({ id, grants, disabledAt, mustChangePassword }) =>
-        id !== userIdOf(caller) &&
+        id !== findCallerUserId(caller) &&
         disabledAt === null &&
         !mustChangePassword &&
         evaluate({ grants }, permission, scopes).allowed,
@@ -106,7 +108,7 @@ export function createApprovalService(deps: {
     const id = newApprovalId();
     // The approval's entry has this ID as its target, which links the two in the audit log.
     subject.correlationId = id;
-    const by = { byUserId: userIdOf(caller), byName: caller.name, at: new Date(clock.nowMs()) };
+    const by = { byUserId: findCallerUserId(caller), byName: caller.name, at: new Date(clock.nowMs()) };
     const text = `${change.text} (${datacenter ?? "all datacenters"} in ${name}${alsoIn ? ` and ${alsoIn}` : ""})`;
     const input = {
       inputJson: "null",
@@ -163,7 +165,7 @@ export function createApprovalService(deps: {
     async list(reach: Reach, caller: Caller): Promise<ApprovalList> {
       const waiting = (await store.list(oldestValid())).filter((one) => touches(reach, one));
       const names = await clusters.names();
-      const labelOf = labelsAmong([...names.keys()].map((clusterId) => ({ clusterId })));
+      const labelOf = createDatacenterLabeler([...names.keys()].map((clusterId) => ({ clusterId })));
       const shown = (text: string, clusterId: string, datacenter: string | null): string => {
         if (datacenter === null) return text;
         const dc = { clusterId, clusterName: names.get(clusterId) ?? clusterId, datacenter };
@@ -188,7 +190,7 @@ export function createApprovalService(deps: {
           byName,
           at: at.toISOString(),
           expiresAt: new Date(at.getTime() + validMs).toISOString(),
-          isOwn: byUserId !== null && byUserId === userIdOf(caller),
+          isOwn: byUserId !== null && byUserId === findCallerUserId(caller),
           ...planFields,
         });
       }
@@ -216,7 +218,7 @@ export function createApprovalService(deps: {
           code: "forbidden",
           userMessage: "Only a user can approve this, not an API token.",
         });
-      if (byUserId !== null && byUserId === userIdOf(caller))
+      if (byUserId !== null && byUserId === findCallerUserId(caller))
         throw new AppError({
           code: "forbidden",
           userMessage: "You can't approve your own request.",

@@ -1,4 +1,4 @@
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import type { ActivityEvent, AuditEntry } from "./contract.ts";
 import { activityMax } from "./reads.ts";
 import type { AuditService } from "./service.ts";
@@ -50,7 +50,7 @@ const isFirstFiling = (event: AuditEntry, _: number, events: readonly AuditEntry
       other.correlationId === event.correlationId &&
       other.action === event.action &&
       other.at === event.at &&
-      keyOf(other) !== keyOf(event),
+      toScopeKey(other) !== toScopeKey(event),
   );
 
 const restoresOf = (entries: readonly AuditEntry[]): string[] =>

@@ -4,7 +4,7 @@ import { z } from "zod";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { nullIfMissing } from "#core/kernel/missing-file.ts";
-import { makeFolder, ownAsFolder } from "#core/kernel/owner.ts";
+import { inheritFolderOwner, makeFolder } from "#core/kernel/owner.ts";
 import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { Seals } from "./canonical.ts";
@@ -199,7 +199,7 @@ async function appendLine(file: string, line: string): Promise<void> {
   await makeFolder(path.dirname(file));
   const handle = await open(file, "a+", 0o600);
   try {
-    ownAsFolder(file);
+    inheritFolderOwner(file);
     const { size } = await handle.stat();
     const end = Buffer.alloc(1);
     // Adds a line break if a crash truncated the last line.

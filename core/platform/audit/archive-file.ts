@@ -4,7 +4,7 @@ import path from "node:path";
 import { promisify } from "node:util";
 import { gunzip, gzip } from "node:zlib";
 import { z } from "zod";
-import { ownAsFolder } from "#core/kernel/owner.ts";
+import { inheritFolderOwner } from "#core/kernel/owner.ts";
 import { createSeals, type EarlierKey, type Seals, type StoredRow } from "./canonical.ts";
 import { isIntact } from "./chain-check.ts";
 import { mapWithBreaks } from "./with-breaks.ts";
@@ -50,7 +50,7 @@ export async function writeArchive(
   const partial = `${file}.partial`;
   const handle = await open(partial, "w", 0o600);
   try {
-    ownAsFolder(partial);
+    inheritFolderOwner(partial);
     await handle.writeFile(bytes);
     await handle.sync();
   } finally {

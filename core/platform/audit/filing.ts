@@ -1,6 +1,6 @@
 import type { Tx } from "#core/engine/db/index.ts";
 import type { ActSubject } from "#core/kernel/operation.ts";
-import { keyOf, type Scope } from "#core/kernel/scope.ts";
+import { type Scope, toScopeKey } from "#core/kernel/scope.ts";
 import { type AuditOutcome, secretActions } from "./names.ts";
 import type { AuditStore } from "./store.ts";
 
@@ -37,7 +37,7 @@ export function createFiling(store: Pick<AuditStore, "filesAmong">) {
 export function secondScopeOf({ action, target }: ActSubject, outcome: AuditOutcome): Scope | null {
   if (outcome !== "ok" || !secretActions.split(",").includes(action)) return null;
   const [first, second] = target.scopes?.filter(({ clusterId }) => clusterId !== null) ?? [];
-  return first && second && keyOf(first) !== keyOf(second) ? second : null;
+  return first && second && toScopeKey(first) !== toScopeKey(second) ? second : null;
 }
 
 function moved(target: Target, file: Scope & { id: string }, writer: Scope): Target {
@@ -50,6 +50,8 @@ function moved(target: Target, file: Scope & { id: string }, writer: Scope): Tar
     ),
     // The other side of a comparison keeps its datacenter.
     scopes:
-      scopes.length < 2 ? [writer] : scopes.map((scope) => (keyOf(scope) === keyOf(file) ? writer : scope)),
+      scopes.length < 2
+        ? [writer]
+        : scopes.map((scope) => (toScopeKey(scope) === toScopeKey(file) ? writer : scope)),
   };
 }

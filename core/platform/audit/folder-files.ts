@@ -4,8 +4,8 @@ import { hostname } from "node:os";
 import path from "node:path";
 import { z } from "zod";
 import { nullIfMissing } from "#core/kernel/missing-file.ts";
-import { makeFolder, ownAsFolder } from "#core/kernel/owner.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { inheritFolderOwner, makeFolder } from "#core/kernel/owner.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { AuditStore } from "./store.ts";
 
 const idName = "folder-id";
@@ -16,7 +16,7 @@ const known = z.object({
   hosts: z.record(z.string(), z.string()),
   archives: z.record(z.string(), z.array(z.number())),
 });
-const storedFolders = storedJson("the list of audit folders", known);
+const storedFolders = defineStoredJson("the list of audit folders", known);
 type FolderRegister = z.infer<typeof known>;
 
 export type FolderFiles = ReturnType<typeof createFolderFiles>;
@@ -52,7 +52,7 @@ export function createFolderFiles({
     if (found === "") {
       await makeFolder(folder);
       await writeFile(file, `${id}\n`, { mode: 0o600 });
-      ownAsFolder(file);
+      inheritFolderOwner(file);
     }
     if (before?.hosts[host] === id) return id;
     // The first folder that the database knows has all files from before. They came from SQLite together.

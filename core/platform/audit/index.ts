@@ -1,4 +1,4 @@
-export { editsOf } from "#core/kernel/edits.ts";
+export { listFieldEdits } from "#core/kernel/edits.ts";
 export { readAnchors } from "./anchors.ts";
 export { type ApprovalOf, createApprovalReader } from "./approvals.ts";
 export { verifyArchive } from "./archive-file.ts";

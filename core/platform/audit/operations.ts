@@ -1,10 +1,10 @@
 import type { z } from "zod";
 import type { Tx } from "#core/engine/db/index.ts";
 import { operation } from "#core/engine/db/index.ts";
-import { labelsAmong } from "#core/kernel/datacenter-label.ts";
-import { editsOf } from "#core/kernel/edits.ts";
+import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
+import { listFieldEdits } from "#core/kernel/edits.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import { type OperationTarget, ticketOwnerId } from "#core/kernel/operation.ts";
+import { type OperationTarget, requireTicketOwnerId } from "#core/kernel/operation.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import { actionFiltersOf } from "./action-filters.ts";
 import { activityOf, type Rollbacks, restoredInstead } from "./activity.ts";
@@ -61,7 +61,9 @@ async function createWithWords(audit: AuditService, entries: readonly AuditEntry
   const mentionsOf = await audit.mentions(entries);
   const approvalOf = await audit.approvals.ofEntries(entries);
   const clusters = await audit.clusters();
-  const labelOf = labelsAmong(clusters.map(({ id, name }) => ({ clusterId: id, clusterName: name })));
+  const labelOf = createDatacenterLabeler(
+    clusters.map(({ id, name }) => ({ clusterId: id, clusterName: name })),
+  );
   const tokens = await audit.tokens();
   return <Entry extends Shown & AuditEntry>(entry: Entry) => {
     const cluster = entry.cluster ?? clusters.find(({ id }) => id === entry.clusterId) ?? null;
@@ -70,7 +72,7 @@ async function createWithWords(audit: AuditService, entries: readonly AuditEntry
       ...entry,
       approval,
       sentence: sentenceOf({ ...entry, cluster, labelOf, approval }),
-      edits: editsOf(entry),
+      edits: listFieldEdits(entry),
       mentions: mentionsOf(entry),
       token: tokens.find(({ id }) => id === entry.actorId) ?? null,
       deletedSnapshot:
@@ -212,7 +214,7 @@ function keepingOperations({ audit, issueTicket }: AuditOperationDeps) {
       target: log,
       detail: exportWords,
       run: async (context, input) => {
-        const userId = ticketOwnerId(context.caller);
+        const userId = requireTicketOwnerId(context.caller);
         const { correlationId, tx } = context;
         const issued = await issueTicket(
           { kind: "audit-export", objectId: "audit", userId, correlationId, context: input },

@@ -3,7 +3,7 @@ import path from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import { AppError, conflict } from "#core/kernel/errors.ts";
+import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { makeFolder } from "#core/kernel/owner.ts";
 import {
   archiveName,
@@ -74,7 +74,9 @@ export function createSegments(deps: Deps) {
     const changed = await firstChanged(rows, { firstEntry, previousHash }, seals);
     // A broken segment isn't archived, so that it can be examined.
     if (changed !== null)
-      throw conflict(`Entry ${changed} was changed. Nothing is archived until you verify the log.`);
+      throw createConflictError(
+        `Entry ${changed} was changed. Nothing is archived until you verify the log.`,
+      );
     const lastHash = rows.at(-1)?.[1] ?? previousHash;
     const times = rows.map(timeOf).sort();
     const [firstAt = "", lastAt = ""] = [times[0], times.at(-1)];

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { labelsAmong } from "#core/kernel/datacenter-label.ts";
-import { editsOf } from "#core/kernel/edits.ts";
+import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
+import { listFieldEdits } from "#core/kernel/edits.ts";
 import { operationTable } from "#testing/data/operation-table.ts";
 import { actionWords } from "./action-words.ts";
 import { auditOutcomes, editText } from "./contract.ts";
@@ -49,8 +49,11 @@ const routes = "part of s-88jan (payments/routes/*) into dc1 in prod";
 const added = { before: null, after: { location: "/mnt/backup" } };
 const system = (actorName: string) => ({ actorKind: "system", actorName }) as const;
 const prod = { clusterId: "c-1", clusterName: "production" };
-const alone = { cluster: { id: "c-1", name: "production" }, labelOf: labelsAmong([prod]) };
-const amongTwo = { ...alone, labelOf: labelsAmong([prod, { clusterId: "c-2", clusterName: "lab" }]) };
+const alone = { cluster: { id: "c-1", name: "production" }, labelOf: createDatacenterLabeler([prod]) };
+const amongTwo = {
+  ...alone,
+  labelOf: createDatacenterLabeler([prod, { clusterId: "c-2", clusterName: "lab" }]),
+};
 
 // biome-ignore format: a table
 it.each<[string, string, Partial<Shown>, string]>([
@@ -94,7 +97,7 @@ it.each<[string, string, Partial<Shown>, string]>([
 it("an edit lists only what changed, also inside stored JSON, and a secret without values", () => {
   const before = { name: "a", config: { lockDays: "30" }, rulesJson: '{"daily":7,"weekly":4}' };
   const after = { name: "a", config: { lockDays: "0" }, rulesJson: '{"daily":1,"weekly":4}', key: "changed" };
-  expect(editsOf({ changes: { before, after } }).map(editText)).toEqual([
+  expect(listFieldEdits({ changes: { before, after } }).map(editText)).toEqual([
     "Object Lock days: 30 → 0",
     "rules daily: 7 → 1",
     "key: changed",

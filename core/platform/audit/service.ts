@@ -3,7 +3,7 @@ import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { ActSubject, Caller } from "#core/kernel/operation.ts";
-import { abandoned, isAbandoned } from "#core/kernel/rounds.ts";
+import { createStoppingError, isAbandoned } from "#core/kernel/rounds.ts";
 import { createTurns } from "#core/kernel/turns.ts";
 import { type AnchorSettings, createAnchors } from "./anchors.ts";
 import { createApprovalReader } from "./approvals.ts";
@@ -210,7 +210,7 @@ export function createAuditService(deps: AuditDeps) {
     archive: (keepDays: number) => inTurn(() => segments.archive(keepDays)),
     /** Abandons checking and archiving, whether a round, a page or a user has started it. Entries can still be written. */
     async stopChecks(): Promise<void> {
-      stopping.abort(abandoned());
+      stopping.abort(createStoppingError());
       await idle();
     },
   };

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { ConsulClient } from "#core/engine/consul/index.ts";
-import { conflict } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { withChangesHeld } from "./held-client.ts";
@@ -8,10 +8,10 @@ import { readHealth } from "./read-health.ts";
 import { withoutChanges } from "./read-only-client.ts";
 
 const consul = prepareConsul();
-const rehearsing = (client: ConsulClient) => withoutChanges(client, () => conflict("Not sent."));
+const rehearsing = (client: ConsulClient) => withoutChanges(client, () => createConflictError("Not sent."));
 const active = (client: ConsulClient) => withChangesHeld(client, async () => {});
 const replaced = (client: ConsulClient) =>
-  withChangesHeld(client, () => Promise.reject(conflict("Not sent.")));
+  withChangesHeld(client, () => Promise.reject(createConflictError("Not sent.")));
 const get = { KV: { Verb: "get-tree", Key: "a" } };
 
 it.each([

@@ -1,6 +1,6 @@
 import { type ConsulClient, createConsulClient } from "#core/engine/consul/index.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
-import { notInRehearsal } from "#core/kernel/rehearsal.ts";
+import { createRehearsalError } from "#core/kernel/rehearsal.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { Credentials } from "./credentials.ts";
 import type { createEnvironmentCluster } from "./environment-cluster.ts";
@@ -46,7 +46,7 @@ export function createClients(deps: {
       const plain = createConsulClient(environment.renewed(found)?.read ?? following(found), targets);
       plain.setAside(parseTexts(found.asideJson ?? "[]"));
       const held = deps.whenActive === undefined ? plain : withChangesHeld(plain, deps.whenActive);
-      const client = deps.isRehearsal ? withoutChanges(plain, () => notInRehearsal("consul")) : held;
+      const client = deps.isRehearsal ? withoutChanges(plain, () => createRehearsalError("consul")) : held;
       clients.set(id, { updatedAtMs: found.updatedAt.getTime(), client });
       return client;
     },

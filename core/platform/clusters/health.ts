@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Tx } from "#core/engine/db/index.ts";
 import { compareDatacenters } from "#core/kernel/compare-names.ts";
-import { idsOf } from "#core/kernel/consul-servers.ts";
-import { conflict, noSuch } from "#core/kernel/errors.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { toServerIds } from "#core/kernel/consul-servers.ts";
+import { createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { ClusterView, DatacenterHealth, DatacenterList, RemovalFacts } from "./contract.ts";
 import { createHealthRounds, type HealthRoundDeps } from "./health-rounds.ts";
 import { createKnownDatacenters, type KnownDatacenter } from "./known-datacenters.ts";
@@ -39,7 +39,7 @@ export function createHealthMonitor(deps: HealthDeps) {
       ({ sinceMs: _, stateBefore: __, raftServers: ___, indexAskedMs: ____, trail, ...one }) => ({
         ...one,
         ...(trail?.movedAddress ? { movedAddress: trail.movedAddress } : {}),
-        removal: largeLosses.find((other) => keyOf(other) === keyOf(one))?.removal ?? null,
+        removal: largeLosses.find((other) => toScopeKey(other) === toScopeKey(one))?.removal ?? null,
       }),
     );
   }
@@ -83,7 +83,9 @@ export function createHealthMonitor(deps: HealthDeps) {
         ...(asksAgain && (await readHealth(client, datacenter, token))),
         ...found,
       });
-      const noted = await withLargeLosses([known.get(keyOf({ clusterId, datacenter })) as KnownDatacenter]);
+      const noted = await withLargeLosses([
+        known.get(toScopeKey({ clusterId, datacenter })) as KnownDatacenter,
+      ]);
       // The RPO can change while Consul is slow to respond, and the outdated one would be recorded as a change back.
       const [checked] = await deps.withObjectives(noted, [await clusters.get(clusterId)]);
       return checked as DatacenterHealth;
@@ -91,15 +93,15 @@ export function createHealthMonitor(deps: HealthDeps) {
 
     /** Removes a datacenter from the list and keeps its snapshots. @throws AppError `conflict`. */
     async remove(dc: Datacenter, tx: Tx): Promise<void> {
-      const found = known.get(keyOf(dc));
-      if (found === undefined) throw noSuch("datacenter");
+      const found = known.get(toScopeKey(dc));
+      if (found === undefined) throw createNotFoundError("datacenter");
       if (found.isListed)
-        throw conflict(
+        throw createConflictError(
           `Consul still lists ${dc.datacenter}. Remove it from Consul first, or remove the cluster.`,
         );
       if ((await readNeeded(deps.reliance, seen)).hasOwnSchedule(dc))
-        throw conflict(`${dc.datacenter} has its own schedule. Remove the schedule first.`);
-      await seen.setRemoved(keyOf(dc), true, tx);
+        throw createConflictError(`${dc.datacenter} has its own schedule. Remove the schedule first.`);
+      await seen.setRemoved(toScopeKey(dc), true, tx);
     },
 
     /** The servers of all connected datacenters, without asking. */
@@ -123,8 +125,9 @@ export function createHealthMonitor(deps: HealthDeps) {
     /** Accepts that a datacenter has the servers of another connected one. @throws AppError `conflict`. */
     async dismissMove(dc: Datacenter): Promise<void> {
       await rounds.recall();
-      const trail = known.get(keyOf(dc))?.trail;
-      if (!trail?.movedAddress) throw conflict(`${dc.datacenter} has no change of servers to dismiss.`);
+      const trail = known.get(toScopeKey(dc))?.trail;
+      if (!trail?.movedAddress)
+        throw createConflictError(`${dc.datacenter} has no change of servers to dismiss.`);
       trail.movedAddress = null;
       await seen.write(known.toSeen());
       deps.onNews();
@@ -138,9 +141,9 @@ export function createHealthMonitor(deps: HealthDeps) {
       known.all().map(({ clusterId, datacenter, state }) => ({ clusterId, datacenter, state })),
 
     /** The same with all facts. During an outage, `serverIds` are those from before it. */
-    lastReadings: () => known.all().map((dc) => ({ ...dc, serverIds: idsOf(dc.raftServers) })),
+    lastReadings: () => known.all().map((dc) => ({ ...dc, serverIds: toServerIds(dc.raftServers) })),
 
-    isUnreachable: (dc: Datacenter): boolean => known.get(keyOf(dc))?.state === "unreachable",
+    isUnreachable: (dc: Datacenter): boolean => known.get(toScopeKey(dc))?.state === "unreachable",
 
     refresh,
     refreshAfterChange: rounds.refreshAfterChange,

@@ -1,7 +1,7 @@
 import type { Clock } from "#core/kernel/clock.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
-import { areOtherServers, idsOf, type Servers } from "#core/kernel/consul-servers.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { areOtherServers, type Servers, toServerIds } from "#core/kernel/consul-servers.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { ClusterView, DatacenterHealth, UnreachedCluster } from "./contract.ts";
 import { troubleOf } from "./names.ts";
 import type { Needed } from "./needed.ts";
@@ -39,7 +39,7 @@ export function createKnownDatacenters(clock: Clock) {
   const inCluster = (id: string): KnownDatacenter[] => all().filter(({ clusterId }) => clusterId === id);
 
   function note(cluster: ClusterView, datacenter: string, { answeredBy, ...found }: HealthReading): void {
-    const key = keyOf({ clusterId: cluster.id, datacenter });
+    const key = toScopeKey({ clusterId: cluster.id, datacenter });
     const nowMs = clock.nowMs();
     const before = known.get(key);
     // A check without a result neither begins nor ends an outage.
@@ -48,7 +48,7 @@ export function createKnownDatacenters(clock: Clock) {
     const continues = wasDown ? troubleOf({ state: lastState }) !== null : before?.stateBefore === lastState;
     const sinceMs = before !== undefined && continues ? before.sinceMs : nowMs;
     // Servers that are replaced one by one hand their data on, and two checks in a row always have one in common.
-    const newServersSince = areOtherServers(idsOf(before?.raftServers), idsOf(found.raftServers))
+    const newServersSince = areOtherServers(toServerIds(before?.raftServers), toServerIds(found.raftServers))
       ? new Date(nowMs).toISOString()
       : before?.newServersSince;
     const recoveredAt = found.state === "ok" && wasDown ? new Date(nowMs).toISOString() : before?.recoveredAt;
@@ -90,7 +90,7 @@ export function createKnownDatacenters(clock: Clock) {
   /** Starts with the stored state of the last process. The state of each datacenter is unknown until it responds. */
   function recall(clusters: readonly ClusterView[], before: readonly SeenDatacenter[], needed: Needed): void {
     const byKey = new Map<string, Datacenter & Partial<SeenDatacenter>>();
-    for (const one of [...needed.datacenters, ...before]) byKey.set(keyOf(one), one);
+    for (const one of [...needed.datacenters, ...before]) byKey.set(toScopeKey(one), one);
     for (const [key, { clusterId, datacenter, state, since, ...facts }] of byKey) {
       const cluster = clusters.find(({ id }) => id === clusterId);
       if (cluster === undefined) continue;
@@ -112,7 +112,7 @@ export function createKnownDatacenters(clock: Clock) {
       if (names.includes(one.datacenter)) continue;
       if (needed.has(one))
         note(cluster, one.datacenter, { state: "unreachable", problem: unlistedText, isListed: false });
-      else known.delete(keyOf(one));
+      else known.delete(toScopeKey(one));
     }
   }
 

@@ -1,4 +1,4 @@
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { SeenDatacenters } from "./seen.ts";
 
 /** The backups that depend on a datacenter. */
@@ -24,13 +24,16 @@ export async function readNeeded({ taken, scheduled }: Reliance, seen: SeenDatac
     schedules.filter(({ datacenter }) => datacenter === null).map(({ clusterId }) => clusterId),
   );
   const byKey = new Map(
-    [...datacenters.filter((dc) => !removed.has(keyOf(dc))), ...planned].map((dc) => [keyOf(dc), dc]),
+    [...datacenters.filter((dc) => !removed.has(toScopeKey(dc))), ...planned].map((dc) => [
+      toScopeKey(dc),
+      dc,
+    ]),
   );
   return {
     removed,
     datacenters: [...byKey.values()],
-    hasOwnSchedule: (dc: Datacenter): boolean => planned.some((one) => keyOf(one) === keyOf(dc)),
+    hasOwnSchedule: (dc: Datacenter): boolean => planned.some((one) => toScopeKey(one) === toScopeKey(dc)),
     has: (dc: Datacenter): boolean =>
-      byKey.has(keyOf(dc)) || (wholeClusters.has(dc.clusterId) && !removed.has(keyOf(dc))),
+      byKey.has(toScopeKey(dc)) || (wholeClusters.has(dc.clusterId) && !removed.has(toScopeKey(dc))),
   };
 }

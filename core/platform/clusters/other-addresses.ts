@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 
-const storedAddresses = storedJson("the addresses that a restore used", z.array(z.string()));
+const storedAddresses = defineStoredJson("the addresses that a restore used", z.array(z.string()));
 
 /**
  * Whether a cluster's addresses now lead to another Consul: none of the old ones is left. Adding an address or removing

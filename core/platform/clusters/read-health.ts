@@ -9,7 +9,7 @@ import {
 import { compareNames } from "#core/kernel/compare-names.ts";
 import type { Servers } from "#core/kernel/consul-servers.ts";
 import { toAppError } from "#core/kernel/errors.ts";
-import { sentence } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { DatacenterHealth } from "./contract.ts";
 import { serversOfAutopilot } from "./servers/answering.ts";
 
@@ -31,7 +31,7 @@ export function failedReading(error: unknown): HealthReading & { problem: string
   const { code, userMessage: problem } = toAppError(error);
   if (error instanceof RateLimitError) return { state: "unknown", problem };
   if (code === "consul_error" && consulSays("serverLost", error))
-    return { state: "unreachable", problem: `${sentence(problem)} ${withoutServers}` };
+    return { state: "unreachable", problem: `${ensureFullStop(problem)} ${withoutServers}` };
   return { state: code === "consul_no_leader" ? "no_leader" : "unreachable", problem };
 }
 

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
 import { serverList } from "#core/kernel/consul-servers.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { datacenterHealth } from "./contract.ts";
 import { serverTrail } from "./servers/trail.ts";
 
@@ -30,8 +30,8 @@ const seenDatacenter = datacenterHealth
     raftServers: raftServers ?? serverIds.map((id) => ({ id, address: "" })),
   }));
 const seenList = z.array(seenDatacenter);
-const storedSeen = storedJson("the last known state of datacenters", seenList);
-const storedRemoved = storedJson("the list of removed datacenters", z.array(z.string()));
+const storedSeen = defineStoredJson("the last known state of datacenters", seenList);
+const storedRemoved = defineStoredJson("the list of removed datacenters", z.array(z.string()));
 export type SeenDatacenter = z.infer<typeof seenDatacenter>;
 
 /** The last known state of datacenters. It is stored, because it is most useful during an outage. */

@@ -1,6 +1,6 @@
 import {
   type ConsulClient,
-  faultWords,
+  describeNetworkFault,
   RateLimitError,
   readServerStatus,
   type ServerStatus,
@@ -82,7 +82,8 @@ async function askOne(client: ConsulClient, address: string, datacenter: string)
 }
 
 function shortWords(failure: AppError): string {
-  if (failure.code === "consul_unreachable" && failure.cause !== undefined) return faultWords(failure.cause);
+  if (failure.code === "consul_unreachable" && failure.cause !== undefined)
+    return describeNetworkFault(failure.cause);
   return failure.userMessage;
 }
 

@@ -1,5 +1,5 @@
 import { parseConsulAddress } from "#core/engine/consul/index.ts";
-import { someOf } from "#core/kernel/words.ts";
+import { formatShortList } from "#core/kernel/words.ts";
 
 /** A lookup in Consul's DNS, with or without a datacenter. `consul-server.consul` is a Service of Kubernetes instead. */
 const serviceLookup = /\.service(?:\.[^.]+)*\.consul\.?$/i;
@@ -14,7 +14,7 @@ export function serviceAddressWarning(
   if (hosts.length === 0) return null;
   return {
     title: "A restore can change where the cluster's address leads",
-    detail: `Consul resolves ${someOf([...new Set(hosts)])} from its catalog. After a restore, the catalog lists the snapshot's servers, which can be gone or belong to another cluster.`,
+    detail: `Consul resolves ${formatShortList([...new Set(hosts)])} from its catalog. After a restore, the catalog lists the snapshot's servers, which can be gone or belong to another cluster.`,
     todo: "Use IP addresses, or names that don't depend on Consul's DNS.",
   };
 }

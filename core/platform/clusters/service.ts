@@ -2,7 +2,7 @@ import type { z } from "zod";
 import type { Tx } from "#core/engine/db/index.ts";
 import { createChangeGuards } from "#core/kernel/change-guards.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { AppError, noSuch } from "#core/kernel/errors.ts";
+import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newClusterId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
 import type { Proxies } from "#core/kernel/proxies.ts";
@@ -46,7 +46,7 @@ export function createClusterService(deps: {
 
   async function row(id: string): Promise<ClusterRow> {
     const found = await store.find(id);
-    if (found === null) throw noSuch("cluster");
+    if (found === null) throw createNotFoundError("cluster");
     return found;
   }
 

@@ -1,6 +1,6 @@
 import type { Cluster } from "#core/engine/db/generated/client.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import { sortedByName } from "#core/kernel/compare-names.ts";
+import { sortByName } from "#core/kernel/compare-names.ts";
 
 export type ClusterRow = Cluster;
 
@@ -13,14 +13,14 @@ export function createClusterStore(db: Database) {
   }
 
   return {
-    list: () => db.prisma.cluster.findMany({ orderBy: { name: "asc" } }).then(sortedByName),
+    list: () => db.prisma.cluster.findMany({ orderBy: { name: "asc" } }).then(sortByName),
     /** The name of each cluster by its ID, in the order of `list`. */
     async names(): Promise<Map<string, string>> {
       const rows = await db.prisma.cluster.findMany({
         orderBy: { name: "asc" },
         select: { id: true, name: true },
       });
-      return new Map(sortedByName(rows).map(({ id, name }) => [id, name]));
+      return new Map(sortByName(rows).map(({ id, name }) => [id, name]));
     },
     find: (id: string) => db.prisma.cluster.findUnique({ where: { id } }),
     findByName: (name: string) => db.prisma.cluster.findUnique({ where: { name } }),

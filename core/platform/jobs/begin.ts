@@ -1,4 +1,4 @@
-import { type ActSubject, type OperationContext, userIdOf } from "#core/kernel/operation.ts";
+import { type ActSubject, findCallerUserId, type OperationContext } from "#core/kernel/operation.ts";
 
 /** The user or program that started a job, as stored in its row. */
 export type StartedBy = { userId: string | null; name: string; requestId: string; correlationId: string };
@@ -13,7 +13,7 @@ type Context = Pick<OperationContext<unknown>, "caller" | "request" | "correlati
 
 /** A token counts as its creator, who therefore can't approve its requests. */
 export const startedBy = ({ caller, request, correlationId }: Context): StartedBy => ({
-  userId: userIdOf(caller),
+  userId: findCallerUserId(caller),
   name: caller.name,
   requestId: request.requestId,
   correlationId,

@@ -1,4 +1,4 @@
-import { endsWithin } from "#core/kernel/ends-within.ts";
+import { waitAtMost } from "#core/kernel/ends-within.ts";
 
 /** How a job waits for another system without keeping other jobs waiting. It waits for one thing at a time. */
 export type Turn = {
@@ -20,7 +20,7 @@ export const outOfTurn: Turn = { waitFor: (response) => response, receive: (stre
 
 export function createTurn(queue: { stepAside(): void; comeBack(): Promise<void> }): Turn {
   async function waitFor<T>(response: Promise<T>, patienceMs: number): Promise<T> {
-    if (await endsWithin(response, patienceMs)) return response;
+    if (await waitAtMost(response, patienceMs)) return response;
     queue.stepAside();
     const value = await response;
     await queue.comeBack();

@@ -3,17 +3,17 @@ import type { z } from "zod";
 import { type Tx, toJson } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import { AppError, noSuch } from "#core/kernel/errors.ts";
+import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newTokenId } from "#core/kernel/ids.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import type { Grant } from "#core/kernel/permission.ts";
 import { everywhere } from "#core/kernel/scope.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { evaluate, grantsSchema, isWithin, strongestRole } from "#core/platform/access/contract.ts";
 import { type createTokenInput, shownChars, type TokenView, tokenPrefix, tokenView } from "./contract.ts";
 import type { TokenRow, TokenStore } from "./store.ts";
 
-const storedGrants = storedJson("the roles of an API token", grantsSchema);
+const storedGrants = defineStoredJson("the roles of an API token", grantsSchema);
 
 /** 256 random bits: no dictionary helps, so a plain SHA-256 is enough to keep. */
 const tokenBytes = 32;
@@ -142,7 +142,7 @@ export function createTokenService(deps: {
       const row = await store.find(id);
       const mayAll = caller.kind === "system" || evaluate(caller, "access.manage", [everywhere]).allowed;
       const isOwn = caller.kind === "person" && row?.makerId === caller.userId;
-      if (row === null || !(mayAll || isOwn)) throw noSuch("token");
+      if (row === null || !(mayAll || isOwn)) throw createNotFoundError("token");
       return toView(row);
     },
 

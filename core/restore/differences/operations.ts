@@ -1,7 +1,7 @@
 import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
 import { operation } from "#core/engine/db/index.ts";
 import { type ComparisonService, comparisonTarget } from "#core/inspect/comparisons/index.ts";
-import { conflict } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import { evaluate } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
@@ -33,7 +33,7 @@ export function createDifferenceOperations(deps: {
   function snapshotOf(id: string): string {
     const { snapshotId } = comparisons.get(id).a;
     if (snapshotId === null)
-      throw conflict("A plan restores side A. Compare again with a snapshot on that side.");
+      throw createConflictError("A plan restores side A. Compare again with a snapshot on that side.");
     return snapshotId;
   }
 

@@ -1,10 +1,10 @@
 import { toJson } from "#core/engine/db/index.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { catalogVersion } from "#core/restore/temp-consul/index.ts";
 import { type DrillPhase, type DrillRow, drillReport, drillRow } from "./contract.ts";
 import type { DrillRecord } from "./store.ts";
 
-const storedReport = storedJson("the report of a restore drill", drillReport);
+const storedReport = defineStoredJson("the report of a restore drill", drillReport);
 
 /** A row for pages and programs. @param livePhase the current phase; null: the drill doesn't run in this process. */
 export function toDrillRow(row: DrillRecord, livePhase: DrillPhase | null): DrillRow {

@@ -1,5 +1,5 @@
 import type { Tx } from "#core/engine/db/index.ts";
-import { noSuch } from "#core/kernel/errors.ts";
+import { createNotFoundError } from "#core/kernel/errors.ts";
 import { newDrillScheduleId } from "#core/kernel/ids.ts";
 import type { DrillStore, ScheduleRecord } from "./store.ts";
 
@@ -29,6 +29,6 @@ export async function toScheduleRecord(
 
 export async function scheduleOf(store: DrillStore, id: string): Promise<ScheduleRecord> {
   const schedule = await store.findSchedule(id);
-  if (schedule === null) throw noSuch("drill schedule");
+  if (schedule === null) throw createNotFoundError("drill schedule");
   return schedule;
 }

@@ -1,6 +1,6 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
-import { newestDue } from "#core/kernel/cron.ts";
+import { findLatestDueTime } from "#core/kernel/cron.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
 import { noteFailure } from "#core/kernel/round-state.ts";
@@ -47,7 +47,7 @@ export function createDrillSchedule(deps: DrillScheduleDeps) {
 
   async function runIfDue(schedule: ScheduleRecord): Promise<void> {
     const now = new Date(clock.nowMs());
-    const due = newestDue(schedule, now);
+    const due = findLatestDueTime(schedule, now);
     if (due === null) return;
     const { lastSlotAt, lastSeenAt } = schedule;
     if (lastSlotAt !== null && lastSlotAt > now) {

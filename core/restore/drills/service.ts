@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import type { ActContext, Tx } from "#core/engine/db/index.ts";
-import { assertTimetable, assertUnambiguousZone, cronWords, nextAfter } from "#core/kernel/cron.ts";
-import { conflict, noSuch, toAppError } from "#core/kernel/errors.ts";
+import { assertTimetable, assertUnambiguousZone, describeCron, findNextRunTime } from "#core/kernel/cron.ts";
+import { createConflictError, createNotFoundError, toAppError } from "#core/kernel/errors.ts";
 import { newDrillId } from "#core/kernel/ids.ts";
 import type { Cause } from "#core/kernel/operation.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
@@ -42,7 +42,7 @@ export function createDrillService(deps: DrillDeps) {
 
   async function getRecord(id: string): Promise<DrillRecord> {
     const record = await store.find(id);
-    if (record === null) throw noSuch("drill");
+    if (record === null) throw createNotFoundError("drill");
     return record;
   }
 
@@ -51,16 +51,18 @@ export function createDrillService(deps: DrillDeps) {
     jobs.assertNotStopping();
     const [runningDrill] = await store.running(tx);
     if (runningDrill !== undefined)
-      throw conflict(`A drill of ${runningDrill.snapshotId} is already running. Wait until it finishes.`);
+      throw createConflictError(
+        `A drill of ${runningDrill.snapshotId} is already running. Wait until it finishes.`,
+      );
     if (slot !== null && (await store.isTaken(slotName(slot.scheduleId, slot.due), tx)))
-      throw conflict("This scheduled drill has already run.");
+      throw createConflictError("This scheduled drill has already run.");
   }
 
   async function toScheduleView(record: ScheduleRecord): Promise<DrillSchedule> {
     const { id, clusterId, datacenter, cron, timeZone, enabled, byName } = record;
     const name = (await clusters.list()).find((cluster) => cluster.id === clusterId)?.name;
     const lastRecord = await store.lastOf(id);
-    const next = enabled ? nextAfter(record, new Date(clock.nowMs())) : null;
+    const next = enabled ? findNextRunTime(record, new Date(clock.nowMs())) : null;
     return {
       id,
       clusterId,
@@ -68,7 +70,7 @@ export function createDrillService(deps: DrillDeps) {
       datacenter,
       cron,
       timeZone,
-      words: cronWords(cron),
+      words: describeCron(cron),
       enabled,
       byName,
       updatedAt: record.updatedAt.toISOString(),
@@ -146,12 +148,12 @@ export function createDrillService(deps: DrillDeps) {
     /** @throws AppError `conflict` if the drill ended before it could be cancelled. */
     async cancel(id: string, byName: string): Promise<void> {
       const job = jobs.get(id);
-      if (job === null) throw conflict("This drill has already finished.");
+      if (job === null) throw createConflictError("This drill has already finished.");
       job.abort(cancelledBy(byName));
       await job.done;
       const { state, outcomeText } = await getRecord(id);
       if (state !== "cancelled" || outcomeText?.startsWith(stoppedText))
-        throw conflict("The drill finished before it could be cancelled.");
+        throw createConflictError("The drill finished before it could be cancelled.");
     },
 
     /** Whether no drill can start now. */

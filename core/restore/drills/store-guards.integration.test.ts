@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import { daysAgo, dc1 } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { createDrillStore, type DrillRecord, type ScheduleRecord, slotName } from "./store.ts";
@@ -59,7 +59,7 @@ it.each([
 ] as const)("a drill with the result %s proves its datacenter: %s", async (state, isProven) => {
   const { addSnapshots, snapshots } = await fixtureWith({ state });
   await addSnapshots({ s: { drillState: state, drilledAt: now } });
-  expect((await snapshots.lastProven()).has(keyOf(dc1))).toBe(isProven);
+  expect((await snapshots.lastProven()).has(toScopeKey(dc1))).toBe(isProven);
 });
 
 it.each<[string, boolean, boolean, Partial<ScheduleRecord>]>([

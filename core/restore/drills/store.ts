@@ -3,7 +3,7 @@ import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
+import { type TimeCursor, toCursorFilter } from "#core/kernel/time-pages.ts";
 import { type Reach, withinReach } from "#core/platform/access/contract.ts";
 
 export type DrillRecord = Drill;
@@ -37,7 +37,7 @@ export function createDrillStore(db: Database) {
         where: {
           AND: [
             snapshotId === undefined ? {} : { snapshotId },
-            behind("startedAt", before),
+            toCursorFilter("startedAt", before),
             withinReach(reach),
           ],
         },

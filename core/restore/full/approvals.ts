@@ -1,5 +1,5 @@
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import { conflict } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import type { Prepared } from "#core/platform/jobs/index.ts";
@@ -31,17 +31,17 @@ export function createRestoreApprovals(deps: Deps) {
     const whyNot = isWaiting
       ? whyNotApprove(request, approver)
       : "This restore is no longer waiting for approval.";
-    if (whyNot !== null) throw conflict(whyNot);
-    if (isExpired(request)) throw conflict("The request has expired. Submit a new one.");
+    if (whyNot !== null) throw createConflictError(whyNot);
+    if (isExpired(request)) throw createConflictError("The request has expired. Submit a new one.");
     if (request.runner !== null && !jobs.typedSecrets.has(request.id))
-      throw conflict(
+      throw createConflictError(
         "Snapkeep was restarted, so the ACL token entered for this restore is gone. Submit a new request.",
       );
     if (request.preflightId !== null)
       await preflights.assertCurrent(await preflights.row(request.preflightId));
     const archive = await snapshots.openArchive(request.snapshotId);
     if (archive.sha256 !== request.archiveSha256)
-      throw conflict("The archive has changed since the request.");
+      throw createConflictError("The archive has changed since the request.");
   }
 
   /** If a request expires later than possible, the clock was set back, and its age is unknown. */
@@ -88,7 +88,7 @@ export function createRestoreApprovals(deps: Deps) {
         runner: deps.runner,
       } as const;
       if (!(await store.updateIf(request.id, "waiting", data, tx)))
-        throw conflict("This restore is no longer waiting for approval.");
+        throw createConflictError("This restore is no longer waiting for approval.");
       const text = `${approver.name} approved the request by ${request.byName}`;
       await store.addEvent({ restoreId: request.id, at: now, kind: "step", step: "approval", text }, tx);
       const secrets = jobs.typedSecrets.get(request.id) ?? { token: undefined, tokenAfter: undefined };
@@ -98,13 +98,13 @@ export function createRestoreApprovals(deps: Deps) {
     async decline(id: string, approver: Caller, reason: string, tx: Tx): Promise<void> {
       const text = `${approver.name} declined the request: ${reason}. Nothing was sent to Consul.`;
       if (!(await end(id, "declined", text, tx)))
-        throw conflict("This restore is no longer waiting for approval.");
+        throw createConflictError("This restore is no longer waiting for approval.");
     },
 
     async cancel(id: string, byName: string): Promise<void> {
       const text = `Cancelled by ${byName}. Nothing was sent to Consul.`;
       if (!(await end(id, "cancelled", text)))
-        throw conflict("This restore is no longer waiting for approval.");
+        throw createConflictError("This restore is no longer waiting for approval.");
     },
 
     async expire(): Promise<void> {

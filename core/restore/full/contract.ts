@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { SnapshotState } from "#core/backup/snapshots/names.ts";
-import { typedString } from "#core/kernel/typed-string.ts";
+import { createTypedStringSchema } from "#core/kernel/typed-string.ts";
 import { identityView } from "#core/restore/drills/contract.ts";
 import { origin } from "#core/restore/origin/contract.ts";
 import { explainedStep } from "#core/restore/verdict/contract.ts";
@@ -258,7 +258,7 @@ export const restoreDetail = restoreRow.extend({
       raftIndex: z.number().nullable(),
       pinned: z.boolean(),
       /** verified, or why it can't be used for a rollback. */
-      state: typedString<SnapshotState>(),
+      state: createTypedStringSchema<SnapshotState>(),
     })
     .nullable(),
   withoutSafetyReason: z.string().nullable(),

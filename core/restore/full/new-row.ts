@@ -2,7 +2,7 @@ import type { z } from "zod";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { AppError, conflict } from "#core/kernel/errors.ts";
+import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { newRestoreId } from "#core/kernel/ids.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { StartedBy } from "#core/platform/jobs/index.ts";
@@ -60,9 +60,9 @@ export function createNewRows(deps: NewRowDeps) {
     /** @throws AppError `conflict` while something else writes there. */
     async assertNoOtherWriter(clusterId: string, datacenter: string, tx: Tx): Promise<void> {
       if ((await store.busyIn(clusterId, datacenter, tx)) > 0)
-        throw conflict(`Another restore of ${datacenter} is running. Wait until it finishes.`);
+        throw createConflictError(`Another restore of ${datacenter} is running. Wait until it finishes.`);
       if ((await deps.partialRestoresIn(clusterId, datacenter)) > 0)
-        throw conflict(`A partial restore of ${datacenter} is running. Wait until it finishes.`);
+        throw createConflictError(`A partial restore of ${datacenter} is running. Wait until it finishes.`);
     },
 
     /**

@@ -1,6 +1,6 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { AppError, conflict } from "#core/kernel/errors.ts";
+import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
 import {
@@ -42,9 +42,13 @@ export function createPreflightBinding(deps: {
   async function assertCurrent(preflight: PreflightRecord): Promise<void> {
     const { updatedAt } = await clusters.get(preflight.clusterId);
     if (Date.parse(updatedAt) !== preflight.clusterUpdatedAt?.getTime())
-      throw conflict("The cluster settings have changed since the preflight. Run the checks again.");
+      throw createConflictError(
+        "The cluster settings have changed since the preflight. Run the checks again.",
+      );
     if ((await store.sentSince(preflight, preflight.sendsBefore)) > 0)
-      throw conflict(`${preflight.datacenter} has been restored since the preflight. Run the checks again.`);
+      throw createConflictError(
+        `${preflight.datacenter} has been restored since the preflight. Run the checks again.`,
+      );
   }
 
   return {
@@ -71,19 +75,21 @@ export function createPreflightBinding(deps: {
         preflight.datacenter === wanted.datacenter &&
         preflight.archiveSha256 === archiveSha256;
       if (!isSameRestore)
-        throw conflict("This preflight is for another snapshot or target. Run the checks again.");
+        throw createConflictError("This preflight is for another snapshot or target. Run the checks again.");
       if (preflight.state !== "ready" || preflight.finishedAt === null)
-        throw conflict("The preflight hasn't finished successfully. Run the checks again.");
+        throw createConflictError("The preflight hasn't finished successfully. Run the checks again.");
       await assertCurrent(preflight);
       const ageMs = clock.nowMs() - preflight.finishedAt.getTime();
       // If the clock was set back, a preflight would look recent forever. So one from the future counts as outdated,
       // too.
       if (ageMs > preflightValidMs || ageMs < -60_000)
-        throw conflict("The preflight is out of date. Run the checks again.");
+        throw createConflictError("The preflight is out of date. Run the checks again.");
       const lines = storedLines(preflight);
       const blocks = lines.filter(({ result }) => result === "block");
       if (blocks.length > 0)
-        throw conflict(`Blockers can't be overridden: ${blocks.map(({ title }) => title).join("; ")}.`);
+        throw createConflictError(
+          `Blockers can't be overridden: ${blocks.map(({ title }) => title).join("; ")}.`,
+        );
       const warnings = lines.filter(({ result }) => result === "warning");
       const missing = warnings.filter(
         ({ name }) => !wanted.accepted.includes(name) && (wanted.strict || alwaysRequired.includes(name)),

@@ -2,7 +2,7 @@ import { z } from "zod";
 import type { SnapshotState } from "#core/backup/snapshots/names.ts";
 import { recordKinds } from "#core/engine/archive/contract.ts";
 import { consulToken } from "#core/kernel/consul-token.ts";
-import { typedString } from "#core/kernel/typed-string.ts";
+import { createTypedStringSchema } from "#core/kernel/typed-string.ts";
 import { datacenterHealth } from "#core/platform/clusters/contract.ts";
 import { origin } from "#core/restore/origin/contract.ts";
 import { impactChanges, impactGroups, preflightNames } from "./names.ts";
@@ -72,7 +72,7 @@ const snapshotFacts = z.object({
   note: z.string(),
   raftIndex: z.number().nullable(),
   archiveBytes: z.number().nullable(),
-  state: typedString<SnapshotState>(),
+  state: createTypedStringSchema<SnapshotState>(),
   consulVersion: z.string().nullable(),
 });
 /** Whether a restore can run without a safety snapshot, and the reason as a sentence. */

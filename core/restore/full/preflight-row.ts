@@ -1,9 +1,9 @@
-import { storedJson } from "#core/kernel/stored-json.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { type Impact, impact as impactSchema, type PreflightLine, preflightValidMs } from "./contract.ts";
 import type { PreflightRecord } from "./store.ts";
 
-const storedImpact = storedJson("the impact of a restore", impactSchema);
+const storedImpact = defineStoredJson("the impact of a restore", impactSchema);
 
 export function impactOf(row: PreflightRecord): Impact | null {
   return row.impactJson === null ? null : storedImpact.read(row.impactJson);
@@ -15,5 +15,5 @@ export function validUntil(finishedAt: Date): string {
 
 export function summaryOf(lines: readonly PreflightLine[]): string {
   const number = (result: PreflightLine["result"]) => lines.filter((line) => line.result === result).length;
-  return `${number("pass")} passed, ${countOf(number("warning"), "warning")}, ${countOf(number("block"), "blocker")}`;
+  return `${number("pass")} passed, ${pluralize(number("warning"), "warning")}, ${pluralize(number("block"), "blocker")}`;
 }

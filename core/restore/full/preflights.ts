@@ -3,7 +3,7 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { ComparisonService } from "#core/inspect/comparisons/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { noSuch, toAppError } from "#core/kernel/errors.ts";
+import { createNotFoundError, toAppError } from "#core/kernel/errors.ts";
 import { newPreflightId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
@@ -121,7 +121,7 @@ export function createPreflights(deps: PreflightsDeps) {
 
   async function row(id: string): Promise<PreflightRecord> {
     const preflight = await store.findPreflight(id);
-    if (preflight === null) throw noSuch("preflight");
+    if (preflight === null) throw createNotFoundError("preflight");
     return preflight;
   }
 

@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Tx } from "#core/engine/db/index.ts";
-import { AppError, conflict } from "#core/kernel/errors.ts";
+import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { Prepared, StartedBy } from "#core/platform/jobs/index.ts";
 import { approvalValidMs, type returnInput, type startRestoreInput } from "./contract.ts";
@@ -54,9 +54,11 @@ export function createPreparations(deps: Deps) {
     await assertConfirmed(input.confirmDatacenter, input);
     const isNeeded = await needsApproval(input.clusterId);
     if (isNeeded && !isRequest)
-      throw conflict("Restores in this cluster require approval. Request approval instead.");
+      throw createConflictError("Restores in this cluster require approval. Request approval instead.");
     if (!isNeeded && isRequest)
-      throw conflict("Restores in this cluster don't require approval. Start the restore directly.");
+      throw createConflictError(
+        "Restores in this cluster don't require approval. Start the restore directly.",
+      );
     const binding = await newRows.bindToPreflight(input);
     await newRows.assertNoOtherWriter(input.clusterId, input.datacenter, tx);
     const secrets = {
@@ -103,9 +105,9 @@ export function createPreparations(deps: Deps) {
       };
       const whyNot = whyNoRollback(restore, await safetyOf(restore), parts);
       if (whyNot !== null || safetySnapshotId === null || clusterId === null)
-        throw conflict(whyNot ?? "This restore can't be rolled back.");
+        throw createConflictError(whyNot ?? "This restore can't be rolled back.");
       if (!(await mayRollBackWithoutApproval(restore, clusterId)))
-        throw conflict(
+        throw createConflictError(
           "Monitoring has ended, and restores in this cluster require approval. Request a restore of the safety snapshot.",
         );
       await newRows.assertNoOtherWriter(clusterId, datacenter, tx);
@@ -150,11 +152,11 @@ export function createPreparations(deps: Deps) {
         isOtherConsul: await isOtherConsul(clusters, restore),
         nowMs: clock.nowMs(),
       });
-      if (whyNot !== null) throw conflict(whyNot);
+      if (whyNot !== null) throw createConflictError(whyNot);
       await newRows.assertNoOtherWriter(restore.clusterId ?? "", restore.datacenter, tx);
       const data = { state: "interrupted", phase: "comparing", runner: deps.runner } as const;
       if (!(await store.updateIf(id, restore.state, data, tx)))
-        throw conflict("A comparison is already running.");
+        throw createConflictError("A comparison is already running.");
       const secrets = { ...secretsFrom({ tokenAfter: token }), saveTokenFor };
       const claimed = { ...restore, ...data };
       const start = (subject: AuditSubject) => jobs.begin("comparing", { row: claimed, secrets, subject });

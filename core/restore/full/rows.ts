@@ -2,7 +2,7 @@ import { z } from "zod";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { toJson } from "#core/engine/db/index.ts";
 import type { Caller } from "#core/kernel/operation.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { evaluate, type Reach } from "#core/platform/access/contract.ts";
 import { identityView } from "#core/restore/drills/contract.ts";
 import { originWithin, snapshotDatacenterWithin } from "#core/restore/origin/index.ts";
@@ -32,7 +32,7 @@ import { toStep } from "./step-titles.ts";
 import type { EventRecord, RestoreRecord, SampleRecord, SentLater } from "./store.ts";
 import { originOfRestore } from "./stored-origin.ts";
 
-const storedFindings = storedJson(
+const storedFindings = defineStoredJson(
   "the comparison after a restore",
   z.object({ snapshot: identityView.nullable(), safety: identityView.nullable() }),
 );

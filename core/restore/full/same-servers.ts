@@ -2,7 +2,7 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { ConsulClient } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { type Servers, serverList } from "#core/kernel/consul-servers.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import {
   areOtherThanChecked,
   type ClusterService,
@@ -21,7 +21,7 @@ export type SameServersDeps = {
   health: HealthMonitor;
 };
 
-const storedServers = storedJson("the servers of a preflight", serverList);
+const storedServers = defineStoredJson("the servers of a preflight", serverList);
 
 /** A rollback has no preflight. It is meant for the servers of the safety snapshot that it restores. */
 async function checkedServersOf({ store, snapshots }: SameServersDeps, row: RestoreRecord): Promise<Servers> {

@@ -1,6 +1,11 @@
 import type { z } from "zod";
 import type { Tx } from "#core/engine/db/index.ts";
-import { conflict, noSuch, nullIfExpected, nullIfNotFound } from "#core/kernel/errors.ts";
+import {
+  createConflictError,
+  createNotFoundError,
+  nullIfExpected,
+  nullIfNotFound,
+} from "#core/kernel/errors.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
@@ -71,7 +76,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
 
   async function row(id: string): Promise<RestoreRecord> {
     const restore = await store.find(id);
-    if (restore === null) throw noSuch("restore");
+    if (restore === null) throw createNotFoundError("restore");
     return restore;
   }
 
@@ -145,10 +150,10 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     async cancel(id: string, byName: string): Promise<void> {
       if ((await row(id)).state === "waiting") return approvals.cancel(id, byName);
       const job = jobs.get(id);
-      if (job === null) throw conflict("This restore has already finished.");
+      if (job === null) throw createConflictError("This restore has already finished.");
       const { firstByteSent, safetyId } = job.progress;
       if (firstByteSent)
-        throw conflict("Data has already been sent to Consul, so the restore can't be cancelled.");
+        throw createConflictError("Data has already been sent to Consul, so the restore can't be cancelled.");
       job.abort(cancelledBy(byName));
       if (safetyId !== null) await snapshots.cancel(safetyId, byName).catch(nullIfExpected);
       await job.done;
@@ -163,7 +168,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     async finishWatch(id: string): Promise<void> {
       const job = jobs.get(id);
       if ((await row(id)).phase !== "watching" || job === null)
-        throw conflict("This restore isn't being monitored.");
+        throw createConflictError("This restore isn't being monitored.");
       job.progress.watching.abort();
       await job.done;
     },

@@ -1,6 +1,6 @@
 // Without zod, because the browser imports this file.
 
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 
 /** What lookups return for nodes that wait for their agents. */
 export const unsyncedText =
@@ -25,19 +25,19 @@ export function nodeTrouble({
 }: NodeCounts) {
   if (staleNodes > sameAddressNodes)
     return {
-      title: countOf(staleNodes - sameAddressNodes, "node has an old address", "nodes have old addresses"),
+      title: pluralize(staleNodes - sameAddressNodes, "node has an old address", "nodes have old addresses"),
       detail: "Since the restore, lookups can return hosts that no longer exist.",
       isCritical: true,
     };
   if (staleNodes > 0)
     return {
-      title: countOf(staleNodes, "node has an old ID", "nodes have old IDs"),
+      title: pluralize(staleNodes, "node has an old ID", "nodes have old IDs"),
       detail: oldIdsText,
       isCritical: unsyncedNodes > absentNodes,
     };
   if (unsyncedNodes === 0) return null;
   return {
-    title: countOf(unsyncedNodes, "node is waiting for its agent", "nodes are waiting for their agents"),
+    title: pluralize(unsyncedNodes, "node is waiting for its agent", "nodes are waiting for their agents"),
     detail: unsyncedText,
     isCritical: unsyncedNodes > absentNodes,
   };

@@ -1,4 +1,4 @@
-import { countOf, someOf } from "#core/kernel/words.ts";
+import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import type { BoundRecord } from "./archived.ts";
 import { oldIdsText } from "./names.ts";
 import type { ReplacedNode } from "./replaced.ts";
@@ -14,8 +14,8 @@ export function replacedWarning(replaced: readonly ReplacedNode[]): Warning | nu
       ? "Until it is repaired, Consul returns its old address."
       : "Until they are repaired, Consul returns their old addresses.";
   return {
-    title: `${countOf(replaced.length, "node has", "nodes have")} the same name but a new ID`,
-    detail: `${someOf(replaced.map(({ name }) => name))}. ${consequence}`,
+    title: `${pluralize(replaced.length, "node has", "nodes have")} the same name but a new ID`,
+    detail: `${formatShortList(replaced.map(({ name }) => name))}. ${consequence}`,
   };
 }
 
@@ -35,14 +35,14 @@ export function otherNameWarning(
   );
   const groups = kinds.map(([singular, plural]) => {
     const names = [...new Set(lost.filter(({ kind }) => kind === singular).map(({ name }) => name))];
-    return { names, text: `${countOf(names.length, singular, plural)} (${someOf(names)})` };
+    return { names, text: `${pluralize(names.length, singular, plural)} (${formatShortList(names)})` };
   });
   const affected = groups.filter(({ names }) => names.length > 0);
   if (affected.length === 0) return null;
   const count = affected.reduce((sum, { names }) => sum + names.length, 0);
   return {
     // Titles also go into errors and the target's audit log, whose readers may have no role in the source.
-    title: `${countOf(count, "ACL record is", "ACL records are")} limited to another datacenter`,
+    title: `${pluralize(count, "ACL record is", "ACL records are")} limited to another datacenter`,
     detail: `${affected.map(({ text }) => text).join(", ")}. Permissions that are limited to ${from} don't apply in ${to}.`,
   };
 }

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { idsOf } from "#core/kernel/consul-servers.ts";
+import { toServerIds } from "#core/kernel/consul-servers.ts";
 import { readKnownServers } from "#core/platform/clusters/servers/known.ts";
 import { daysAgo, dc1, type SnapshotChange } from "#testing/fixtures/deletion-fixture.ts";
 import { snapshotOf } from "#testing/fixtures/outage-rows.ts";
@@ -25,5 +25,5 @@ it.each<[string, string[], SnapshotChange, string[]]>([
     { clusters, snapshotServers: (datacenters) => serversOfLatest(snapshots, datacenters) },
     [{ ...dc1, raftServers: seenIds.map((id) => ({ id, address: "127.0.0.1:8300" })) }],
   );
-  expect(idsOf(known?.servers)).toEqual(expectedIds);
+  expect(toServerIds(known?.servers)).toEqual(expectedIds);
 });

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { serverIdsIn } from "#core/kernel/consul-servers.ts";
+import { extractServerIds } from "#core/kernel/consul-servers.ts";
 import type { Source } from "./contract.ts";
 import { originOf } from "./origin.ts";
 
@@ -45,7 +45,7 @@ it.each<[string, Source, string[], string[], string, Source | null]>([
 it("an ID that is only an address identifies no server", () => {
   const address = "127.0.0.1:8300";
   expect(
-    serverIdsIn({
+    extractServerIds({
       servers: [
         { id: address, address },
         { id: "t1", address },

@@ -1,5 +1,5 @@
-import { idsOf, type ServerIds, type Servers } from "#core/kernel/consul-servers.ts";
-import { keyOf, type Scope } from "#core/kernel/scope.ts";
+import { type ServerIds, type Servers, toServerIds } from "#core/kernel/consul-servers.ts";
+import { type Scope, toScopeKey } from "#core/kernel/scope.ts";
 import type { Origin, Source } from "./contract.ts";
 
 export type SnapshotTraces = {
@@ -27,11 +27,11 @@ export function originOf(
   target: Scope,
   connected: readonly ConnectedDatacenter[],
 ): Origin {
-  const isTarget = (scope: Scope): boolean => keyOf(scope) === keyOf(target);
+  const isTarget = (scope: Scope): boolean => toScopeKey(scope) === toScopeKey(target);
   if (file === null) return isTarget(label) ? same : other(label);
 
   const owners = file.serverIds.flatMap((id) => {
-    const datacenters = connected.filter(({ servers }) => idsOf(servers).includes(id));
+    const datacenters = connected.filter(({ servers }) => toServerIds(servers).includes(id));
     return datacenters.length === 1 ? datacenters : [];
   });
   if (owners.some(isTarget)) return same;

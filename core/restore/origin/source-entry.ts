@@ -1,5 +1,5 @@
 import type { Tx } from "#core/engine/db/index.ts";
-import { labelsAmong } from "#core/kernel/datacenter-label.ts";
+import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { Origin } from "./contract.ts";
 import { sourceName } from "./names.ts";
@@ -12,7 +12,7 @@ type Transfer = {
 };
 
 /** A stored text always names the cluster, because more clusters can be added later. */
-export const storedLabelOf = labelsAmong([], true);
+export const storedLabelOf = createDatacenterLabeler([], true);
 
 /** Records in the source's part of the audit log that its data, with any secrets in it, went to another datacenter. */
 export async function writeSourceEntry(

@@ -1,4 +1,4 @@
-import { conflict } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import type { PlanWarning } from "./contract.ts";
 
 /**
@@ -13,6 +13,6 @@ export function checkAccepted(
   const open = warnings.filter(({ name }) => !accepted.includes(name));
   if (open.length === 0) return "";
   const names = open.map(({ name, title }) => `"${name}" (${title})`).join("; ");
-  if (strict) throw conflict(`Accept these warnings of the plan first: ${names}.`);
+  if (strict) throw createConflictError(`Accept these warnings of the plan first: ${names}.`);
   return `Warnings that weren't accepted: ${names}.`;
 }

@@ -1,7 +1,7 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import { conflict } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { shareWithoutApproval } from "./contract.ts";
@@ -79,7 +79,7 @@ export function createApprovalCheck(deps: {
     /** @throws AppError `conflict` if someone else must approve it. */
     async assertNotNeeded(plan: PartialRestoreRecord, userId: string | null): Promise<void> {
       const text = await whyNeeded(plan, userId);
-      if (text !== null) throw conflict(text);
+      if (text !== null) throw createConflictError(text);
     },
   };
 }

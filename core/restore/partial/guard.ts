@@ -1,5 +1,5 @@
 import type { Tx } from "#core/engine/db/index.ts";
-import { conflict } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import { type ClusterService, hasOtherAddresses } from "#core/platform/clusters/index.ts";
 import type { PartialRestoreRecord } from "./store.ts";
 
@@ -25,7 +25,7 @@ type PlannedTarget = Pick<
 export function createGuard({ clusters, restores }: { clusters: ClusterService; restores: RestoresThere }) {
   async function assertNoRestore({ clusterId, datacenter }: PlannedTarget, tx: Tx): Promise<void> {
     if (clusterId !== null && (await restores.busyIn(clusterId, datacenter, tx)) > 0)
-      throw conflict(`A restore of ${datacenter} is running. Wait until it finishes.`);
+      throw createConflictError(`A restore of ${datacenter} is running. Wait until it finishes.`);
   }
 
   return {
@@ -35,22 +35,28 @@ export function createGuard({ clusters, restores }: { clusters: ClusterService; 
       const cluster = await clusters.get(plan.clusterId ?? "");
       // The cluster may now be another Consul.
       if (Date.parse(cluster.updatedAt) !== plan.clusterUpdatedAt?.getTime())
-        throw conflict("The cluster settings have changed since this plan was created. Create a new plan.");
+        throw createConflictError(
+          "The cluster settings have changed since this plan was created. Create a new plan.",
+        );
       if ((await restores.sentSince(plan, sendsBefore, { tx })) > 0)
-        throw conflict(`${datacenter} has been restored since this plan was created. Create a new plan.`);
+        throw createConflictError(
+          `${datacenter} has been restored since this plan was created. Create a new plan.`,
+        );
     },
 
     async assertMayUndo(plan: PlannedTarget, tx: Tx): Promise<void> {
       const { datacenter, sendsBefore } = plan;
       const { addresses } = await clusters.get(plan.clusterId ?? "");
       if (hasOtherAddresses(plan.addressesJson, addresses))
-        throw conflict(
+        throw createConflictError(
           "All of the cluster's addresses have changed since then, so this partial restore can't be undone.",
         );
       await assertNoRestore(plan, tx);
       // A restore resets Raft's index, so an old index can belong to a newer write.
       if ((await restores.sentSince(plan, sendsBefore, { tx })) > 0)
-        throw conflict(`${datacenter} has been fully restored since then, so there is nothing to undo.`);
+        throw createConflictError(
+          `${datacenter} has been fully restored since then, so there is nothing to undo.`,
+        );
     },
   };
 }

@@ -1,9 +1,9 @@
 import type { Database } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { labelsAmongClusters } from "#core/kernel/datacenter-label.ts";
+import { createLabelerForClusters } from "#core/kernel/datacenter-label.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { sentence } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import { type ClusterService, readAnsweringServers } from "#core/platform/clusters/index.ts";
 import { createJobs, type Job, type JobEnd } from "#core/platform/jobs/index.ts";
@@ -103,7 +103,7 @@ export function createPartialRestoreJobs(deps: Deps) {
         nowMs: deps.clock.nowMs(),
         readLiveAcls: async () => readLiveAcls(reading, deps.timeouts, await readEarlierPlans(deps, row)),
       };
-      const labelOf = labelsAmongClusters(await clusters.list());
+      const labelOf = createLabelerForClusters(await clusters.list());
       const route = { origin, label: snapshot, target: row, labelOf };
       const planDeps = {
         files,
@@ -123,7 +123,7 @@ export function createPartialRestoreJobs(deps: Deps) {
     };
     const end = await planned().catch(async (error: unknown) => {
       const { code, message, userMessage } = toAppError(error);
-      const text = `${sentence(code === "internal" ? message : userMessage)} No data was changed.`;
+      const text = `${ensureFullStop(code === "internal" ? message : userMessage)} No data was changed.`;
       if (code === "internal") log.error({ err: error, recoveryId: row.id }, "a plan failed");
       await files.remove(row.id);
       return endOf(deps, { row, outcome: { state: "failed", text, audit: "failed" }, facts, subject });

@@ -1,7 +1,7 @@
 import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
 import { type ActContext, operation } from "#core/engine/db/index.ts";
-import { conflict } from "#core/kernel/errors.ts";
-import { utcDayKey, utcTime } from "#core/kernel/time-words.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
+import { formatUtcTime, toUtcDayKey } from "#core/kernel/time-words.ts";
 import { evaluate, neededRoles } from "#core/platform/access/contract.ts";
 import { savedRef } from "#core/platform/approvals/contract.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
@@ -198,7 +198,7 @@ export function createPartialRestoreOperations(deps: {
         const plan = await partialRestores.get(input.id);
         const { clusterId, datacenter, counts, snapshotId, snapshotTakenAt: takenAt } = plan;
         if (clusterId === null || !plan.canApply)
-          throw conflict("This plan can no longer be applied. Create a new one.");
+          throw createConflictError("This plan can no longer be applied. Create a new one.");
         checkAccepted(plan.warnings, input);
         const written = countWrites(counts);
         const changes = written === 1 ? "1 key or record" : `${written} keys and records`;
@@ -207,7 +207,9 @@ export function createPartialRestoreOperations(deps: {
         const deleted = counts.delete > 0 ? `, deleting ${counts.delete} of them` : "";
         const titles = plan.warnings.map(({ title }) => `"${title}"`).join(" and ");
         const snapshot =
-          takenAt === null ? snapshotId : `the snapshot of ${utcDayKey(takenAt)} ${utcTime(takenAt)} UTC`;
+          takenAt === null
+            ? snapshotId
+            : `the snapshot of ${toUtcDayKey(takenAt)} ${formatUtcTime(takenAt)} UTC`;
         const text = `restore ${changes} from ${snapshot}${acls}${deleted}${titles === "" ? "" : `, despite ${titles}`}`;
         const waiting = await approvals.hold(context, {
           operation: "recoveries.apply",
@@ -217,7 +219,7 @@ export function createPartialRestoreOperations(deps: {
           text: plan.approvalText === null ? null : text,
           state: input.id,
         });
-        if (waiting === null) throw conflict("This partial restore needs no approval.");
+        if (waiting === null) throw createConflictError("This partial restore needs no approval.");
         return { id: waiting, waiting: true };
       },
     }),

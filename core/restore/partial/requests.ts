@@ -1,4 +1,4 @@
-import { type Caller, userIdOf } from "#core/kernel/operation.ts";
+import { type Caller, findCallerUserId } from "#core/kernel/operation.ts";
 import type { ApprovalService, PlanRequest } from "#core/platform/approvals/index.ts";
 import type { AuditService, LoggedRequest } from "#core/platform/audit/index.ts";
 import type { ApprovalRequest, PartialRestore } from "./contract.ts";
@@ -42,7 +42,7 @@ function toOpenRequest(plan: PartialRestore, request: PlanRequest, caller: Calle
     at: at.toISOString(),
     reason,
     accepted,
-    isOwn: byUserId !== null && byUserId === userIdOf(caller),
+    isOwn: byUserId !== null && byUserId === findCallerUserId(caller),
     whyText: null,
     decision: null,
   };

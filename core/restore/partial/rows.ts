@@ -2,7 +2,7 @@ import { z } from "zod";
 import { toJson } from "#core/engine/db/index.ts";
 import { serverList } from "#core/kernel/consul-servers.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import { originWithin, snapshotDatacenterWithin, warningsWithin } from "#core/restore/origin/index.ts";
 import { nextStepNames, toNextSteps } from "#core/restore/verdict/index.ts";
@@ -60,8 +60,8 @@ const flatFacts = z
   .looseObject({})
   .transform((flat): unknown => ({ ...flat, counts: { ...noCounts, ...flat } }))
   .pipe(planFacts);
-const storedFacts = storedJson("the summary of a partial restore", flatFacts);
-const storedSelections = storedJson("the selection of a partial restore", shape.selections);
+const storedFacts = defineStoredJson("the summary of a partial restore", flatFacts);
+const storedSelections = defineStoredJson("the selection of a partial restore", shape.selections);
 
 export function parseFacts(row: Pick<PartialRestoreRecord, "countsJson">): Facts {
   return storedFacts.readOr(row.countsJson, null) ?? flatFacts.parse({});

@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { AppError, noSuch, nullIfNotFound } from "#core/kernel/errors.ts";
+import { AppError, createNotFoundError, nullIfNotFound } from "#core/kernel/errors.ts";
 import { newPartialRestoreId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
@@ -84,7 +84,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
 
   async function row(id: string, tx?: Tx): Promise<PartialRestoreRecord> {
     const stored = await store.find(id, tx);
-    if (stored === null) throw noSuch("recovery");
+    if (stored === null) throw createNotFoundError("recovery");
     return stored;
   }
 

@@ -1,7 +1,7 @@
 import type { Prisma, Recovery as Row } from "#core/engine/db/generated/client.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
-import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import { type TimeCursor, toCursorFilter } from "#core/kernel/time-pages.ts";
 import { type Reach, withinReach } from "#core/platform/access/contract.ts";
 import type { PartialRestoreState } from "./contract.ts";
 
@@ -66,13 +66,13 @@ export function createPartialRestoreStore(db: Database) {
     /** The number of partial restores that are writing to a datacenter. */
     writingIn: (clusterId: string | null, datacenter: string, tx: Tx = prisma) =>
       tx.recovery.count({ where: { clusterId, datacenter, state: { in: ["applying", "undoing"] } } }),
-    /** Every datacenter that a partial restore is writing to, by `keyOf`. */
+    /** Every datacenter that a partial restore is writing to, by `toScopeKey`. */
     async writingDatacenters(): Promise<string[]> {
       const rows = await prisma.recovery.findMany({
         where: { state: { in: ["applying", "undoing"] } },
         select: { clusterId: true, datacenter: true },
       });
-      return rows.map(keyOf);
+      return rows.map(toScopeKey);
     },
     /** Newest first; `before` is the last row of the previous page. */
     page: (
@@ -87,7 +87,7 @@ export function createPartialRestoreStore(db: Database) {
         where: {
           AND: [
             query.snapshotId === undefined ? {} : { snapshotId: query.snapshotId },
-            behind("plannedAt", query.before),
+            toCursorFilter("plannedAt", query.before),
             withinReach(reach),
           ],
         },

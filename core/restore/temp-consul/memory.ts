@@ -1,4 +1,4 @@
-import { bytesText } from "#core/kernel/words.ts";
+import { formatByteSize } from "#core/kernel/words.ts";
 import { DrillFailed } from "./failure.ts";
 
 type State = { stateBytes: number; records: { total: number } };
@@ -33,6 +33,6 @@ export function assertMemory({ stateBytes, records }: State, { limitBytes, ownBy
   const neededBytes = Math.min(ownBytes, ownBytesMax) + consulBytes;
   if (!limitBytes || neededBytes <= limitBytes * tolerance) return;
   throw new DrillFailed(
-    `${refusal}: it needs ${bytesText(neededBytes)} or more, but Snapkeep's limit is ${bytesText(limitBytes)}. This doesn't mean that the snapshot is bad. Raise the limit, or run snapkeep drill on another host.`,
+    `${refusal}: it needs ${formatByteSize(neededBytes)} or more, but Snapkeep's limit is ${formatByteSize(limitBytes)}. This doesn't mean that the snapshot is bad. Raise the limit, or run snapkeep drill on another host.`,
   );
 }

@@ -9,7 +9,7 @@ import {
   readRestoreFacts,
 } from "#core/engine/archive/identity/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import { countOf, formatCount } from "#core/kernel/words.ts";
+import { formatCount, pluralize } from "#core/kernel/words.ts";
 import type { ConsulBinary } from "./binary.ts";
 import type { TempConsulPhase, TempConsulReport, TempConsulResult } from "./contract.ts";
 import { assertDiskSpace } from "./disk-space.ts";
@@ -215,9 +215,11 @@ function movedWords({ moved, migrated, kinds }: TempConsulReport): string[] {
   const otherRecords = moved - catalogRecords;
   return [
     ...(migrated > 0 ? [`${formatCount(migrated)} migrated by Consul`] : []),
-    ...(catalogRecords > 0 ? [`${countOf(catalogRecords, "catalog record")} changed automatically`] : []),
+    ...(catalogRecords > 0 ? [`${pluralize(catalogRecords, "catalog record")} changed automatically`] : []),
     ...(otherRecords > 0
-      ? [`${countOf(otherRecords, "other record")} changed automatically (sessions, locks, expired records)`]
+      ? [
+          `${pluralize(otherRecords, "other record")} changed automatically (sessions, locks, expired records)`,
+        ]
       : []),
   ];
 }

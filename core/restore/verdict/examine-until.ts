@@ -1,5 +1,5 @@
 import { AppError, type ErrorCode, type ErrorReason, toAppError } from "#core/kernel/errors.ts";
-import { sentence } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { systemTimer, type Timer } from "#core/kernel/timer.ts";
 
 /** Right after a restore, Consul elects a leader first. The election can take longer. */
@@ -63,7 +63,7 @@ export async function examineUntil<Result>(
 }
 
 function tooLate(last: string): Unexamined {
-  const before = last === "" ? "" : ` Before that: ${sentence(last)}`;
+  const before = last === "" ? "" : ` Before that: ${ensureFullStop(last)}`;
   return {
     problem: `The comparison timed out before Consul sent a complete response.${before}`,
     code: "consul_unreachable",

@@ -6,7 +6,7 @@ import {
 } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, isAppError, nullIfExpected } from "#core/kernel/errors.ts";
-import { sentence } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { Timer } from "#core/kernel/timer.ts";
 import { compareSides, type Examination, type Sides } from "./compare.ts";
 import { examineUntil, pause, type Unexamined } from "./examine-until.ts";
@@ -81,7 +81,9 @@ export async function examine(
       signal,
       sleep,
       onRetry: (problem) =>
-        say(`${sentence(problem)} Retrying… Snapkeep tries for up to ${Math.round(forMs / 60_000)} min.`),
+        say(
+          `${ensureFullStop(problem)} Retrying… Snapkeep tries for up to ${Math.round(forMs / 60_000)} min.`,
+        ),
     });
   const first = await look();
   if ("problem" in first || question.isAnswered || first.verdict === "snapshot") return first;

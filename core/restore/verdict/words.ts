@@ -1,7 +1,7 @@
 import { type IdentityReport, lossesText } from "#core/engine/archive/identity/index.ts";
 import { tooLargeHelp } from "#core/engine/consul/index.ts";
-import { sentence } from "#core/kernel/sentence.ts";
-import { countOf, formatCount } from "#core/kernel/words.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { formatCount, pluralize } from "#core/kernel/words.ts";
 import type { Examination } from "./compare.ts";
 import type { Unexamined } from "./examine-until.ts";
 import type { RestoreVerdict } from "./verdict.ts";
@@ -70,7 +70,7 @@ export function proofOf(examination: Examination, restored: Restored): Proof {
       if (!isAnswered && !hasSafety && report.writtenSince > 0)
         // Records that look newer can also be older ones: the servers' index can be a few seconds old.
         return unproven(
-          `. ${datacenter} has the restored data and ${countOf(report.writtenSince, "more record")}. Without a safety snapshot, it is unknown whether the restore replaced any data.`,
+          `. ${datacenter} has the restored data and ${pluralize(report.writtenSince, "more record")}. Without a safety snapshot, it is unknown whether the restore replaced any data.`,
         );
       return {
         end: "restored",
@@ -88,7 +88,7 @@ export function proofOf(examination: Examination, restored: Restored): Proof {
         ? "and it doesn't match its previous data either"
         : "and there is no safety snapshot to compare with";
       return unproven(
-        `. ${datacenter} doesn't match the restored data (${countOf(report.unexplained, "record differs", "records differ")}), ${other}.`,
+        `. ${datacenter} doesn't match the restored data (${pluralize(report.unexplained, "record differs", "records differ")}), ${other}.`,
       );
     }
     default:
@@ -100,7 +100,7 @@ export function proofOf(examination: Examination, restored: Restored): Proof {
 function matchText(report: IdentityReport): string {
   const { equal, wanted, migrated, moved, replicated, writtenSince } = report;
   const parts = [
-    `${formatCount(equal)} of ${countOf(wanted, "record matches", "records match")}`,
+    `${formatCount(equal)} of ${pluralize(wanted, "record matches", "records match")}`,
     ...(migrated > 0 ? [`${formatCount(migrated)} migrated by Consul`] : []),
     ...(moved > 0 ? [`${formatCount(moved)} changed by Consul itself`] : []),
     ...(replicated > 0 ? [`${formatCount(replicated)} replicated from the primary datacenter`] : []),
@@ -123,5 +123,5 @@ export function unexaminedText(
   const doubt = mayServersDiffer
     ? " Earlier, a new leader didn't have the restored data, so the servers may have different data. A second restore makes the servers agree."
     : "";
-  return `${opening} ${datacenter} could not be compared with the snapshot: ${sentence(problem)}${denied}${doubt}`;
+  return `${opening} ${datacenter} could not be compared with the snapshot: ${ensureFullStop(problem)}${denied}${doubt}`;
 }

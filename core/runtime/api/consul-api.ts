@@ -1,11 +1,11 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { snapshotLabel } from "#core/backup/snapshots/index.ts";
 import { readAgentSelf, readDatacenters } from "#core/engine/consul/index.ts";
-import { AppError, noSuch } from "#core/kernel/errors.ts";
+import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
 import type { ActSubject, Caller, RequestContext, TicketOwner } from "#core/kernel/operation.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import { bytesText } from "#core/kernel/words.ts";
+import { formatByteSize } from "#core/kernel/words.ts";
 import { evaluate, reachOf, touches } from "#core/platform/access/contract.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import { interruptedDetail } from "#core/platform/audit/names.ts";
@@ -37,7 +37,7 @@ export function createConsulApi(deps: {
       touches(reach, { clusterId: id, datacenter: null }),
     );
     const [first, ...others] = allowedClusters;
-    if (first === undefined) throw noSuch("cluster");
+    if (first === undefined) throw createNotFoundError("cluster");
     if (others.length === 0) return first.id;
     const addresses = allowedClusters
       .map(({ name }) => `${baseUrl}/consul/${encodeURIComponent(name)}`)
@@ -71,7 +71,7 @@ export function createConsulApi(deps: {
 
   async function clusterOf(caller: TicketOwner, named: string | null): Promise<string> {
     const clusterId = named === null ? await onlyCluster(caller) : await clusters.addressed(named);
-    if (clusterId === null) throw noSuch("cluster");
+    if (clusterId === null) throw createNotFoundError("cluster");
     return clusterId;
   }
 
@@ -153,7 +153,7 @@ export function createConsulApi(deps: {
           audit.write(
             auditSubject,
             isComplete ? "ok" : "failed",
-            isComplete ? bytesText(sentBytes) : interruptedDetail(sentBytes),
+            isComplete ? formatByteSize(sentBytes) : interruptedDetail(sentBytes),
           ),
       };
     },

@@ -5,15 +5,15 @@ import { cleanText } from "#core/kernel/clean-text.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { RequestContext, TicketOwner } from "#core/kernel/operation.ts";
 import { everywhere } from "#core/kernel/scope.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
-import { bytesText, countOf } from "#core/kernel/words.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import { formatByteSize, pluralize } from "#core/kernel/words.ts";
 import { exportInput } from "#core/platform/audit/contract.ts";
 import { exportName, exportTypes } from "#core/platform/audit/index.ts";
 import { interruptedDetail } from "#core/platform/audit/names.ts";
 import { assertStillAllowed, type Redeeming, type RedeemingDeps, subject } from "./redeeming.ts";
 
-const storedExport = storedJson("the filter of an export", exportInput);
-const storedFolder = storedJson("the folder of a download", exportFolderInput);
+const storedExport = defineStoredJson("the filter of an export", exportInput);
+const storedFolder = defineStoredJson("the folder of a download", exportFolderInput);
 
 /** A text that is sent in parts. */
 type Export = {
@@ -47,7 +47,7 @@ export function createExportStreams(
           audit.write(
             auditSubject,
             complete ? "ok" : "failed",
-            complete ? bytesText(sentBytes) : interruptedDetail(sentBytes),
+            complete ? formatByteSize(sentBytes) : interruptedDetail(sentBytes),
           ),
       };
     },
@@ -86,14 +86,14 @@ export function createExportStreams(
         assertStillAllowed(caller, "secret.reveal", [await snapshots.scopeOf(id)]);
         return contents.exportFolder(id, path);
       });
-      const what = `${folderLabel(folder)} with ${countOf(keys, "key")}`;
+      const what = `${folderLabel(folder)} with ${pluralize(keys, "key")}`;
       return {
         contentType: "application/json; charset=utf-8",
         fileName: folderFileName(id, folder),
         pieces,
         finished(sentBytes, complete, error) {
           if (complete)
-            return audit.write(auditSubject, "ok", `${what}, downloaded as ${bytesText(sentBytes)}`);
+            return audit.write(auditSubject, "ok", `${what}, downloaded as ${formatByteSize(sentBytes)}`);
           const why = isAppError(error) ? ` (${cleanText(error.userMessage, 200)})` : "";
           return audit.write(auditSubject, "failed", `${what}${why}, ${interruptedDetail(sentBytes)}`);
         },

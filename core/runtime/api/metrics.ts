@@ -1,4 +1,4 @@
-import { yearOf } from "#core/kernel/cron.ts";
+import { measureYearlyRuns } from "#core/kernel/cron.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { TicketOwner } from "#core/kernel/operation.ts";
 import { commit } from "#core/kernel/release.ts";
@@ -21,7 +21,7 @@ export function createMetrics(services: Services) {
     const key = `${table.cron} ${table.timeZone}`;
     const known = gaps.get(key);
     if (known !== undefined) return known;
-    const gap = yearOf(table, new Date(clock.nowMs())).longestGapMs / 1_000;
+    const gap = measureYearlyRuns(table, new Date(clock.nowMs())).longestGapMs / 1_000;
     gaps.set(key, gap);
     return gap;
   }

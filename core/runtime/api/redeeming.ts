@@ -6,8 +6,8 @@ import { newCorrelationId } from "#core/kernel/ids.ts";
 import {
   type ActSubject,
   type RequestContext,
+  requireTicketOwnerId,
   type TicketOwner,
-  ticketOwnerId,
 } from "#core/kernel/operation.ts";
 import type { Permission } from "#core/kernel/permission.ts";
 import type { Scope } from "#core/kernel/scope.ts";
@@ -70,7 +70,7 @@ export function createRedeeming(deps: RedeemingDeps) {
     use: TicketUse = "once",
   ): Promise<Redeemed> {
     try {
-      return await tickets.redeem(kind, text, ticketOwnerId(caller), use);
+      return await tickets.redeem(kind, text, requireTicketOwnerId(caller), use);
     } catch (error) {
       if (!(error instanceof TicketRefused)) throw error;
       const words = refusalRows.words(request.address, error.why);

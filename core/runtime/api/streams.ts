@@ -2,14 +2,14 @@ import type { Readable } from "node:stream";
 import { lengthDiffers, snapshotLabel, uploadContext } from "#core/backup/snapshots/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { RequestContext, TicketOwner } from "#core/kernel/operation.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
-import { bytesText } from "#core/kernel/words.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import { formatByteSize } from "#core/kernel/words.ts";
 import type { TicketUse } from "#core/platform/access/index.ts";
 import { interruptedDetail } from "#core/platform/audit/names.ts";
 import { createExportStreams } from "./export-streams.ts";
 import { assertStillAllowed, createRedeeming, type RedeemingDeps, subject } from "./redeeming.ts";
 
-const storedUpload = storedJson("the details of an upload", uploadContext);
+const storedUpload = defineStoredJson("the details of an upload", uploadContext);
 
 /** The functions for the streams of server/: check a ticket, transfer the data, record the outcome. */
 export function createStreams(deps: RedeemingDeps & { contents: ContentsService }) {
@@ -53,7 +53,7 @@ export function createStreams(deps: RedeemingDeps & { contents: ContentsService 
           audit.write(
             auditSubject,
             complete ? "ok" : "failed",
-            `${before}${complete ? bytesText(sentBytes) : interruptedDetail(sentBytes)}`,
+            `${before}${complete ? formatByteSize(sentBytes) : interruptedDetail(sentBytes)}`,
           ),
       };
     },

@@ -4,7 +4,7 @@ import { createScheduleClock } from "#core/backup/schedules/index.ts";
 import { lossCheckName } from "#core/backup/snapshots/names.ts";
 import { createSecondLooks } from "#core/inspect/changes/index.ts";
 import type { Caller } from "#core/kernel/operation.ts";
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import { createWatch } from "#core/monitoring/alerts/index.ts";
 import { systemRequest } from "#core/platform/audit/index.ts";
 import { createDrillSchedule } from "#core/restore/drills/index.ts";
@@ -97,7 +97,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
   });
   // A rebuilt datacenter has lower indexes, too. Without a new good snapshot, all its later ones would be stale.
   services.snapshots.setBehindListener(async (dc) => {
-    if (!(await restoringDatacenters()).has(keyOf(dc)))
+    if (!(await restoringDatacenters()).has(toScopeKey(dc)))
       await execute("snapshots.take", as("staleness check"), dc, systemRequest());
   });
   services.events.listen((topics) => {

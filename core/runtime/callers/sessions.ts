@@ -1,5 +1,5 @@
 import type { Clock } from "#core/kernel/clock.ts";
-import { noSuch, toAppError } from "#core/kernel/errors.ts";
+import { createNotFoundError, toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
 import { parseInput } from "#core/kernel/input-words.ts";
 import type { ActSubject, Caller, RequestContext } from "#core/kernel/operation.ts";
@@ -118,7 +118,7 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
       headers: Headers,
       again = false,
     ): Promise<{ url: string; setCookies: string[] }> {
-      if (access.provider === null) throw noSuch("identity provider");
+      if (access.provider === null) throw createNotFoundError("identity provider");
       return access.provider.begin(next, headers, again);
     },
 
@@ -128,7 +128,7 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
       headers: Headers,
       request: RequestContext,
     ): Promise<{ to: string; setCookies: string[] }> {
-      if (access.provider === null) throw noSuch("identity provider");
+      if (access.provider === null) throw createNotFoundError("identity provider");
       const { name } = access.provider;
       const outcome = await access.provider.finish(query, headers, request.address);
       const { setCookies } = outcome;

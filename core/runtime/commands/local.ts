@@ -26,7 +26,7 @@ import { newCorrelationId, newRequestId } from "#core/kernel/ids.ts";
 import { createLimits } from "#core/kernel/limits.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Caller } from "#core/kernel/operation.ts";
-import { userName } from "#core/kernel/owner.ts";
+import { readProcessUserName } from "#core/kernel/owner.ts";
 import { version } from "#core/kernel/release.ts";
 import { createEvidenceOperations } from "#core/monitoring/evidence/index.ts";
 import { createUserOperations } from "#core/platform/access/index.ts";
@@ -139,7 +139,7 @@ export async function openLocal({
     userAgent: null,
     door: "cli" as const,
   });
-  const caller: Caller = { kind: "system", name: `command line (${userName()})` };
+  const caller: Caller = { kind: "system", name: `command line (${readProcessUserName()})` };
 
   return {
     clusters: records.clusters,

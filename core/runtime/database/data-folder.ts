@@ -2,7 +2,7 @@ import { accessSync, constants, mkdirSync, readdirSync, rmSync, statSync } from 
 import { hostname } from "node:os";
 import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
-import { userName } from "#core/kernel/owner.ts";
+import { readProcessUserName } from "#core/kernel/owner.ts";
 
 /** @throws AppError with the name of the variable if this user can't write there */
 export function prepareDataFolder(folder: string): void {
@@ -12,7 +12,7 @@ export function prepareDataFolder(folder: string): void {
   } catch (error) {
     throw new AppError({
       code: "storage_failed",
-      userMessage: `User ${userName()} can't write to the data folder ${folder}. Change its owner, or set SNAPKEEP_DATA to another folder.`,
+      userMessage: `User ${readProcessUserName()} can't write to the data folder ${folder}. Change its owner, or set SNAPKEEP_DATA to another folder.`,
       cause: error,
     });
   }

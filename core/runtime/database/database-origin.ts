@@ -4,7 +4,7 @@ import { z } from "zod";
 import type { OldDatabase, OldDatabaseCause } from "#core/backup/retention/index.ts";
 import { postgresqlIdentity, readSetting, writeSetting } from "#core/engine/db/index.ts";
 import { nullIfMissing } from "#core/kernel/missing-file.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { Base } from "../base.ts";
 import { counterName } from "./missing-database.ts";
 import { databaseOf } from "./open-records.ts";
@@ -17,7 +17,7 @@ const origin = z.object({
   /** What a restart or a remount keeps, but a copy doesn't. Not all file systems keep both, so one match is enough. */
   marks: z.array(z.string()),
 });
-const storedOrigin = storedJson("the origin of its database", origin);
+const storedOrigin = defineStoredJson("the origin of its database", origin);
 type Origin = z.infer<typeof origin>;
 type Deps = Pick<Base, "dataFolder" | "db" | "env" | "images" | "isRestored" | "log"> & {
   oldDatabase: Pick<OldDatabase, "note">;

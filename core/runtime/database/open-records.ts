@@ -13,7 +13,7 @@ import {
   openPostgresql,
 } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
-import { AppError, conflict, toAppError } from "#core/kernel/errors.ts";
+import { AppError, createConflictError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { assertKeyOf } from "../keyring/master-key.ts";
 import { moveOldLogAside, whyNoNewDatabase } from "./missing-database.ts";
@@ -65,7 +65,7 @@ export async function openRecords(options: Options): Promise<OpenRecords> {
     return { db, images: null, recordsFault: () => null, isChecked: () => true, close: db.close };
   }
   const refusal = whyNoNewDatabase(env);
-  if (refusal !== null) throw conflict(refusal);
+  if (refusal !== null) throw createConflictError(refusal);
   const unlock = lockInstance(path.join(dataFolder, "instance.lock"));
   try {
     await moveOldLogAside(env, log);

@@ -2,7 +2,7 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } fr
 import path from "node:path";
 import { postgresqlMarkName, type Source } from "#core/engine/db/index.ts";
 import { type Env, followSecret } from "#core/kernel/env.ts";
-import { ownAsFolder } from "#core/kernel/owner.ts";
+import { inheritFolderOwner } from "#core/kernel/owner.ts";
 
 // What a data folder knows about its PostgreSQL database, for the cases in which the database can't be believed.
 
@@ -29,7 +29,7 @@ export function markPostgresqlUsed(env: Env): void {
     mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 });
     const text = "This data folder belongs to a PostgreSQL database. See docs/postgresql.md.\n";
     writeFileSync(file, wasUsedUnmarked(env) ? `${text}${earlierLine}` : text, { mode: 0o600 });
-    ownAsFolder(file);
+    inheritFolderOwner(file);
   } catch {
     // A full disk must not stop the start. The next one tries again.
   }
@@ -44,7 +44,7 @@ export function postgresqlSource(env: Env, url: string): Source {
     try {
       if (isListed(server)) return;
       appendFileSync(file, `${server}\n`, { mode: 0o600 });
-      ownAsFolder(file);
+      inheritFolderOwner(file);
     } catch {
       // Before the first start, there is no folder. The next connection tries again.
     }

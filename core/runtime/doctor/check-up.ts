@@ -1,13 +1,13 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { checkDatabase, damagedWords, databaseUrl } from "#core/engine/db/index.ts";
-import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
-import { reachable } from "#core/kernel/command-access.ts";
+import { resolveArchivesFolder } from "#core/kernel/archives-folder.ts";
+import { toReachableAddress } from "#core/kernel/command-access.ts";
 import { readDiskSize } from "#core/kernel/disk-size.ts";
-import { type Env, keptOddPaths, unknownVariables } from "#core/kernel/env.ts";
+import { type Env, listExistingOddPaths, listUnknownVariables } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import { bytesText } from "#core/kernel/words.ts";
+import { formatByteSize } from "#core/kernel/words.ts";
 import { type LocalRuntime, openLocal } from "../commands/local.ts";
 import { openToOthers, prepareDataFolder } from "../database/data-folder.ts";
 import { whyNoNewDatabase } from "../database/missing-database.ts";
@@ -29,13 +29,13 @@ export async function* checkUp({
   migrationsFolder: string;
 }): AsyncGenerator<Finding> {
   yield checkNode();
-  for (const name of unknownVariables())
+  for (const name of listUnknownVariables())
     yield {
       name: "settings",
       result: "warning",
       text: `Unknown setting ${name}. Check the spelling.`,
     };
-  for (const name of keptOddPaths())
+  for (const name of listExistingOddPaths())
     yield {
       name: "settings",
       result: "warning",
@@ -71,7 +71,7 @@ export async function* checkUp({
       return "whole";
     });
   }
-  yield await checkDiskSpace(archivesFolderOf(env));
+  yield await checkDiskSpace(resolveArchivesFolder(env));
   let local: LocalRuntime | null = null;
   yield await found("key", async () => {
     local = await openLocal({ env, log: createLogger("silent"), migrationsFolder, mayMigrate: false });
@@ -115,7 +115,7 @@ async function found(name: string, work: () => Promise<string>): Promise<Finding
 }
 
 async function askServer(env: Env): Promise<Finding> {
-  const address = reachable(ownAddress(env));
+  const address = toReachableAddress(ownAddress(env));
   try {
     const answer = await fetch(`${address}/readyz`, {
       headers: { accept: "application/json" },
@@ -138,7 +138,7 @@ async function checkDiskSpace(folder: string): Promise<Finding> {
   return {
     name,
     result: freeBytes < lowBytes ? "warning" : "pass",
-    text: `${folder}, ${bytesText(freeBytes)} free on its disk`,
+    text: `${folder}, ${formatByteSize(freeBytes)} free on its disk`,
   };
 }
 

@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import { type ActContext, type Database, fullDiskFault, type Tx } from "#core/engine/db/index.ts";
 import { toChanges } from "#core/kernel/audit-changes.ts";
-import { AppError, inFull, noSuch, toAppError } from "#core/kernel/errors.ts";
+import { AppError, createNotFoundError, revealServerMessage, toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
 import { parseInput } from "#core/kernel/input-words.ts";
 import type { Limits } from "#core/kernel/limits.ts";
@@ -9,11 +9,11 @@ import type { Logger } from "#core/kernel/logger.ts";
 import {
   type ActSubject,
   type Caller,
+  getRateLimitKey,
   isQuiet,
   type Operation,
   type OperationTarget,
   type RequestContext,
-  sharesAs,
 } from "#core/kernel/operation.ts";
 import type { Permission } from "#core/kernel/permission.ts";
 import type { Scope } from "#core/kernel/scope.ts";
@@ -74,7 +74,7 @@ export function createExecute(deps: Deps) {
     } catch (error) {
       const about = { operation: operation.name, requestId: request.requestId };
       const failure = fullDiskFault(error) ?? toAppError(error);
-      const forCaller = caller !== null && readsForeignWords(caller) ? inFull(failure) : failure;
+      const forCaller = caller !== null && readsForeignWords(caller) ? revealServerMessage(failure) : failure;
       // The page repeats the request if allowed, and that is logged.
       if (request.isAhead === true) throw forCaller;
       throw deps.logFailure(forCaller, about, "request rejected or failed");
@@ -164,7 +164,8 @@ async function perform(
 
   const input: unknown = parseInput(operation.input, raw);
   subject.reason = operation.reason?.(input) ?? null;
-  const giveBack = operation.uses === undefined ? null : deps.limits.take(operation.uses, sharesAs(caller));
+  const giveBack =
+    operation.uses === undefined ? null : deps.limits.take(operation.uses, getRateLimitKey(caller));
   const going: unknown[] = [];
   try {
     const target = await findTarget(deps, call, input);
@@ -229,7 +230,7 @@ async function authorise(deps: Deps, { operation, subject }: Call, target: Opera
   await writeRefusal(deps, { subject, outcome: "denied", detail: `${verdict.reason}.` });
   const hidden =
     operation.seenWith !== undefined && !verdictOf(caller, operation.seenWith, target.scopes).allowed;
-  throw hidden ? noSuch(target.kind) : forbidden(verdict.reason);
+  throw hidden ? createNotFoundError(target.kind) : forbidden(verdict.reason);
 }
 
 async function runAudited(

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { z } from "zod";
 import { operation } from "#core/engine/db/index.ts";
-import { noSuch } from "#core/kernel/errors.ts";
+import { createNotFoundError } from "#core/kernel/errors.ts";
 import { createLimits } from "#core/kernel/limits.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import type { UserCaller } from "#core/kernel/operation.ts";
@@ -28,7 +28,7 @@ const look = {
     audit: "none",
     auditAction: "thing.get",
     target: (_, { id }) => {
-      if (id !== "there") throw noSuch("thing");
+      if (id !== "there") throw createNotFoundError("thing");
       return { kind: "thing", id, label: id, scopes: [] };
     },
     run: async () => ({}),

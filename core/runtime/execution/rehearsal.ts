@@ -1,4 +1,4 @@
-import { notInRehearsal, type RehearsalLimit } from "#core/kernel/rehearsal.ts";
+import { createRehearsalError, type RehearsalLimit } from "#core/kernel/rehearsal.ts";
 import type { Operations } from "../operations.ts";
 
 const refused: Partial<Record<keyof Operations, RehearsalLimit>> = {
@@ -23,7 +23,7 @@ const refused: Partial<Record<keyof Operations, RehearsalLimit>> = {
  */
 export function forRehearsal(operations: Operations): Operations {
   const replaced = Object.entries(refused).map(([name, limit]) => {
-    const refuse = () => Promise.reject(notInRehearsal(limit));
+    const refuse = () => Promise.reject(createRehearsalError(limit));
     return [name, { ...operations[name as keyof Operations], before: refuse, run: refuse }];
   });
   return { ...operations, ...Object.fromEntries(replaced) };

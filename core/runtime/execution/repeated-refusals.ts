@@ -1,9 +1,9 @@
 import type { Clock } from "#core/kernel/clock.ts";
 import { hourMs, minuteMs } from "#core/kernel/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { type ActSubject, ticketOwnerId } from "#core/kernel/operation.ts";
+import { type ActSubject, requireTicketOwnerId } from "#core/kernel/operation.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 
 const singleEntriesMax = 50;
@@ -41,7 +41,7 @@ export function createRepeatedRefusals(deps: {
         continue;
       }
       const { count, fromMs, toMs, last } = held;
-      const more = `${countOf(count, "more request")} from ${timeOf(fromMs)} to ${timeOf(toMs)}`;
+      const more = `${pluralize(count, "more request")} from ${timeOf(fromMs)} to ${timeOf(toMs)}`;
       await audit.write(last.subject, last.outcome, `Summary of ${more}. The last one: ${last.detail}`);
       // Only after the write, so that a failed one loses nothing. More can have come in the meantime.
       const now = series.held ?? held;
@@ -61,7 +61,7 @@ export function createRepeatedRefusals(deps: {
     count(refusal: Refusal): string | null {
       const { caller, action } = refusal.subject;
       if (caller === null || caller.kind === "system") return refusal.detail;
-      const key = `${ticketOwnerId(caller)} ${action} ${refusal.outcome}`;
+      const key = `${requireTicketOwnerId(caller)} ${action} ${refusal.outcome}`;
       const series = all.get(key) ?? { count: 0, lastMs: 0, held: null };
       all.set(key, series);
       series.count += 1;

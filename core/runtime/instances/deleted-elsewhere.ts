@@ -1,7 +1,7 @@
 import path from "node:path";
 import { createDeletion, type Deletion } from "#core/backup/deletion/index.ts";
 import { createLocalStore } from "#core/engine/storage/local/index.ts";
-import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
+import { resolveArchivesFolder } from "#core/kernel/archives-folder.ts";
 import { systemClock } from "#core/kernel/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
@@ -40,7 +40,7 @@ export async function removeDeletedWhileWaiting(options: {
   const { db, close } = await openBesideServer({ ...options, dataFolder, mayMigrate: false });
   const deletion = createDeletion({
     db,
-    archives: createLocalStore(archivesFolderOf(env)),
+    archives: createLocalStore(resolveArchivesFolder(env)),
     clock: systemClock,
   });
   await removeDeletedElsewhere({ env, deletion, log }).finally(close);

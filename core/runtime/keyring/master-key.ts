@@ -14,7 +14,7 @@ import {
 import { type Env, secretCharsMin } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { makePrivateIfOwn, ownAsFolder } from "#core/kernel/owner.ts";
+import { inheritFolderOwner, makePrivateIfOwn } from "#core/kernel/owner.ts";
 import { createSecretBox, type SecretBox } from "#core/kernel/secret-box.ts";
 import { type Keyring, readKeyring } from "./keyring.ts";
 
@@ -90,7 +90,7 @@ function readKey({ env, dataFolder }: Installation, known: string | null, mayCre
   if (!existsSync(file)) {
     if (!mayCreate) return null;
     writeFileSync(file, `${newKey()}\n`, { mode: 0o600, flag: "wx" });
-    ownAsFolder(file);
+    inheritFolderOwner(file);
   }
   makePrivateIfOwn(file);
   return checked(readFileSync(file, "utf8").trim(), file);

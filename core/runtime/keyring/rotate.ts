@@ -11,9 +11,9 @@ import { systemClock } from "#core/kernel/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { userName } from "#core/kernel/owner.ts";
+import { readProcessUserName } from "#core/kernel/owner.ts";
 import { version } from "#core/kernel/release.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { changeSignInKey } from "#core/platform/access/index.ts";
 import { systemRequest, systemSubject } from "#core/platform/audit/index.ts";
 import { createRecords } from "../services/records.ts";
@@ -69,7 +69,7 @@ async function rotateTo(key: string, installation: Installation): Promise<Counts
   const counts = await db.transaction(async (tx) => {
     const encrypted = await encryptAgain(before, after, tx);
     const sessions = await changeSignInKey(before, after, tx);
-    const detail = `${countOf(encrypted.secrets, "secret")} encrypted again, ${countOf(sessions, "session")} ended`;
+    const detail = `${pluralize(encrypted.secrets, "secret")} encrypted again, ${pluralize(sessions, "session")} ended`;
     const lastEntry = await audit.changeKey(subjectOfRotation(), detail, chainKeyOf(secret), tx);
     await replaceKeyring(db, before, { instanceKey: key, secret, lastEntry, at: new Date().toISOString() });
     return { ...encrypted, sessions };
@@ -91,7 +91,7 @@ function assertNew(key: string, before: Keyring, env: Env): void {
 const subjectOfRotation = () => ({
   ...systemSubject({
     action: "key.rotate",
-    by: `command line (${userName()})`,
+    by: `command line (${readProcessUserName()})`,
     target: { id: null, label: "instance key" },
   }),
   request: { ...systemRequest(), door: "cli" as const },

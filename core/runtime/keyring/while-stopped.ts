@@ -7,7 +7,7 @@ import {
   openPostgresql,
 } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
-import { conflict, toAppError } from "#core/kernel/errors.ts";
+import { createConflictError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { openBesideServer, postgresqlMigrationsOf } from "../database/open-records.ts";
 import { postgresqlSource } from "../database/postgresql-marks.ts";
@@ -33,7 +33,9 @@ async function withFile<T>(options: Options, work: Work<T>): Promise<T> {
   const { db, isAlone, close } = await openBesideServer({ ...options, mayMigrate: true });
   try {
     if (!isAlone)
-      throw conflict(`Snapkeep is running in ${options.dataFolder}. Stop it first. The key wasn't changed.`);
+      throw createConflictError(
+        `Snapkeep is running in ${options.dataFolder}. Stop it first. The key wasn't changed.`,
+      );
     const unlock = lockOutBackups(options.dataFolder);
     return await work(db).finally(unlock);
   } finally {
@@ -47,7 +49,7 @@ function lockOutBackups(dataFolder: string): () => void {
     return lockInstance(path.join(dataFolder, "backup.lock"));
   } catch (error) {
     if (toAppError(error).code !== "conflict") throw error;
-    throw conflict("A backup is running. Wait until it finishes. The key wasn't changed.");
+    throw createConflictError("A backup is running. Wait until it finishes. The key wasn't changed.");
   }
 }
 
@@ -67,12 +69,13 @@ async function withLease<T>(options: Options & { url: string }, work: Work<T>): 
     obstacle: createWholeCheck(env),
     log,
     signal: refused.signal,
-    onLost: (reason) => lose(conflict(`${reason} Stop all instances, then run this command again.`)),
+    onLost: (reason) =>
+      lose(createConflictError(`${reason} Stop all instances, then run this command again.`)),
     onWaiting({ active, fault }) {
       firstMs ??= performance.now();
       if (performance.now() - firstMs < leaseWaitMs || (fault ?? active) === null) return;
       const why = fault ?? `Snapkeep is running at ${active?.split("#")[0]}. Stop all instances first.`;
-      refused.abort(conflict(`${why} The key wasn't changed.`));
+      refused.abort(createConflictError(`${why} The key wasn't changed.`));
     },
   });
   try {

@@ -1,5 +1,5 @@
 import { type Env, followSecret } from "#core/kernel/env.ts";
-import { conflict } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { sendHttp } from "#core/monitoring/channels/index.ts";
 import type { Receiver } from "#core/platform/audit/index.ts";
@@ -21,7 +21,7 @@ function webhook(env: Env, firstUrl: string, targets: TargetPolicy): Receiver {
     const url = readUrl() ?? firstUrl;
     // Another receiver has to get the log from its beginning.
     if (new URL(url).host !== name)
-      throw conflict("SNAPKEEP_AUDIT_URL_FILE now names another host. Restart Snapkeep.");
+      throw createConflictError("SNAPKEEP_AUDIT_URL_FILE now names another host. Restart Snapkeep.");
     const authorization = readAuthorization();
     const headers = {
       "content-type": "application/x-ndjson",

@@ -1,15 +1,15 @@
 import { isIPv6 } from "node:net";
 import path from "node:path";
 import type { Database } from "#core/engine/db/index.ts";
-import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
+import { resolveArchivesFolder } from "#core/kernel/archives-folder.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { reachable } from "#core/kernel/command-access.ts";
+import { toReachableAddress } from "#core/kernel/command-access.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { followSecret } from "#core/kernel/env.ts";
 import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createManagedSettings } from "#core/kernel/managed-settings.ts";
-import { otherProxies, readProxies } from "#core/kernel/proxies.ts";
+import { readNonConsulProxies, readProxies } from "#core/kernel/proxies.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { postJson } from "#core/monitoring/channels/index.ts";
 import { createEvidenceStore } from "#core/monitoring/evidence/index.ts";
@@ -39,8 +39,8 @@ export type RecordsDeps = {
 
 /** The services that only need the database, for the server and the command line. */
 export function createRecords({ env, db, box, clock, log, dataFolder, version, whenActive }: RecordsDeps) {
-  const targets = createTargetPolicy(env.SNAPKEEP_PRIVATE_TARGETS, otherProxies(env));
-  const baseUrl = env.SNAPKEEP_BASE_URL ?? reachable(ownAddress(env));
+  const targets = createTargetPolicy(env.SNAPKEEP_PRIVATE_TARGETS, readNonConsulProxies(env));
+  const baseUrl = env.SNAPKEEP_BASE_URL ?? toReachableAddress(ownAddress(env));
   const chainKeys = chainKeysOf(box);
   const anchorUrl = followSecret(env, "SNAPKEEP_AUDIT_ANCHOR_URL");
   const audit = createAuditService({
@@ -111,7 +111,7 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version, w
     chainKeys,
     /** The key for the fingerprints of secrets in the index of an archive's contents. */
     fingerprintKey: fingerprintKeyOf(box),
-    archivesFolder: archivesFolderOf(env),
+    archivesFolder: resolveArchivesFolder(env),
     audit,
     clusters,
     access,

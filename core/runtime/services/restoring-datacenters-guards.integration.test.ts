@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import { createRestoreStore } from "#core/restore/full/index.ts";
 import { restoreStates } from "#core/restore/full/names.ts";
 import { createPartialRestoreStore } from "#core/restore/partial/index.ts";
@@ -20,7 +20,7 @@ prepareApprovalFixture((opened) => {
 
 // Each state has a datacenter of the same name.
 const datacentersOf = (...states: string[]) =>
-  new Set(states.map((datacenter) => keyOf({ ...dc1, datacenter })));
+  new Set(states.map((datacenter) => toScopeKey({ ...dc1, datacenter })));
 const restoring = () =>
   findRestoringDatacenters({
     restores: createRestoreStore(fixture.db),

@@ -1,6 +1,6 @@
 import { createOldDatabase, createOutlook, createRetentionService } from "#core/backup/retention/index.ts";
 import { createScheduleService } from "#core/backup/schedules/index.ts";
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import type { SnapshotServices } from "./snapshots.ts";
 
 export type RetentionServices = ReturnType<typeof wireRetention>;
@@ -14,7 +14,7 @@ export function wireRetention(deps: SnapshotServices) {
     store: stores.retention,
     fullIn: async (datacenters) => {
       const full = await usualCounts.latestFull(datacenters, new Date(deps.clock.nowMs()));
-      return (dc) => full.get(keyOf(dc)) ?? { latest: null, withoutLoss: null };
+      return (dc) => full.get(toScopeKey(dc)) ?? { latest: null, withoutLoss: null };
     },
   });
   const oldDatabase = createOldDatabase({ ...deps, store: stores.retention });

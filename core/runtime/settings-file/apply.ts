@@ -4,7 +4,7 @@ import { type Database, readSetting, writeSetting } from "#core/engine/db/index.
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Keyring } from "../keyring/keyring.ts";
 import type { Operations } from "../operations.ts";
@@ -14,7 +14,7 @@ import { fileFieldsOf, invalidSettings, readSettings, type Settings } from "./fo
 import { readLastApplied, writeLastApplied } from "./last-applied.ts";
 import { followCredentials } from "./renewed-credentials.ts";
 
-const storedMarks = storedJson("which entries of the settings file were applied", z.array(z.string()));
+const storedMarks = defineStoredJson("which entries of the settings file were applied", z.array(z.string()));
 
 /** Runs the operations that apply the file, each with its audit entry. */
 export type ApplyDeps = {

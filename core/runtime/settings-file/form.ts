@@ -5,7 +5,7 @@ import { saveScheduleInput } from "#core/backup/schedules/contract.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { readInput } from "#core/kernel/input-words.ts";
 import { isToken, readSecretFile } from "#core/kernel/secret-file.ts";
-import { sentence } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { saveChannelInput } from "#core/monitoring/alerts/contract.ts";
 import { clusterInput } from "#core/platform/clusters/contract.ts";
 import { droppedFields, repeatedEntries } from "./doubts.ts";
@@ -59,7 +59,7 @@ export type SettingsFile = {
 };
 
 export const invalidSettings = (file: string, why: string): AppError =>
-  new AppError({ code: "invalid_input", userMessage: `Invalid settings in ${file}: ${sentence(why)}` });
+  new AppError({ code: "invalid_input", userMessage: `Invalid settings in ${file}: ${ensureFullStop(why)}` });
 
 /**
  * Reads settings from a file. A field whose name ends in `File` contains the path of a file with the value, so that

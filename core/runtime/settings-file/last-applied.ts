@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 
 const key = "settings-file-applied";
 
@@ -12,7 +12,7 @@ const lastApplied = z.object({
   hasDoubts: z.boolean(),
 });
 type LastApplied = z.infer<typeof lastApplied>;
-const storedApplied = storedJson("which settings file was applied", lastApplied.nullable());
+const storedApplied = defineStoredJson("which settings file was applied", lastApplied.nullable());
 
 /** The settings file of the server's last start. null: it had none, or was an older version. */
 export async function readLastApplied(tx: Tx): Promise<LastApplied | null> {

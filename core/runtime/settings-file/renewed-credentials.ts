@@ -3,10 +3,10 @@ import { assertWhole } from "#core/engine/consul/index.ts";
 import { type DriverConfig, driverConfig, locationWords } from "#core/engine/storage/contract.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { followFiles } from "#core/kernel/follow-files.ts";
-import { faultText, readInput } from "#core/kernel/input-words.ts";
+import { describeInputFault, readInput } from "#core/kernel/input-words.ts";
 import type { FileCredentials } from "#core/kernel/managed-settings.ts";
 import { readSecretFile } from "#core/kernel/secret-file.ts";
-import { sentence } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { channelConfig } from "#core/monitoring/channels/contract.ts";
 import { clusterInput } from "#core/platform/clusters/contract.ts";
 import { type FileField, fileFieldsOf, type SettingsFile } from "./form.ts";
@@ -93,8 +93,8 @@ function checkedDestination(saved: DriverConfig, texts: FieldTexts): object {
 
 function parsed<Schema extends z.ZodType>(schema: Schema, entry: object): z.output<Schema> {
   const read = readInput(schema, entry);
-  if (read.fault !== null) throw invalid(faultText(read.fault));
+  if (read.fault !== null) throw invalid(describeInputFault(read.fault));
   return read.data;
 }
 
-const invalid = (why: string) => new AppError({ code: "invalid_input", userMessage: sentence(why) });
+const invalid = (why: string) => new AppError({ code: "invalid_input", userMessage: ensureFullStop(why) });

@@ -10,7 +10,7 @@ import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatBytes, formatNumber, inSentence } from "#app/_ui/text/format.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { ContentsSummary } from "#core/inspect/contents/contract.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { contentsSummaryQuery } from "../queries.ts";
 import css from "./contents.module.css";
 import { kindsOfType, kindWords, type TableKind } from "./kinds.ts";
@@ -49,12 +49,12 @@ export function ContentsPanel({ row, onOpen }: Props) {
   );
   return (
     <Panel className={css.panel}>
-      <PanelHeader title="Contents" sub={`${countOf(count, "record")}, ${formatBytes(bytes)}`} />
+      <PanelHeader title="Contents" sub={`${pluralize(count, "record")}, ${formatBytes(bytes)}`} />
       {leading.length > 0 && table("Contents", leading)}
       {others.length > 0 && (
         <Fold
           look="foot"
-          title={countOf(others.length, "other record type")}
+          title={pluralize(others.length, "other record type")}
           mustOpen={leading.length === 0 || (bytes > 1e6 && (others[0]?.bytes ?? 0) > bytes * largeShare)}
         >
           {table("Other record types", others)}

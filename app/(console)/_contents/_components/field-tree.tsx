@@ -8,7 +8,7 @@ import { showUnseenInLine } from "#app/_ui/values/show-unseen.ts";
 import { fromBase64 } from "#app/_ui/values/value-view-text.ts";
 import { VisibleText } from "#app/_ui/values/visible-text.tsx";
 import { virtualAddress } from "#core/engine/archive/contract.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { bytesOf, cutBytesOf, type Field, type Fields, isObject, isRedacted } from "./field-values.ts";
 import css from "./records.module.css";
 
@@ -56,7 +56,7 @@ function Entry({ name, value, depth }: { name: string; value: Field; depth: numb
       </li>
     );
   }
-  const size = Array.isArray(value) ? countOf(entries.length, "item") : countOf(entries.length, "field");
+  const size = Array.isArray(value) ? pluralize(entries.length, "item") : pluralize(entries.length, "field");
   return (
     <li>
       <details open={open} onToggle={(event) => setOpen(event.currentTarget.open)}>

@@ -10,7 +10,7 @@ import { formatBytes } from "#app/_ui/text/format.ts";
 import { prefixOfPattern } from "#app/(console)/recoveries/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { KeyEntry } from "#core/inspect/contents/contract.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { keySearchQuery } from "../queries.ts";
 import { IndexingNote } from "./indexing-note.tsx";
 import { ancestorsOf, opensOf } from "./key-path.ts";
@@ -119,7 +119,7 @@ export function KeyBrowser({ row, url }: { row: SnapshotDetail; url: ContentsUrl
 }
 
 const sizeWords = ({ keys, valueBytes }: { keys: number; valueBytes: number }): string =>
-  `${countOf(keys, "key")}, ${formatBytes(valueBytes)} of values`;
+  `${pluralize(keys, "key")}, ${formatBytes(valueBytes)} of values`;
 
 type AreaProps = { tree: ReturnType<typeof useTree>; children: ReactNode };
 

@@ -16,7 +16,7 @@ import { formatBytes } from "#app/_ui/text/format.ts";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
 import type { KeyChild } from "#core/inspect/contents/contract.ts";
 import { namespaceWords } from "#core/inspect/contents/names.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import css from "./keys.module.css";
 import type { TreeRow } from "./tree-rows.ts";
 
@@ -98,7 +98,7 @@ function Child({ row }: { row: Extract<TreeRow, { type: "child" }> }) {
       )}
       {closed !== null && <Tag>redacted</Tag>}
       <span className={css.count}>
-        {child.isFolder ? countOf(child.keys, "key") : formatBytes(child.valueBytes)}
+        {child.isFolder ? pluralize(child.keys, "key") : formatBytes(child.valueBytes)}
       </span>
     </>
   );

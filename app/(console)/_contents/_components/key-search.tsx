@@ -5,7 +5,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import type { KeyEntry } from "#core/inspect/contents/contract.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { keySearchQuery } from "../queries.ts";
 import { IndexingNote } from "./indexing-note.tsx";
 import { toInsidePattern } from "./inside-pattern.ts";
@@ -102,5 +102,5 @@ export function KeySearch({ id, pattern, isInsideNames, keys, selected, onSelect
 }
 
 function foundWords(count: number, more: boolean): string {
-  return more ? `${formatNumber(count)} keys so far` : countOf(count, "key");
+  return more ? `${formatNumber(count)} keys so far` : pluralize(count, "key");
 }

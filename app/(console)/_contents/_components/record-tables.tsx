@@ -8,7 +8,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatNumber, inSentence } from "#app/_ui/text/format.ts";
 import type { RecordRow } from "#core/inspect/contents/contract.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { contentsSummaryQuery, recordsQuery } from "../queries.ts";
 import { IndexingNote } from "./indexing-note.tsx";
 import { kindWords, type TableKind, tableKinds } from "./kinds.ts";
@@ -115,7 +115,7 @@ function Records({ id, kind, url }: Props) {
         </div>
         <p className={css.foot} role="status">
           {query.data !== undefined &&
-            `${countOf(rows.length, "record")} ${hasNextPage ? "so far" : "shown"}`}
+            `${pluralize(rows.length, "record")} ${hasNextPage ? "so far" : "shown"}`}
         </p>
       </div>
       {url.record !== null && (

@@ -1,4 +1,4 @@
-import { labelsAmong } from "#core/kernel/datacenter-label.ts";
+import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import type { Scope } from "#core/kernel/scope.ts";
 import type { ClusterScopes } from "./use-scopes.ts";
 
@@ -7,7 +7,7 @@ export function scopeWords(scope: Scope, clusters: readonly ClusterScopes[]): st
   if (scope.clusterId === null) return "all clusters";
   const name = clusters.find((cluster) => cluster.id === scope.clusterId)?.name ?? scope.clusterId;
   if (scope.datacenter === null) return `all of ${name}`;
-  const labelOf = labelsAmong(clusters.map(({ id }) => ({ clusterId: id })));
+  const labelOf = createDatacenterLabeler(clusters.map(({ id }) => ({ clusterId: id })));
   return labelOf({ clusterId: scope.clusterId, clusterName: name, datacenter: scope.datacenter });
 }
 

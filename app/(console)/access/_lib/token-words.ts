@@ -1,4 +1,4 @@
-import { shellQuote } from "#core/kernel/words.ts";
+import { quoteForShell } from "#core/kernel/words.ts";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
 
 /** The lifetime of a new token in days. null: no expiry, which is never the default. */
@@ -23,5 +23,5 @@ export const isOver = (token: TokenView): boolean => token.state === "revoked" |
 
 /** A command to test a token, which stays out of the shell's history. */
 export function curlExample(origin: string): string {
-  return `curl -H "Authorization: Bearer $SNAPKEEP_TOKEN" ${shellQuote(`${origin}/api/v1/snapshots?limit=5`)}`;
+  return `curl -H "Authorization: Bearer $SNAPKEEP_TOKEN" ${quoteForShell(`${origin}/api/v1/snapshots?limit=5`)}`;
 }

@@ -1,14 +1,14 @@
 "use client";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { endOtherSessions } from "../actions.ts";
 
 type Props = { others: number; opened: boolean; onClose: () => void };
 
 export function EndOthersDialog({ others, ...common }: Props) {
   const end = useAction(endOtherSessions, common.onClose);
-  const words = countOf(others, "other session");
+  const words = pluralize(others, "other session");
   return (
     <ActionDialog
       {...common}

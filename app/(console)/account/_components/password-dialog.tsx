@@ -5,7 +5,7 @@ import { fieldErrors } from "#app/_client/field-errors.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { toast } from "#app/_ui/status/toast.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { passwordCharsMin } from "#core/platform/access/names.ts";
 import { changePassword } from "../actions.ts";
 
@@ -21,7 +21,7 @@ export function PasswordDialog({ name, ...common }: Props) {
     toast({
       tone: "good",
       title: "Password changed.",
-      ...(ended === 0 ? {} : { message: `${countOf(ended, "other session")} ended.` }),
+      ...(ended === 0 ? {} : { message: `${pluralize(ended, "other session")} ended.` }),
     });
   });
   const errors = fieldErrors(change.error, fields);

@@ -12,7 +12,7 @@ import { Tag } from "#app/_ui/status/state-badge.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { Ago, Time } from "#app/_ui/text/time.tsx";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { SessionView } from "#core/platform/access/contract.ts";
 import { agentWords } from "../_lib/agent-words.ts";
 import { endSession } from "../actions.ts";
@@ -43,7 +43,7 @@ export function SessionsPanel() {
     <Panel aria-busy={rows === undefined}>
       <PanelHeader
         title="Sessions"
-        sub={rows === undefined ? undefined : countOf(rows.length, "browser")}
+        sub={rows === undefined ? undefined : pluralize(rows.length, "browser")}
         actions={
           others > 0 ? (
             <Button size="xs" onClick={() => dialog.open(null)}>

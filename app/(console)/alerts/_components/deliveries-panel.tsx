@@ -5,7 +5,7 @@ import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import { useListParams } from "#app/_ui/lists/use-list-params.ts";
 import type { Column } from "#app/_ui/table/column.ts";
 import { Ago, Time } from "#app/_ui/text/time.tsx";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { DeliveryPage } from "#core/monitoring/alerts/contract.ts";
 import { deliveryState } from "../_lib/channel-words.ts";
 import { deliveriesQuery } from "../queries.ts";
@@ -32,7 +32,7 @@ const kinds = {
 } as const;
 const titleOf = ({ kind, title }: Delivery): string => `${kinds[kind]}${title}`;
 const saidOf = ({ attempts, text }: Delivery): string =>
-  [attempts > 1 ? `${countOf(attempts, "attempt")}.` : "", text ?? ""].filter(Boolean).join(" ");
+  [attempts > 1 ? `${pluralize(attempts, "attempt")}.` : "", text ?? ""].filter(Boolean).join(" ");
 
 const columns: readonly Column<Delivery>[] = [
   stateColumn(deliveryState),

@@ -9,9 +9,9 @@ import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
-import { topicHref } from "#core/kernel/manual.ts";
+import { buildManualTopicHref } from "#core/kernel/manual.ts";
 import { everywhere } from "#core/kernel/scope.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import { onePerCause } from "#core/monitoring/alerts/names.ts";
 import { isHeartbeat } from "../_lib/channel-words.ts";
@@ -30,7 +30,7 @@ export function OpenPanel({ alerts }: { alerts: readonly AlertView[] }) {
     <Panel>
       <PanelHeader title="Open alerts" actions={<span className="t3 fs12">checked every minute</span>}>
         <Tag>{open.length - notices}</Tag>
-        {notices > 0 && <span className="t3 fs12">and {countOf(notices, "notice")}</span>}
+        {notices > 0 && <span className="t3 fs12">and {pluralize(notices, "notice")}</span>}
       </PanelHeader>
       <ul className={`lines ${css.list} ${css.open}`} aria-label="Open alerts">
         {open.map((alert, index) => (
@@ -42,7 +42,7 @@ export function OpenPanel({ alerts }: { alerts: readonly AlertView[] }) {
               </b>
               <small>
                 <LocalTimes text={alert.detail} />{" "}
-                <ManualLink href={topicHref("alert", alert.condition)} about={alert.title} />
+                <ManualLink href={buildManualTopicHref("alert", alert.condition)} about={alert.title} />
               </small>
             </div>
             <div>
@@ -104,7 +104,7 @@ function NothingOpen() {
     <AnswerPanel tone={count === 0 ? "warn" : "good"} title="No open alerts">
       {count === 0
         ? "New alerts won't reach anyone. Add a notification channel."
-        : `Snapkeep checks every minute${count === undefined ? "" : ` and notifies ${countOf(count, "channel")}`}.`}
+        : `Snapkeep checks every minute${count === undefined ? "" : ` and notifies ${pluralize(count, "channel")}`}.`}
     </AnswerPanel>
   );
 }

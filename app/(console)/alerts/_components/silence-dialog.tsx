@@ -12,7 +12,7 @@ import { Time, useNow, useTimes } from "#app/_ui/text/time.tsx";
 import { parseTypedTime } from "#app/_ui/text/typed-time.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { everywhere } from "#core/kernel/scope.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { silenceLimits } from "#core/monitoring/alerts/names.ts";
 import {
   type AlertRef,
@@ -30,10 +30,10 @@ type Props = SilenceSubject & { opened: boolean; onClose: () => void };
 
 const durations = [
   { value: "30", label: "30 minutes" },
-  ...[1, 2, 4, 8, 12].map((hours) => ({ value: String(hours * 60), label: countOf(hours, "hour") })),
+  ...[1, 2, 4, 8, 12].map((hours) => ({ value: String(hours * 60), label: pluralize(hours, "hour") })),
   ...[1, 3, 7, silenceLimits.days].map((days) => ({
     value: String(days * 1_440),
-    label: countOf(days, "day"),
+    label: pluralize(days, "day"),
   })),
 ];
 
@@ -125,6 +125,6 @@ function useChoices({ alerts, scope }: SilenceSubject): SilenceChoice[] {
     .filter(({ scope }) => may(scope.clusterId === null ? "alert.manage" : "alert.silence", scope));
   const distinct = [...new Map(ofScopes.map((one) => [one.label, one])).values()];
   if (alerts === undefined) return distinct;
-  const label = alerts.length === 1 ? "Only this alert" : `Only these ${countOf(alerts.length, "alert")}`;
+  const label = alerts.length === 1 ? "Only this alert" : `Only these ${pluralize(alerts.length, "alert")}`;
   return [{ label, scope: { alerts: alerts.map(({ id }) => id) } }, ...distinct];
 }

@@ -10,7 +10,7 @@ import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { unknownText } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { ChannelList, ChannelView } from "#core/monitoring/alerts/contract.ts";
 import { worstFirst } from "#core/monitoring/channels/names.ts";
 import { hears, isHeartbeat } from "../_lib/channel-words.ts";
@@ -26,7 +26,7 @@ export function WatchedPanel() {
   const conditions = [...data.conditions].sort(worstFirst);
   const isLimited = channels.some(({ clusterId }) => clusterId !== null);
   return (
-    <Fold title="What is monitored" sub={countOf(conditions.length, "alert type")}>
+    <Fold title="What is monitored" sub={pluralize(conditions.length, "alert type")}>
       <SortableTable
         label="What is monitored"
         name="monitored"

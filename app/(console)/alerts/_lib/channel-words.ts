@@ -1,7 +1,7 @@
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { Shown, StateName } from "#app/_ui/status/states.ts";
 import { states } from "#app/_ui/status/states.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { ChannelList, ChannelView, DeliveryPage } from "#core/monitoring/alerts/contract.ts";
 import { isChosen } from "#core/monitoring/alerts/names.ts";
 import { type ChannelKind, severities } from "#core/monitoring/channels/names.ts";
@@ -86,5 +86,5 @@ export function scopeWords({ kind, leastSeverity, only, clusterId, datacenter }:
   const what = { critical: "critical alerts", warning: "critical alerts and warnings", notice: "all alerts" }[
     leastSeverity
   ];
-  return `${what}${where}${only.length === 0 ? "" : `, limited to ${countOf(only.length, "alert type")}`}`;
+  return `${what}${where}${only.length === 0 ? "" : `, limited to ${pluralize(only.length, "alert type")}`}`;
 }

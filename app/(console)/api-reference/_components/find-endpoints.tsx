@@ -3,7 +3,7 @@ import { TextInput } from "@mantine/core";
 import { IconSearch } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
 import { Panel } from "#app/_ui/layout/panel.tsx";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import css from "./reference.module.css";
 
 /** A server-rendered endpoint with the text for its search. */
@@ -38,7 +38,7 @@ export function FindEndpoints({ sections }: Props) {
           onKeyDown={(event) => event.key === "Escape" && setText("")}
         />
         <span className="t3 fs12" role="status">
-          {count === 0 ? "No matching endpoints" : countOf(count, "endpoint")}
+          {count === 0 ? "No matching endpoints" : pluralize(count, "endpoint")}
         </span>
       </div>
       {shown.map(({ tag, endpoints }) => (

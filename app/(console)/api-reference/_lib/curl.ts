@@ -1,4 +1,4 @@
-import { shellQuote } from "#core/kernel/words.ts";
+import { quoteForShell } from "#core/kernel/words.ts";
 import type { Content, Field } from "./schema-fields.ts";
 
 type Given = {
@@ -20,7 +20,7 @@ export function curlOf({ method, url, parameters, body, answer }: Given): string
     '-H "Authorization: Bearer $SNAPKEEP_TOKEN"',
     ...bodyFlags(body),
     ...(sendsBytes(answer) && method === "get" ? ["-OJ"] : []),
-    shellQuote(query === "" ? address : `${address}?${query}`),
+    quoteForShell(query === "" ? address : `${address}?${query}`),
   ].join(" ");
 }
 
@@ -39,7 +39,7 @@ function bodyFlags(body: Content | null): string[] {
   }
   const needed = body.fields.filter((field) => field.required);
   const example = JSON.stringify(Object.fromEntries(needed.map((field) => [field.name, exampleOf(field)])));
-  return ['-H "Content-Type: application/json"', `-d ${shellQuote(example)}`];
+  return ['-H "Content-Type: application/json"', `-d ${quoteForShell(example)}`];
 }
 
 const sendsBytes = ({ types }: Content): boolean => types.length > 0 && !types.includes("application/json");

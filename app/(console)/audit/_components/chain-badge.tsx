@@ -5,7 +5,7 @@ import { IconLink, IconLinkOff, IconLoader2 } from "@tabler/icons-react";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatDigest, formatNumber } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { BrokenEntry, ChainReport } from "#core/platform/audit/contract.ts";
 import css from "./audit-head.module.css";
 
@@ -64,9 +64,10 @@ export function ChainFacts({ report }: { report: ChainReport }) {
       verified <Time at={report.checkedAt} />
       {durationMs >= 1_000 && ` in ${formatNumber(Math.round(durationMs / 1_000))} s`}
       {anchors.checked > 0 &&
-        `, matches ${countOf(anchors.checked, "hash", "hashes")} saved outside the database`}
+        `, matches ${pluralize(anchors.checked, "hash", "hashes")} saved outside the database`}
       {archivedThrough !== null && `, archived up to entry ${formatNumber(archivedThrough)}`}
-      {archivesElsewhere > 0 && `, ${countOf(archivesElsewhere, "archive file")} on other hosts not verified`}
+      {archivesElsewhere > 0 &&
+        `, ${pluralize(archivesElsewhere, "archive file")} on other hosts not verified`}
     </span>
   );
 }

@@ -1,5 +1,5 @@
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { AuditPage } from "#core/platform/audit/contract.ts";
 import { rowsPerPage } from "./filters.ts";
 
@@ -45,12 +45,12 @@ export function stepFrom(
 /** Counts the rows that the user sees, and explains the numbers that they skip. */
 export function pageWords(page: AuditPage, shownRows: number): string {
   if (shownRows === page.rows.length) return positionWords(page);
-  return `${positionWords(page)}, shown in ${countOf(shownRows, "row")}. An action and its result share a row.`;
+  return `${positionWords(page)}, shown in ${pluralize(shownRows, "row")}. An action and its result share a row.`;
 }
 
 /** Counting has a limit. After it, the position of an entry is unknown, too. */
 function positionWords({ offset, rows, total, totalIsExact }: AuditPage): string {
-  const entries = countOf(rows.length, "entry", "entries");
+  const entries = pluralize(rows.length, "entry", "entries");
   if (totalIsExact && rows.length === total) return entries;
   if (!totalIsExact && offset >= total) return `${entries} after the first ${formatNumber(total)}`;
   const span = `${formatNumber(offset + 1)} to ${formatNumber(offset + rows.length)}`;

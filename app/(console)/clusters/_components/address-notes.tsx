@@ -6,7 +6,7 @@ import { useAction } from "#app/_client/use-action.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { sayFailed } from "#app/_ui/status/say-failed.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { dismissMove } from "../actions.ts";
 import css from "./address-notes.module.css";
 import { AddressSides } from "./address-sides.tsx";
@@ -21,7 +21,9 @@ export function AddressNotes() {
       {alerts
         .filter(({ condition, endedAt }) => condition === "address" && endedAt === null)
         .map((alert) => {
-          const moved = datacenters.find((dc) => dc.movedAddress !== undefined && keyOf(dc) === keyOf(alert));
+          const moved = datacenters.find(
+            (dc) => dc.movedAddress !== undefined && toScopeKey(dc) === toScopeKey(alert),
+          );
           const divided = clusters.find(
             ({ id, sides }) => sides && id === alert.clusterId && alert.datacenter === null,
           );

@@ -2,7 +2,7 @@
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
-import { allOf } from "#core/kernel/words.ts";
+import { formatAndList } from "#core/kernel/words.ts";
 import type { AddressSide, ClusterView } from "#core/platform/clusters/contract.ts";
 import { serversText } from "#core/platform/clusters/names.ts";
 import { updateCluster } from "../actions.ts";
@@ -34,9 +34,12 @@ export function ChooseSideDialog({ cluster, side, ...common }: Props) {
       onAct={act.mutate}
     >
       <p>
-        Snapshots and restores will use {allOf(addresses)}, with {serversText(side)}.
+        Snapshots and restores will use {formatAndList(addresses)}, with {serversText(side)}.
       </p>
-      <p>Snapkeep removes {allOf(removed)} from its settings. Consul and existing snapshots don't change.</p>
+      <p>
+        Snapkeep removes {formatAndList(removed)} from its settings. Consul and existing snapshots don't
+        change.
+      </p>
     </ActionDialog>
   );
 }

@@ -13,7 +13,7 @@ import { Empty } from "#app/_ui/status/empty.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { everywhere } from "#core/kernel/scope.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { PendingApprovals } from "../../schedules/index.ts";
 import { AddressNotes } from "./address-notes.tsx";
 import type { ClusterAct } from "./cluster-menu.tsx";
@@ -55,7 +55,7 @@ export function ClustersView() {
       <PageHead
         title="Clusters"
         sub={
-          rows === undefined ? undefined : rows.length === 0 ? "none yet" : countOf(rows.length, "cluster")
+          rows === undefined ? undefined : rows.length === 0 ? "none yet" : pluralize(rows.length, "cluster")
         }
         actions={rows?.length === 0 ? undefined : add}
       />

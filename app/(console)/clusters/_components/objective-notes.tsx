@@ -4,7 +4,7 @@ import { lazy } from "react";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { groupBy } from "#core/kernel/group-by.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { unmetObjective } from "./unmet-objective.ts";
 
 const ObjectiveNote = lazy(() =>
@@ -17,7 +17,7 @@ const notesMax = 3;
 /** The clusters whose schedules can't meet their objective. @param dc limits it to this datacenter. */
 export function ObjectiveNotes({ dc }: { dc?: Datacenter }) {
   const all = useQuery(datacentersQuery).data?.datacenters ?? [];
-  const wanted = all.filter((one) => dc === undefined || keyOf(one) === keyOf(dc));
+  const wanted = all.filter((one) => dc === undefined || toScopeKey(one) === toScopeKey(dc));
   const groups = groupBy(wanted, (one) => `${one.clusterId} ${one.objectiveMinutes}`);
   const notes = [...groups].flatMap(([key, its]) => {
     const [first] = its;

@@ -6,7 +6,7 @@ import type { RefObject } from "react";
 import { apiQuery } from "#app/_client/api-query.ts";
 import type { SuggestedFolders as Suggested } from "#core/inspect/changes/contract.ts";
 import { watchedPrefixes } from "#core/inspect/changes/names.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 
 type Props = {
   clusterId: string;
@@ -42,7 +42,7 @@ export function SuggestedFolders({ clusterId, watched, onChange, field }: Props)
             size="compact-sm"
             maw="100%"
             leftSection={<IconPlus size={14} aria-hidden />}
-            aria-label={`Watch ${folder}, ${countOf(keys, "key")}`}
+            aria-label={`Watch ${folder}, ${pluralize(keys, "key")}`}
             onClick={({ currentTarget }) => {
               // This button disappears.
               const neighbor = currentTarget.nextElementSibling ?? currentTarget.previousElementSibling;

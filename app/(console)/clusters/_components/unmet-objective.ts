@@ -1,6 +1,6 @@
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { formatObjective } from "#app/_ui/text/format.ts";
-import { someOf } from "#core/kernel/words.ts";
+import { formatShortList } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 
 type Scheduled = Pick<DatacenterHealth, "datacenter" | "scheduleGapMinutes"> & { clusterId: string | null };
@@ -11,7 +11,7 @@ export function unmetObjective(all: readonly Scheduled[], objectiveMinutes: numb
   const gapOf = ({ scheduleGapMinutes = 0 }: Scheduled) => scheduleGapMinutes;
   const late = all.filter((dc) => gapOf(dc) > objectiveMinutes);
   if (late.length === 0) return null;
-  const names = someOf(late.map(datacenterLabel));
+  const names = formatShortList(late.map(datacenterLabel));
   return {
     title: `The schedule for ${names} can't meet the RPO of ${formatObjective(objectiveMinutes)}.`,
     text: `Runs are up to ${formatObjective(Math.max(...late.map(gapOf)))} apart.`,

@@ -2,7 +2,7 @@
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { Note } from "#app/_ui/status/note.tsx";
-import { allOf } from "#core/kernel/words.ts";
+import { formatAndList } from "#core/kernel/words.ts";
 import { folderCheckQuery } from "../queries.ts";
 
 type Props = {
@@ -35,7 +35,7 @@ type NoteProps = { folders: readonly string[]; where: string; contents: string; 
 
 function FolderNote({ folders, where, contents, children }: NoteProps) {
   if (folders.length === 0) return null;
-  const names = allOf(folders.map((folder) => `"${folder}"`));
+  const names = formatAndList(folders.map((folder) => `"${folder}"`));
   const title =
     folders.length === 1
       ? `The watched folder ${names}${where} has ${contents}.`

@@ -1,7 +1,7 @@
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import strip from "#app/_ui/layout/cli-strip.module.css";
 import { Panel } from "#app/_ui/layout/panel.tsx";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { DifferenceList } from "#core/restore/differences/contract.ts";
 import { leftOutWritesWords } from "../_lib/left-out-writes.ts";
 import css from "./compare.module.css";
@@ -31,7 +31,7 @@ export function LostWritesNotes({ list, onShowAll }: { list: DifferenceList; onS
           {describePreselection(list)}{" "}
           {newer > 0 && list.accident === undefined && (
             <span className="t2">
-              {countOf(newer, "newer change isn't", "newer changes aren't")} listed.{" "}
+              {pluralize(newer, "newer change isn't", "newer changes aren't")} listed.{" "}
               <button type="button" className={`link ${css.textButton}`} onClick={onShowAll}>
                 Show all differences
               </button>

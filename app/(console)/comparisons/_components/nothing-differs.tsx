@@ -7,7 +7,7 @@ import { Empty } from "#app/_ui/status/empty.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { churnText } from "../_lib/kinds.ts";
 import { earlierQueries } from "../_lib/listed.ts";
 import type { ChangeParams } from "../_lib/params.ts";
@@ -40,7 +40,7 @@ export function NothingDiffers({ comparison, hidden, onChange }: Props) {
         )}
         {formatNumber(same)} {same === 1 ? "record is" : "records are"} identical.{" "}
         {hidden > 0 &&
-          `${countOf(hidden, "change")} ${hidden === 1 ? "is" : "are"} hidden as churn. ${churnText}`}
+          `${pluralize(hidden, "change")} ${hidden === 1 ? "is" : "are"} hidden as churn. ${churnText}`}
       </Empty>
     </Panel>
   );

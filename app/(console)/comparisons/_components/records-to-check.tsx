@@ -1,6 +1,6 @@
 import { kindWords } from "#core/engine/archive/names.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { ReturnedRecords } from "#core/restore/differences/contract.ts";
 import css from "./compare.module.css";
 
@@ -25,7 +25,9 @@ export function RecordsToCheck({ tokens, others, unnamedCount }: ReturnedRecords
           {title}: {records.map(({ label }) => label).join(", ")}
         </p>
       ))}
-      {unnamedCount > 0 && <p className="t2">The list below shows {countOf(unnamedCount, "more record")}.</p>}
+      {unnamedCount > 0 && (
+        <p className="t2">The list below shows {pluralize(unnamedCount, "more record")}.</p>
+      )}
     </div>
   );
 }

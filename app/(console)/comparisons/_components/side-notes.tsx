@@ -2,7 +2,7 @@ import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { describeSnapshot, type Side } from "../_lib/side-words.ts";
 import type { ComparisonState } from "./use-comparison.ts";
 
@@ -28,7 +28,7 @@ export function SideNotes({ state, target }: { state: ComparisonState; target: D
           {b.datacenter === null ? "the uploaded file" : datacenterOf(b)}.
         </Note>
       )}
-      {target !== null && keyOf(target) !== keyOf(b) && (
+      {target !== null && toScopeKey(target) !== toScopeKey(b) && (
         <Note tone="warn" title={`This list doesn't show the values in ${datacenterLabel(target)}.`}>
           The plan shows what the restore changes there.
         </Note>

@@ -8,7 +8,7 @@ import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { panelError } from "#app/_client/staleness.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Comparison, StartInput } from "#core/inspect/comparisons/contract.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { liveDatacenterOf, restoreTargetOf } from "../_lib/live-datacenter.ts";
 import { type CompareParams, live } from "../_lib/params.ts";
 import { type Side, toSide } from "../_lib/side-words.ts";
@@ -72,7 +72,9 @@ export function useComparison(params: CompareParams, setId: (id: string) => void
     const a = { side: sideOf(detailA, comparison.b), error: panelError(detailA) };
     return { a, b: { side: comparison.a, error: null }, liveDc, comparison, error: null, retry };
   }
-  const namedDc = [...datacenters, detailA.data].find((dc) => dc && liveDc && keyOf(dc) === keyOf(liveDc));
+  const namedDc = [...datacenters, detailA.data].find(
+    (dc) => dc && liveDc && toScopeKey(dc) === toScopeKey(liveDc),
+  );
   return {
     a: { side: sideOf(detailA, comparison?.a), error: panelError(detailA) },
     b: {

@@ -2,7 +2,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import type { Times } from "#app/_ui/text/times.ts";
 import { kindWords } from "#core/engine/archive/names.ts";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type {
   DifferenceGroup,
   DifferenceList,
@@ -74,10 +74,10 @@ export function describeTitle(
     // Records that are back after an accident aren't writes that the datacenter has lost.
     const count =
       outline.total - (lostWrites.leftOut.find(({ reason }) => reason === "returned")?.count ?? 0);
-    return count === 0 ? "Lost writes" : `${countOf(count, "write")} may be lost`;
+    return count === 0 ? "Lost writes" : `${pluralize(count, "write")} may be lost`;
   }
   const { a, b } = comparison;
-  const differences = countOf(outline.total, "difference");
+  const differences = pluralize(outline.total, "difference");
   if (a.snapshotId !== null && b.snapshotId !== null)
     return `${differences} between ${formatSideTimes(comparison, times).join(" and ")}`;
   return `${differences} since the ${formatMinute((a.snapshotId === null ? b : a).takenAt, times)} snapshot`;
@@ -92,7 +92,7 @@ export function describeSelection(choice: DifferenceChoice, groups: readonly Dif
       choice,
       acting.filter(({ kind }) => kind === "kv"),
     );
-    const nouns = [keys > 0 && countOf(keys, "key"), total > keys && countOf(total - keys, "record")];
+    const nouns = [keys > 0 && pluralize(keys, "key"), total > keys && pluralize(total - keys, "record")];
     return { total, text: nouns.filter(Boolean).join(" and ") };
   };
   const restored = describeAction("restore");

@@ -1,4 +1,4 @@
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { DifferenceList, LeftOutReason } from "#core/restore/differences/contract.ts";
 
 const leftOutNouns: Record<LeftOutReason, readonly [one: string, many: string]> = {
@@ -18,5 +18,5 @@ export const leftOutWritesWords = ({ leftOut }: DifferenceList): string[] =>
   leftOut.flatMap(({ reason, lost }) =>
     lost === undefined
       ? []
-      : `${countOf(lost.count, ...leftOutNouns[reason])}: ${[...new Set(lost.names)].join(", ")}${lost.count > lost.names.length ? ", …" : ""}`,
+      : `${pluralize(lost.count, ...leftOutNouns[reason])}: ${[...new Set(lost.names)].join(", ")}${lost.count > lost.names.length ? ", …" : ""}`,
   );

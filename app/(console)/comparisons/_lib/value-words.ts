@@ -2,7 +2,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { Comparison, ComparisonSide } from "#core/inspect/comparisons/contract.ts";
 import type { KeyEntry } from "#core/inspect/contents/contract.ts";
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import { formatSideTimes, sideName } from "./side-words.ts";
 
 /** The two columns of a value. A restore replaces the left one with the right one. */
@@ -23,7 +23,7 @@ export function describeColumns(comparison: Comparison, isForRestore: boolean, t
       phrases: ["now", "in the snapshot"],
     };
   const describeSide = (side: ComparisonSide) =>
-    keyOf(a) === keyOf(b) ? times.exact(side.takenAt) : sideName(side, times);
+    toScopeKey(a) === toScopeKey(b) ? times.exact(side.takenAt) : sideName(side, times);
   if (!isForRestore)
     return {
       isSwapped: false,

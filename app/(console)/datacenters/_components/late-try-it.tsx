@@ -2,7 +2,7 @@
 
 import { lazy } from "react";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
-import { type Datacenter, keyOf, type Scope } from "#core/kernel/scope.ts";
+import { type Datacenter, type Scope, toScopeKey } from "#core/kernel/scope.ts";
 import { environmentClusterId } from "#core/platform/clusters/names.ts";
 
 const TryIt = lazy(() => import("./try-it.tsx").then((module) => ({ default: module.TryIt })));
@@ -14,7 +14,7 @@ type Props = { demo: string | null; datacenters: readonly Scope[]; isAfterRestor
 
 /** Shows *Try it* if the page has the demo's datacenter. An installation never loads its code. */
 export function LateTryIt({ demo, datacenters, isAfterRestore = false }: Props) {
-  if (demo === null || !datacenters.some((shown) => keyOf(shown) === keyOf(dc))) return null;
+  if (demo === null || !datacenters.some((shown) => toScopeKey(shown) === toScopeKey(dc))) return null;
   return (
     <LazyContent>
       <TryIt demo={demo} dc={dc} isAfterRestore={isAfterRestore} />

@@ -9,7 +9,7 @@ import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { markUtcIn } from "#app/_ui/text/server-times.ts";
 import { Ago } from "#app/_ui/text/time.tsx";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { LiveState, ServerState, Timeline } from "#core/monitoring/datacenters/contract.ts";
 import css from "./timeline.module.css";
 
@@ -42,7 +42,7 @@ export function Now({ now, href, isOnlyLosses }: NowProps) {
           </span>
         )}
       </span>
-      <span className={css.end}>{keys !== null && countOf(keys, "key")}</span>
+      <span className={css.end}>{keys !== null && pluralize(keys, "key")}</span>
       {(detail !== "" || hasLink) && (
         <span className={css.below}>
           {detail}{" "}

@@ -24,7 +24,7 @@ import { markUtc, markUtcIn } from "#app/_ui/text/server-times.ts";
 import { Time, useTimes } from "#app/_ui/text/time.tsx";
 import { contactWords } from "#app/(console)/snapshots/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { TimelineRow } from "#core/monitoring/datacenters/contract.ts";
 import { ActionButton } from "./action-button.tsx";
 import { PhraseText } from "./phrase-text.tsx";
@@ -82,7 +82,7 @@ export function Row({ row, view }: Props) {
           {isContactLoud(snapshot) && <StateBadge state="stale" word={contactWords(snapshot)} />}{" "}
           <span className={css.detail}>{row.detail}</span>
         </span>
-        <span className={css.end}>{snapshot.keys !== null && countOf(snapshot.keys, "key")}</span>
+        <span className={css.end}>{snapshot.keys !== null && pluralize(snapshot.keys, "key")}</span>
       </label>
     </li>
   );

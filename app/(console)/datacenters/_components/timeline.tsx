@@ -11,7 +11,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { WrittenAt } from "#app/_ui/text/local-times.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { DatacenterPage, Timeline as TimelinePage } from "#core/monitoring/datacenters/contract.ts";
 import { looks } from "./action-button.tsx";
 import { KeyNow, Now } from "./now.tsx";
@@ -33,9 +33,9 @@ type Props = {
 const periodWords = (period: string): string => period.replace(/(\d+)/, "$1 ");
 
 function countWords({ key, rows, snapshots }: TimelinePage, { only, since }: DatacenterUrl): string {
-  if (key !== null) return `${countOf(snapshots, "snapshot")} searched`;
-  if (only === "losses") return countOf(rows.length, "open loss", "open losses");
-  return `${countOf(snapshots, "snapshot")} in the last ${periodWords(since ?? periods[0])}`;
+  if (key !== null) return `${pluralize(snapshots, "snapshot")} searched`;
+  if (only === "losses") return pluralize(rows.length, "open loss", "open losses");
+  return `${pluralize(snapshots, "snapshot")} in the last ${periodWords(since ?? periods[0])}`;
 }
 
 /** What happened in a datacenter, or to one of its keys, newest first. */

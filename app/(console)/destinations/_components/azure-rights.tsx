@@ -1,5 +1,5 @@
 import { azureRights } from "#core/engine/storage/names.ts";
-import { allOf } from "#core/kernel/words.ts";
+import { formatAndList } from "#core/kernel/words.ts";
 import { NeededRights } from "./key-policy.tsx";
 
 const yearMs = 365 * 86_400_000;
@@ -18,8 +18,8 @@ export function AzureRights({ typed }: { typed: { account?: string; container?: 
   return (
     <NeededRights text={command} copy="Copy command">
       <p className="t3">
-        Use a SAS for the container with permission to {allOf(words)}. An account key gives full access to the
-        whole storage account.
+        Use a SAS for the container with permission to {formatAndList(words)}. An account key gives full
+        access to the whole storage account.
       </p>
     </NeededRights>
   );

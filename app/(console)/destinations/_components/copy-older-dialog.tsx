@@ -2,7 +2,7 @@
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { copyOlder } from "../actions.ts";
 
 type Props = { destination: Destination; opened: boolean; onClose: () => void };
@@ -13,10 +13,10 @@ export function CopyOlderDialog({ destination: { id, name, older, rules }, ...co
   return (
     <ActionDialog
       {...common}
-      title={`Copy the ${countOf(older, "existing snapshot")}?`}
+      title={`Copy the ${pluralize(older, "existing snapshot")}?`}
       act={copying}
       onAct={copying.mutate}
-      verb={`Copy ${countOf(older, "snapshot")}`}
+      verb={`Copy ${pluralize(older, "snapshot")}`}
       failed="Could not copy the snapshots."
     >
       <p>

@@ -7,7 +7,7 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { Coverage } from "#core/backup/destinations/contract.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { copyState } from "../_lib/copy-words.ts";
 import { datacenterName } from "../_lib/datacenter-name.ts";
 import css from "./destinations.module.css";
@@ -41,7 +41,7 @@ export function CopyProblemsPanel({ coverage, mayManage }: Props) {
             <StateText state={copyState(one.state).name} word={copyState(one.state).word} />
             <div className="grow">
               <b className="med">{datacenterName({ ...one, clusterId: null })}</b>{" "}
-              {one.copies > 1 && `${countOf(one.copies, "snapshot")}, latest `}
+              {one.copies > 1 && `${pluralize(one.copies, "snapshot")}, latest `}
               <Time at={one.takenAt} as="short" />{" "}
               <span className="t3">
                 in {destinations.find(({ id }) => id === one.destinationId)?.name}, {formatBytes(one.bytes)}

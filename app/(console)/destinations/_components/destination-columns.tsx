@@ -9,7 +9,7 @@ import { Time, useNow } from "#app/_ui/text/time.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { heldWords } from "#core/backup/destinations/names.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { lostWithWords } from "../_lib/copy-words.ts";
 import css from "./destinations.module.css";
 
@@ -44,7 +44,7 @@ export const destinationColumns: readonly Column<Destination | Host>[] = [
     rowHead: true,
   },
   column("Copies of", Scope, () => "all datacenters"),
-  column("Good copies", GoodCopies, ({ count }) => countOf(count, "archive")),
+  column("Good copies", GoodCopies, ({ count }) => pluralize(count, "archive")),
   column("Size", Size, ({ bytes, freeBytes }) => (
     <>
       {formatBytes(bytes)}
@@ -138,7 +138,7 @@ function Protection({ destination }: Props) {
   return (
     <>
       {isSealed ? "encrypted" : "not encrypted"}
-      {readable > 0 && <small className="c-warn">except for {countOf(readable, "file")}</small>}
+      {readable > 0 && <small className="c-warn">except for {pluralize(readable, "file")}</small>}
       {lockBy === "rules" && (
         <small>
           {lockedUntil === null ? (
@@ -151,7 +151,7 @@ function Protection({ destination }: Props) {
         </small>
       )}
       {lockBy !== "rules" && Number(lockDays) > 0 && (
-        <small>locked for {countOf(Number(lockDays), "day")}</small>
+        <small>locked for {pluralize(Number(lockDays), "day")}</small>
       )}
     </>
   );
@@ -162,6 +162,6 @@ function LastVerified({ destination: { checkedAt, checkDays, hold } }: Props) {
   if (hold !== null) return <span className="t3">{unknownText}</span>;
   if (checkedAt === null) return <span className="t3">not verified yet</span>;
   const days = Math.floor((now - Date.parse(checkedAt)) / dayMs);
-  if (days <= checkDays) return <>within {countOf(checkDays, "day")}</>;
+  if (days <= checkDays) return <>within {pluralize(checkDays, "day")}</>;
   return <span className="c-warn">up to {days} days ago</span>;
 }

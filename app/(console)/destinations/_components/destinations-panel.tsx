@@ -13,7 +13,7 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { destinationsQuery } from "../queries.ts";
 import { destinationColumns, type Host, isHost } from "./destination-columns.tsx";
 import type { Act, OpenDestinationDialog } from "./destination-dialogs.tsx";
@@ -78,12 +78,12 @@ function problemsOf(destination: Destination, onAsk: (act: Act) => void) {
   else if (problem !== null) lines.push({ text: problem });
   else if (older > 0 && enabled)
     lines.push({
-      text: `${countOf(older, "existing snapshot hasn't", "existing snapshots haven't")} been copied.`,
+      text: `${pluralize(older, "existing snapshot hasn't", "existing snapshots haven't")} been copied.`,
       act: "older",
       label: "Copy…",
     });
   if (unaccepted > 0) {
-    const text = `${countOf(unaccepted, "unknown snapshot")} found here. Retention won't delete unknown snapshots until you release them.`;
+    const text = `${pluralize(unaccepted, "unknown snapshot")} found here. Retention won't delete unknown snapshots until you release them.`;
     lines.push({ text, href: "/schedules#kept", label: "Show list" });
   }
   if (skippedFolders.length > 0) lines.push({ text: skippedText(skippedFolders) });
@@ -114,7 +114,7 @@ const namedMost = 5;
 function skippedText(folders: readonly string[]): string {
   const more = folders.length > namedMost ? ` and ${folders.length - namedMost} more` : "";
   const names = `${folders.slice(0, namedMost).join(", ")}${more}`;
-  return `Snapkeep skips ${countOf(folders.length, "folder")} that it has no permission to read: ${names}. This doesn't affect any known copy.`;
+  return `Snapkeep skips ${pluralize(folders.length, "folder")} that it has no permission to read: ${names}. This doesn't affect any known copy.`;
 }
 
 type MenuProps = { destination: Destination; onTest: () => void; onAsk: (act: Act) => void };

@@ -7,8 +7,8 @@ import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { unknownText } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { Coverage } from "#core/backup/destinations/contract.ts";
-import { keyOf } from "#core/kernel/scope.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { datacenterName } from "../_lib/datacenter-name.ts";
 
 type Datacenter = Coverage["datacenters"][number];
@@ -28,7 +28,7 @@ export function LossPanel({ coverage: { datacenters, destinations } }: { coverag
         density="tall"
         columns={columnsOf(destinations)}
         rows={datacenters}
-        rowKey={keyOf}
+        rowKey={toScopeKey}
         filter={{ label: "Filter datacenters", text: nameOf }}
       />
     </Panel>
@@ -87,7 +87,7 @@ function Copies({ datacenter, destination }: { datacenter: Datacenter; destinati
           state="overdue"
           word={
             <>
-              {time}, {countOf(behind, "snapshot")} behind
+              {time}, {pluralize(behind, "snapshot")} behind
             </>
           }
         />
@@ -106,6 +106,6 @@ function Copies({ datacenter, destination }: { datacenter: Datacenter; destinati
 function Lost({ datacenter: { onlyHere, latestAt, latestAwayAt: offHostAt } }: { datacenter: Datacenter }) {
   if (onlyHere === 0) return <span className="t2">None</span>;
   const isSafe = offHostAt !== null && (latestAt === null || offHostAt >= latestAt);
-  if (isSafe) return <span className="t2">{countOf(onlyHere, "older snapshot")}</span>;
-  return <StateBadge state="atRisk" word={countOf(onlyHere, "snapshot")} />;
+  if (isSafe) return <span className="t2">{pluralize(onlyHere, "older snapshot")}</span>;
+  return <StateBadge state="atRisk" word={pluralize(onlyHere, "snapshot")} />;
 }

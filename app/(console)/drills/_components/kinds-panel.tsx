@@ -6,7 +6,7 @@ import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { kindTitle } from "#core/engine/archive/names.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { DrillReport } from "#core/restore/drills/contract.ts";
 import classes from "./drills.module.css";
 
@@ -20,7 +20,7 @@ export function KindsPanel({ report }: { report: DrillReport }) {
   const kinds = report.kinds.filter(({ wanted, found }) => wanted + found > 0);
   return (
     <Panel>
-      <PanelHeader title="Records by type" sub={`${countOf(report.wanted, "record")} compared`} />
+      <PanelHeader title="Records by type" sub={`${pluralize(report.wanted, "record")} compared`} />
       <DataTable
         label="Records by type"
         density="compact"

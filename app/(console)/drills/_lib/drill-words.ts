@@ -2,7 +2,7 @@ import type { Phase } from "#app/_ui/status/phases.tsx";
 import type { Shown } from "#app/_ui/status/states.ts";
 import { type StateName, states } from "#app/_ui/status/states.ts";
 import { formatDuration, formatNumber } from "#app/_ui/text/format.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { DrillPhase, DrillReport, DrillRow, DrillState } from "#core/restore/drills/contract.ts";
 
 const stateNames = {
@@ -54,11 +54,11 @@ export function drillMeaning(row: Pick<DrillRow, "state" | "report">): string {
 
 /** `All 227,163 records match.`, or which of them Consul changed on purpose. */
 function provenWords({ equal, wanted, migrated, lost }: DrillReport): string {
-  if (equal === wanted) return `All ${countOf(wanted, "record")} match.`;
+  if (equal === wanted) return `All ${pluralize(wanted, "record")} match.`;
   return [
-    `${formatNumber(equal)} of ${countOf(wanted, "record")} match.`,
-    ...(migrated > 0 ? [`This Consul version migrated ${countOf(migrated, "record")}.`] : []),
-    ...(lost > 0 ? [`${countOf(lost, "record")} lost data that Consul drops in every restore.`] : []),
+    `${formatNumber(equal)} of ${pluralize(wanted, "record")} match.`,
+    ...(migrated > 0 ? [`This Consul version migrated ${pluralize(migrated, "record")}.`] : []),
+    ...(lost > 0 ? [`${pluralize(lost, "record")} lost data that Consul drops in every restore.`] : []),
     "Consul manages the others itself.",
   ].join(" ");
 }

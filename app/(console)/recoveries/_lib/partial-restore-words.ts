@@ -2,7 +2,7 @@ import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { Shown } from "#app/_ui/status/states.ts";
 import { type StateName, states } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { allOf, countOf } from "#core/kernel/words.ts";
+import { formatAndList, pluralize } from "#core/kernel/words.ts";
 import type {
   Missing,
   PartialRestore,
@@ -67,7 +67,7 @@ type Plan = Chosen & Pick<PartialRestore, "clusterName" | "datacenter">;
 /** The count with its noun: `15 keys`. */
 export function countOfSelected({ selections }: Pick<Chosen, "selections">, count: number): string {
   const [one, many] = nounOf(selections);
-  return countOf(count, one, many);
+  return pluralize(count, one, many);
 }
 
 /** `12 keys to create, 3 to change, 40 unchanged`. */
@@ -142,7 +142,7 @@ export function partialRestoreVerdict(row: Row): string {
   if (missing === null) return stateVerdict(row);
   const named = missing.names.slice(0, 2);
   const more = missing.count - named.length;
-  const what = allOf(more === 0 ? named : [...named, `${formatNumber(more)} more`]);
+  const what = formatAndList(more === 0 ? named : [...named, `${formatNumber(more)} more`]);
   if (row.state === "planned") return `The plan doesn't include ${what}`;
   return `${what} ${missing.count === 1 ? "wasn't" : "weren't"} restored`;
 }

@@ -10,7 +10,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import { keyWords } from "#app/_ui/values/key-name.tsx";
 import { kindWords } from "#core/engine/archive/names.ts";
-import { allOf, countOf } from "#core/kernel/words.ts";
+import { formatAndList, pluralize } from "#core/kernel/words.ts";
 import type { IdentityView, RestoreDetail } from "#core/restore/full/contract.ts";
 import classes from "./restores.module.css";
 
@@ -94,10 +94,12 @@ function Kinds({ comparison }: { comparison: IdentityView }) {
     .filter((kind) => kind.unexplained > 0)
     .map((kind) => {
       const { one, many } = kindWords(kind.kind, kind.typeName);
-      return countOf(kind.unexplained, one, many);
+      return pluralize(kind.unexplained, one, many);
     });
   if (words.length === 0) return null;
   return (
-    <p className={`fs12 t2 ${classes.kinds}`}>The differences from the snapshot include {allOf(words)}.</p>
+    <p className={`fs12 t2 ${classes.kinds}`}>
+      The differences from the snapshot include {formatAndList(words)}.
+    </p>
   );
 }

@@ -8,7 +8,7 @@ import { ChangeRow } from "#app/_ui/restores/change-row.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { ChangeSymbol } from "#app/_ui/values/change-symbol.tsx";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { Impact, Preflight } from "#core/restore/full/contract.ts";
 import {
   changesOnlyKeys,
@@ -42,7 +42,7 @@ export function ImpactRows({ preflight, impact, children }: Props & { children: 
   const hiddenCount = impact.keysTotal - keys.length;
   const listedCount = impact.keys.length - keys.length;
   const losses = describeHiddenLosses(impact, keys, isCopy);
-  const hiddenKeys = `${countOf(hiddenCount, "more key")}${losses}`;
+  const hiddenKeys = `${pluralize(hiddenCount, "more key")}${losses}`;
   const lossMark = { "data-losses": losses !== "" || undefined };
   return (
     <>

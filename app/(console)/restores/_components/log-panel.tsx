@@ -5,7 +5,7 @@ import { IconCheck, IconCopy } from "@tabler/icons-react";
 import { useCopy } from "#app/_ui/controls/copy-button.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { logText } from "../_lib/log-words.ts";
 import classes from "./restores.module.css";
@@ -15,7 +15,7 @@ type Props = { row: Pick<RestoreDetail, "log" | "logTotal"> };
 /** Every step with its response, for a later investigation. */
 export function LogPanel({ row }: Props) {
   if (row.log.length === 0) return null;
-  const all = countOf(row.logTotal, "line");
+  const all = pluralize(row.logTotal, "line");
   return (
     <Panel>
       <PanelHeader

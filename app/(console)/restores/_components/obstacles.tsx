@@ -5,7 +5,7 @@ import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatSentence } from "#app/_ui/text/format.ts";
 import { useNow } from "#app/_ui/text/time.tsx";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { Preflight } from "#core/restore/full/contract.ts";
 import { isOutdated } from "../_lib/preflight-words.ts";
 import { type CheckActions, CheckLine } from "./check-line.tsx";
@@ -30,7 +30,7 @@ export function Obstacles({ preflight, again, onToken }: CheckActions & { prefli
       )}
       {blockers.length > 0 && (
         <Panel className={classes.blockers}>
-          <PanelHeader title={countOf(blockers.length, "blocker")} />
+          <PanelHeader title={pluralize(blockers.length, "blocker")} />
           <ul className={`lines ${classes.checks}`} aria-label="Blockers">
             {blockers.map((line) => (
               <CheckLine

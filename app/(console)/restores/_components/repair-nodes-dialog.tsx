@@ -10,7 +10,7 @@ import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
-import { countOf, someOf } from "#core/kernel/words.ts";
+import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import type { NodeRepairPlan, RestoreDetail } from "#core/restore/full/contract.ts";
 import { reasonCharsMin } from "#core/restore/full/names.ts";
 import { planNodeRepair, repairNodes } from "../actions.ts";
@@ -62,8 +62,8 @@ export function RepairNodesDialog({ row, ...common }: Props) {
 }
 
 function verbOf({ nodes, sessions }: NodeRepairPlan, endSessions: boolean): string {
-  if (nodes.length > 0) return `Repair ${countOf(nodes.length, "node")}`;
-  return endSessions ? `End ${countOf(sessions.length, "session")}` : "Repair nodes";
+  if (nodes.length > 0) return `Repair ${pluralize(nodes.length, "node")}`;
+  return endSessions ? `End ${pluralize(sessions.length, "session")}` : "Repair nodes";
 }
 
 function missingIn(
@@ -117,7 +117,7 @@ function Sessions({ sessions, checked, onChange }: SessionsProps) {
   return (
     <div className="stack" style={{ gap: 8 }}>
       <Checkbox
-        label={`End ${countOf(sessions.length, "session")} of the old hosts`}
+        label={`End ${pluralize(sessions.length, "session")} of the old hosts`}
         description="They have no TTL, so they keep their locks until someone ends them. Their locks are released 15 seconds after that."
         checked={checked}
         onChange={(event) => onChange(event.currentTarget.checked)}
@@ -130,7 +130,7 @@ function Sessions({ sessions, checked, onChange }: SessionsProps) {
               "locks no keys"
             ) : (
               <>
-                locks <span className="mono">{someOf(locks)}</span>
+                locks <span className="mono">{formatShortList(locks)}</span>
               </>
             )}
             .{deletesKeys && locks.length > 0 && <b className="c-bad"> Ending it deletes these keys.</b>}

@@ -11,7 +11,7 @@ import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { uncheckedRepairsText } from "#core/restore/full/names.ts";
 import { oldIdsText, unsyncedText } from "#core/restore/new-servers/names.ts";
@@ -120,14 +120,14 @@ function Nodes({ row }: { row: RestoreDetail }) {
           title={hasMoved ? "Lookups can return hosts that no longer exist." : oldIdsText}
           action={button}
         >
-          The snapshot contained {countOf(staleNodes, "old node")}, and Consul rejects new nodes with the same
-          names. {row.steps.find(({ step, state }) => step === "nodes" && state === "failed")?.text}
+          The snapshot contained {pluralize(staleNodes, "old node")}, and Consul rejects new nodes with the
+          same names. {row.steps.find(({ step, state }) => step === "nodes" && state === "failed")?.text}
         </Note>
       ) : (
         <Note action={button}>No node repairs are open. You can still end the sessions of old hosts.</Note>
       )}
       {unsyncedNodes > 0 && (
-        <Note tone="warn" title={`Waiting for ${countOf(unsyncedNodes, "agent")}.`}>
+        <Note tone="warn" title={`Waiting for ${pluralize(unsyncedNodes, "agent")}.`}>
           {unsyncedText}
         </Note>
       )}

@@ -13,7 +13,7 @@ import { useListParams } from "#app/_ui/lists/use-list-params.ts";
 import { RestoreTabs } from "#app/_ui/restores/restore-tabs.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { partialRestoreListQuery } from "#app/(console)/recoveries/index.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { mergePages } from "../_lib/merge-pages.ts";
 import { createdAtOf, isPartial, type ListedRestore, restoreColumns } from "./restore-columns.tsx";
 import { WaitingAct } from "./restore-row-parts.tsx";
@@ -63,7 +63,7 @@ function Page({ lists, cursor, onCursor }: PageProps) {
   return (
     <>
       {waiting > 0 && (
-        <Note tone="warn" title={`${countOf(waiting, "restore is", "restores are")} waiting for approval.`}>
+        <Note tone="warn" title={`${pluralize(waiting, "restore is", "restores are")} waiting for approval.`}>
           Nothing is sent to Consul until someone else approves.
         </Note>
       )}

@@ -11,7 +11,7 @@ import { pointInTime } from "#app/_ui/restores/restore-words.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatSentence } from "#app/_ui/text/format.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
-import { allOf, countOf } from "#core/kernel/words.ts";
+import { formatAndList, pluralize } from "#core/kernel/words.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { newRestoreHref } from "#core/restore/full/names.ts";
 import { type ActDraft, emptyDraft, missingInDraft, toReturnInput } from "../_lib/confirm-draft.ts";
@@ -145,8 +145,8 @@ function summaryOf({ preflight, problem }: RollbackCheck): string {
     restores: total.comesBack,
   })
     .filter(([, count]) => count > 0)
-    .map(([verb, count]) => `${verb} ${countOf(count, "record")}`);
-  return `The rollback ${effects.length === 0 ? "changes no records" : allOf(effects)}.`;
+    .map(([verb, count]) => `${verb} ${pluralize(count, "record")}`);
+  return `The rollback ${effects.length === 0 ? "changes no records" : formatAndList(effects)}.`;
 }
 
 function Impact({ preflight, problem, name }: RollbackCheck & { name: string }) {

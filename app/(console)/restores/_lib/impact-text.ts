@@ -1,5 +1,5 @@
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { Impact } from "#core/restore/full/contract.ts";
 
 export type ImpactKey = Impact["keys"][number];
@@ -37,7 +37,8 @@ export function describeImpact(impact: Impact, isCopy: boolean): string {
   ]
     .filter(({ count }) => count > 0)
     .map(
-      ({ count, verb }, position) => `${position === 0 ? countOf(count, noun) : formatNumber(count)} ${verb}`,
+      ({ count, verb }, position) =>
+        `${position === 0 ? pluralize(count, noun) : formatNumber(count)} ${verb}`,
     )
     .join(", ");
 }

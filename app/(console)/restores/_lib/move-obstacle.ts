@@ -1,4 +1,4 @@
-import { someOf } from "#core/kernel/words.ts";
+import { formatShortList } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 
 /** Why the cluster still has its old addresses. */
@@ -24,7 +24,7 @@ export function findMoveObstacle(
     .filter((name) => !listed.includes(name));
   if (cutOff.length === 0) return null;
   return {
-    title: `These addresses would stop the snapshots of ${someOf(cutOff)}`,
+    title: `These addresses would stop the snapshots of ${formatShortList(cutOff)}`,
     detail:
       "The new servers aren't federated yet. To use them anyway, change the addresses on the Clusters page.",
   };

@@ -1,6 +1,6 @@
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { withQuery } from "#app/_client/with-query.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type {
   Impact,
   ImpactGroup,
@@ -34,7 +34,7 @@ export const countChecks = (lines: readonly PreflightLine[], result: PreflightLi
 /** `2 warnings, no blockers` */
 export function preflightSummary(lines: readonly PreflightLine[]): string {
   const blocks = countChecks(lines, "block");
-  return `${countOf(countChecks(lines, "warning"), "warning")}, ${blocks === 0 ? "no blockers" : countOf(blocks, "blocker")}`;
+  return `${pluralize(countChecks(lines, "warning"), "warning")}, ${blocks === 0 ? "no blockers" : pluralize(blocks, "blocker")}`;
 }
 
 /** The warnings about another cluster's data, about ACL tokens and about losing access. */

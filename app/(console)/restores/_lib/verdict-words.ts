@@ -6,7 +6,7 @@ import { pointInTime, restoreState, rolledBack } from "#app/_ui/restores/restore
 import type { StateName, Tone } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import type { Times } from "#app/_ui/text/times.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { leadingNodeTrouble } from "#core/restore/new-servers/names.ts";
@@ -208,7 +208,7 @@ function checksWords(row: VerdictFacts): string[] {
   const { checksPassing = null, checksTotal = null } = row.samples.at(-1) ?? {};
   if (checksPassing === null || checksTotal === null || checksPassing >= checksTotal) return [];
   const failing = checksTotal - checksPassing;
-  const checks = `${formatNumber(failing)} of ${countOf(checksTotal, "service check")}`;
+  const checks = `${formatNumber(failing)} of ${pluralize(checksTotal, "service check")}`;
   return [
     isWatched(row)
       ? `${checks} ${failing === 1 ? "isn't" : "aren't"} passing.`
@@ -249,18 +249,18 @@ function outageWords(row: VerdictFacts, times: Times): string {
 function contentsWords({ againstSnapshot: comparison }: VerdictFacts): string {
   if (comparison === null || comparison.isExact) return "The data matches the snapshot.";
   const since = [
-    comparison.migrated > 0 ? `${countOf(comparison.migrated, "record")} migrated by Consul` : "",
+    comparison.migrated > 0 ? `${pluralize(comparison.migrated, "record")} migrated by Consul` : "",
     comparison.replicated > 0
-      ? `${countOf(comparison.replicated, "record")} replicated from the primary`
+      ? `${pluralize(comparison.replicated, "record")} replicated from the primary`
       : "",
     comparison.writtenSince > 0
-      ? `${countOf(comparison.writtenSince, "record")} written since the restore`
+      ? `${pluralize(comparison.writtenSince, "record")} written since the restore`
       : "",
-    comparison.moved > 0 ? `${countOf(comparison.moved, "record")} updated by agents` : "",
+    comparison.moved > 0 ? `${pluralize(comparison.moved, "record")} updated by agents` : "",
   ].filter((part) => part !== "");
   const lost =
     comparison.lost > 0
-      ? ` ${countOf(comparison.lost, "record")} lost data that this Consul version drops in every restore.`
+      ? ` ${pluralize(comparison.lost, "record")} lost data that this Consul version drops in every restore.`
       : "";
   return `The data matches the snapshot${since.length === 0 ? "" : `, except for ${since.join(" and ")}`}.${lost}`;
 }

@@ -7,7 +7,7 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { Time, useTimes } from "#app/_ui/text/time.tsx";
 import type { RecentRuns } from "#core/backup/schedules/contract.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { runState } from "../_lib/run-words.ts";
 import { recentQuery } from "../queries.ts";
 import css from "./watch.module.css";
@@ -25,7 +25,7 @@ export function BadRunsPanel() {
     <Panel aria-label="Runs with problems">
       <PanelHeader
         title="Runs with problems"
-        sub={`${formatNumber(badCount)} of ${countOf(count, "run")} in the last 30 days`}
+        sub={`${formatNumber(badCount)} of ${pluralize(count, "run")} in the last 30 days`}
       />
       <ul className={`lines ${css.list}`} aria-label="Runs without a good snapshot">
         {bad.slice(0, shownMost).map((run) => (
@@ -44,7 +44,7 @@ function Line({ run }: { run: RecentRuns["bad"][number] }) {
     snapshotId === null
       ? `/schedules/runs?${new URLSearchParams({ clusterId, datacenter })}`
       : `/snapshots/${snapshotId}`;
-  const often = runs === 1 ? "" : `This affected ${countOf(runs, "run")}.`;
+  const often = runs === 1 ? "" : `This affected ${pluralize(runs, "run")}.`;
   return (
     <li>
       <StateText state={name} word={word} className={css.state ?? ""} />

@@ -20,8 +20,8 @@ import type {
   ScheduledDatacenter,
   ScheduleList,
 } from "#core/backup/schedules/contract.ts";
-import { keyOf } from "#core/kernel/scope.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { holdsFor } from "#core/platform/clusters/names.ts";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import { summarizeRetention } from "../_lib/retention-summary.ts";
@@ -121,7 +121,7 @@ export function DatacentersPanel({ list: { schedules, places: datacenters } }: {
         density="tall"
         columns={datacenters.some(({ lastRun }) => lastRun !== null) ? columns : columnsBeforeFirstRun}
         rows={rows}
-        rowKey={({ dc, schedule, drill }) => (dc === null ? ((schedule ?? drill)?.id ?? "") : keyOf(dc))}
+        rowKey={({ dc, schedule, drill }) => (dc === null ? ((schedule ?? drill)?.id ?? "") : toScopeKey(dc))}
         filter={{ label: "Filter datacenters", text: textOf }}
         actions={(row) => <ScheduleActions {...row} name={nameOf(row)} />}
       />
@@ -166,7 +166,7 @@ function Strip({ dc, recent }: RowProps) {
   const cells = runCells(recent?.runs ?? []);
   if (cells.length === 0) return null;
   return (
-    <OutcomeStrip cells={cells} label={`${datacenterLabel(dc)}, last ${countOf(cells.length, "run")}`} />
+    <OutcomeStrip cells={cells} label={`${datacenterLabel(dc)}, last ${pluralize(cells.length, "run")}`} />
   );
 }
 

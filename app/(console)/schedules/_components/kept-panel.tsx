@@ -13,7 +13,7 @@ import { formatBytes } from "#app/_ui/text/format.ts";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { KeptList } from "#core/backup/retention/contract.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { keptQuery } from "../queries.ts";
 
 const ReleaseDialog = lazy(() =>
@@ -56,7 +56,7 @@ export function KeptPanel() {
         <Panel id="kept">
           <PanelHeader
             title={title}
-            sub={`${countOf(data.count, "snapshot")}, ${formatBytes(data.bytes)}`}
+            sub={`${pluralize(data.count, "snapshot")}, ${formatBytes(data.bytes)}`}
             actions={
               <GuardedButton permission="destination.manage" size="xs" onClick={() => dialog.open(data)}>
                 Release…

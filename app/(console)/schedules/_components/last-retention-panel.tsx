@@ -5,8 +5,8 @@ import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { RetentionList } from "#core/backup/retention/contract.ts";
-import { keyOf } from "#core/kernel/scope.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { retentionsQuery } from "../queries.ts";
 import css from "./retention.module.css";
 
@@ -23,7 +23,7 @@ export function LastRetentionPanel() {
       <PanelHeader title="Last retention run" />
       <ul className={`lines ${css.runs}`} aria-label="Deleted by retention">
         {datacenters.map(({ clusterId, clusterName, datacenter, lastRun }) => (
-          <li key={keyOf({ clusterId, datacenter })}>
+          <li key={toScopeKey({ clusterId, datacenter })}>
             <b className="med">{datacenterLabel({ clusterId, clusterName, datacenter })}</b>
             {lastRun === null ? <span className="t3">no runs yet</span> : <Last run={lastRun} />}
           </li>
@@ -42,9 +42,9 @@ function Last({ run: { at, deleted, freedBytes, kept, text } }: { run: Run }) {
       <span>
         {deleted === 0
           ? "Nothing was deleted."
-          : `Deleted ${countOf(deleted, "snapshot")} (${formatBytes(freedBytes)}).`}
+          : `Deleted ${pluralize(deleted, "snapshot")} (${formatBytes(freedBytes)}).`}
       </span>
-      <span className="t3">Kept {countOf(kept, "snapshot")}.</span>
+      <span className="t3">Kept {pluralize(kept, "snapshot")}.</span>
       {text !== null && <span className="t2">{text}</span>}
     </>
   );

@@ -13,7 +13,7 @@ import { formatBytes } from "#app/_ui/text/format.ts";
 import { Time, Until, useTimes } from "#app/_ui/text/time.tsx";
 import { usePin } from "#app/(console)/snapshots/index.ts";
 import type { Outlook } from "#core/backup/retention/contract.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { outlookQuery } from "../queries.ts";
 import css from "./watch.module.css";
 
@@ -45,7 +45,7 @@ export function NextDeletionsPanel({ isInView }: { isInView: boolean }) {
     <Panel aria-label="Expires next">
       <PanelHeader
         title="Expires next"
-        sub={`${countOf(count, "snapshot")} in the next 24 hours`}
+        sub={`${pluralize(count, "snapshot")} in the next 24 hours`}
         actions={
           (isAll || rows.length < count) && (
             <Button size="xs" variant="ghost" onClick={() => setAll(!isAll)}>

@@ -4,7 +4,7 @@ import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { someOf } from "#core/kernel/words.ts";
+import { formatShortList } from "#core/kernel/words.ts";
 import type { Plan } from "../_lib/use-plan.ts";
 
 const parts = [
@@ -33,7 +33,7 @@ export function PlanFields({ plan }: { plan: Plan }) {
       {datacenters.length > 0 && (
         <Note>
           When you finish, Snapkeep takes the first snapshot of{" "}
-          {someOf(datacenters.map((dc) => datacenterLabel(dc)))}.
+          {formatShortList(datacenters.map((dc) => datacenterLabel(dc)))}.
         </Note>
       )}
       {datacenters.length === 0 && isReady && (

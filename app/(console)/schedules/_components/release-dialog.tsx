@@ -1,7 +1,7 @@
 "use client";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { releaseSnapshots } from "../actions.ts";
 
 type Props = { count: number; opened: boolean; onClose: () => void };
@@ -13,7 +13,7 @@ export function ReleaseDialog({ count, ...common }: Props) {
     <ActionDialog
       {...common}
       danger
-      title={`Release ${countOf(count, "snapshot")}?`}
+      title={`Release ${pluralize(count, "snapshot")}?`}
       act={releasing}
       onAct={releasing.mutate}
       verb="Release"

@@ -5,7 +5,7 @@ import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { Ago, Time } from "#app/_ui/text/time.tsx";
 import type { ScheduleRun, ScheduleRunPage } from "#core/backup/schedules/contract.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { runState } from "../_lib/run-words.ts";
 
 type Props = { page: ScheduleRunPage; cursor: string | null; onCursor: (cursor: string | null) => void };
@@ -17,7 +17,7 @@ export function RunsPanel(props: Props) {
 
 /** Details of a run besides its state. */
 function saidOf({ attempts, times, text }: ScheduleRun): string {
-  const tried = attempts === 0 ? "" : `${countOf(attempts + 1, "attempt")}.`;
+  const tried = attempts === 0 ? "" : `${pluralize(attempts + 1, "attempt")}.`;
   const missed = times === 1 ? "" : `${times} times in a row.`;
   return [tried, missed, text ?? ""].filter((one) => one !== "").join(" ");
 }

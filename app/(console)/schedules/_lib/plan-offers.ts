@@ -2,8 +2,8 @@ import type { SettingsPart } from "#app/_client/settings-url.ts";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import type { Effect } from "#core/backup/retention/contract.ts";
 import { usualRules } from "#core/backup/retention/names.ts";
-import { objectiveWords } from "#core/kernel/time-words.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { formatRpo } from "#core/kernel/time-words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { clusterDefaults } from "#core/platform/clusters/names.ts";
 
@@ -39,7 +39,7 @@ export function planOffers(facts: PlanFacts): Record<SettingsPart, PlanOffer> {
   const text =
     objectiveMinutes === null
       ? "The recovery point objective (RPO) follows the schedule. Snapkeep raises an alert if a snapshot is more than an hour late."
-      : `The recovery point objective (RPO) is ${objectiveWords(objectiveMinutes)}. Snapkeep raises an alert if the latest good snapshot is older than that.`;
+      : `The recovery point objective (RPO) is ${formatRpo(objectiveMinutes)}. Snapkeep raises an alert if the latest good snapshot is older than that.`;
   return {
     schedule: isSaved.schedule ? saved : { state: "preselected", text },
     retention: isSaved.retention ? saved : retentionOffer(effect),
@@ -51,7 +51,7 @@ function retentionOffer({ deleted, kept, freedBytes }: Effect): PlanOffer {
   const { last, hourly, daily, weekly, monthly } = usualRules;
   const rules = `Snapkeep keeps the latest ${last} snapshots, plus ${hourly} hourly, ${daily} daily, ${weekly} weekly and ${monthly} monthly snapshots.`;
   if (deleted + kept === 0) return { state: "preselected", text: rules };
-  const existing = countOf(deleted + kept, "existing snapshot");
+  const existing = pluralize(deleted + kept, "existing snapshot");
   if (deleted === 0)
     return {
       state: "preselected",

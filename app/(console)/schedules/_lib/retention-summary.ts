@@ -1,6 +1,6 @@
 import type { Retention } from "#core/backup/retention/contract.ts";
 import { keptWords, type RuleName } from "#core/backup/retention/names.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 
 type Summary = {
   /** The rule with the longest period: `Keeps 12 monthly`. */
@@ -12,11 +12,11 @@ type Summary = {
 
 /** Retention rules in one short line, and in full. */
 export function summarizeRetention(rules: Pick<Retention, RuleName | "leastDays">): Summary {
-  const byAge = rules.leastDays > 0 ? [`all for ${countOf(rules.leastDays, "day")}`] : [];
+  const byAge = rules.leastDays > 0 ? [`all for ${pluralize(rules.leastDays, "day")}`] : [];
   const parts = [...byAge, ...keptWords(rules)];
   return {
     longestRule: `Keeps ${parts.at(-1) ?? "the latest"}`,
-    otherRules: parts.length > 1 ? `+${countOf(parts.length - 1, "rule")}` : null,
+    otherRules: parts.length > 1 ? `+${pluralize(parts.length - 1, "rule")}` : null,
     allRules: `Keeps ${parts.join(", ") || "the latest"}`,
   };
 }

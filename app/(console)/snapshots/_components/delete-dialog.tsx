@@ -14,7 +14,7 @@ import { noteText } from "#app/_ui/text/snapshot-note.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import { allOf, countOf } from "#core/kernel/words.ts";
+import { formatAndList, pluralize } from "#core/kernel/words.ts";
 import { totalBytes } from "../_lib/selection-words.ts";
 import { type Copies, useCopies } from "../_lib/use-copies.ts";
 import { useNeeds } from "../_lib/use-needs.ts";
@@ -114,9 +114,9 @@ function CopiesNote({ copies: { rows, isLoading, isComplete } }: { copies: Copie
       </Note>
     );
   if (rows.length === 0) return null;
-  const destinations = allOf([...new Set(rows.map(({ destinationName }) => destinationName))]);
+  const destinations = formatAndList([...new Set(rows.map(({ destinationName }) => destinationName))]);
   return (
-    <Note tone="warn" title={`${countOf(rows.length, "copy stays", "copies stay")} in ${destinations}.`}>
+    <Note tone="warn" title={`${pluralize(rows.length, "copy stays", "copies stay")} in ${destinations}.`}>
       A copy has all secrets of its snapshot, and stays until the destination's retention deletes it.
       {rows.some(({ state }) => state === "good") && " Until then, it can bring the snapshot back."}
     </Note>
@@ -135,7 +135,7 @@ function Item({ row, stays, copyCount }: { row: Row; stays: boolean; copyCount: 
       </span>
       {copyCount > 0 && (
         <Link className="link fs12 nowrap" href={`/destinations/copies?snapshot=${row.id}`}>
-          {countOf(copyCount, "copy", "copies")}
+          {pluralize(copyCount, "copy", "copies")}
         </Link>
       )}
       <span className="t3 fs12 tn nowrap">{stays ? `${row.pinned ? "pinned" : "needed"}, kept` : size}</span>
@@ -146,11 +146,11 @@ function Item({ row, stays, copyCount }: { row: Row; stays: boolean; copyCount: 
 /** `dc1 00:02:11`, or the count unless it is exactly one. */
 function whatWords(going: readonly Row[], times: Times): string {
   const [only] = going;
-  return only && going.length === 1 ? exactName(only, times) : countOf(going.length, "snapshot");
+  return only && going.length === 1 ? exactName(only, times) : pluralize(going.length, "snapshot");
 }
 
 function archiveWords(going: readonly Row[], isFinal: boolean): string {
   const kept = going.filter(isKept);
   if (kept.length === 0) return "There is no archive. Only the record of the attempt is deleted.";
-  return `${countOf(kept.length, "archive")} (${formatBytes(totalBytes(kept))}) will be ${isFinal ? "permanently deleted" : "deleted from Snapkeep"}.`;
+  return `${pluralize(kept.length, "archive")} (${formatBytes(totalBytes(kept))}) will be ${isFinal ? "permanently deleted" : "deleted from Snapkeep"}.`;
 }

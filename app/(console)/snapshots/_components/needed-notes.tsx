@@ -1,5 +1,5 @@
 import { Note } from "#app/_ui/status/note.tsx";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { Needs } from "../_lib/use-needs.ts";
 
 type Props = { needs: Needs; nameOf: (snapshotId: string) => string };
@@ -24,14 +24,14 @@ export function NeededNotes({ needs: { rows, hasFailed }, nameOf }: Props) {
       {going.length > 0 && (
         <Note
           tone="bad"
-          title={`You are deleting ${countOf(going.length, "snapshot that is", "snapshots that are")} still needed.`}
+          title={`You are deleting ${pluralize(going.length, "snapshot that is", "snapshots that are")} still needed.`}
         >
           {reasonsOf(going)}
           Restore the data first, unless you no longer need it.
         </Note>
       )}
       {kept.length > 0 && (
-        <Note tone="warn" title={`${countOf(kept.length, "snapshot")} will be kept for a critical loss.`}>
+        <Note tone="warn" title={`${pluralize(kept.length, "snapshot")} will be kept for a critical loss.`}>
           {reasonsOf(kept)}
         </Note>
       )}

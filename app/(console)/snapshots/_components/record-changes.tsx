@@ -1,6 +1,6 @@
 import { formatNumber } from "#app/_ui/text/format.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import { changeWords } from "#core/kernel/change-words.ts";
+import { formatChangeCounts } from "#core/kernel/change-words.ts";
 
 /** `+12 ~40 −31`: changed records of all types since the previous snapshot. Empty without one. */
 export function RecordChanges({ changes }: { changes: SnapshotRow["recordChanges"] }) {
@@ -9,7 +9,7 @@ export function RecordChanges({ changes }: { changes: SnapshotRow["recordChanges
   const words = `${formatNumber(added)} added, ${formatNumber(changed)} changed, ${formatNumber(removed)} removed since the previous snapshot`;
   return (
     <span className="tn nowrap" title={words}>
-      <span aria-hidden>{changeWords(changes)}</span>
+      <span aria-hidden>{formatChangeCounts(changes)}</span>
       <span className="sr-only">{words}</span>
     </span>
   );

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { shellQuote } from "#core/kernel/words.ts";
+import { quoteForShell } from "#core/kernel/words.ts";
 import { consulCommand, curlCommand } from "./commands.ts";
 
 const plain = { address: "10.0.3.11:8500", datacenter: "dc1", stale: false, ownCa: false };
@@ -27,7 +27,7 @@ describe("the commands that take the same snapshot", () => {
   it("allow no shell injection through a datacenter's name", () => {
     const command = consulCommand({ ...plain, datacenter: "dc1; rm -rf '~'" });
     expect(command).toContain(`-datacenter='dc1; rm -rf '\\''~'\\'''`);
-    expect(shellQuote("dc-1.eu")).toBe("dc-1.eu");
+    expect(quoteForShell("dc-1.eu")).toBe("dc-1.eu");
   });
   it("allow no shell injection through an address", () => {
     const command = curlCommand({ ...plain, address: "http://consul/$(id)" });

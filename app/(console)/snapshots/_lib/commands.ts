@@ -1,4 +1,4 @@
-import { shellQuote } from "#core/kernel/words.ts";
+import { quoteForShell } from "#core/kernel/words.ts";
 
 export type TakeCommandInput = {
   /** A value for CONSUL_HTTP_ADDR: host:port, http://, https:// or unix:///path. */
@@ -11,7 +11,7 @@ export type TakeCommandInput = {
 
 const fallbackAddress = "127.0.0.1:8500";
 
-const fileName = (datacenter: string): string => shellQuote(`${datacenter.replaceAll("/", "_")}.snap`);
+const fileName = (datacenter: string): string => quoteForShell(`${datacenter.replaceAll("/", "_")}.snap`);
 
 /** Breaks long commands into readable lines that can still be pasted together. */
 const lines = (...parts: string[][]): string => parts.map((part) => part.join(" ")).join(" \\\n    ");
@@ -19,9 +19,9 @@ const lines = (...parts: string[][]): string => parts.map((part) => part.join(" 
 /** `consul snapshot save`. It reads the token from CONSUL_HTTP_TOKEN, so the shell's history contains none. */
 export function consulCommand(input: TakeCommandInput): string {
   return lines(
-    ["consul snapshot save", `-http-addr=${shellQuote(input.address ?? fallbackAddress)}`],
+    ["consul snapshot save", `-http-addr=${quoteForShell(input.address ?? fallbackAddress)}`],
     [
-      `-datacenter=${shellQuote(input.datacenter)}`,
+      `-datacenter=${quoteForShell(input.datacenter)}`,
       ...(input.stale ? ["-stale"] : []),
       ...(input.ownCa ? ["-ca-file=ca.pem"] : []),
       fileName(input.datacenter),
@@ -38,11 +38,11 @@ export function curlCommand(input: TakeCommandInput): string {
   return lines(
     [
       "curl -fsS",
-      ...(socket === null ? [] : [`--unix-socket ${shellQuote(socket)}`]),
+      ...(socket === null ? [] : [`--unix-socket ${quoteForShell(socket)}`]),
       ...(input.ownCa ? ["--cacert ca.pem"] : []),
       '-H "X-Consul-Token: $CONSUL_HTTP_TOKEN"',
       `-o ${fileName(input.datacenter)}`,
     ],
-    [shellQuote(`${base.replace(/\/$/, "")}/v1/snapshot?${query}`)],
+    [quoteForShell(`${base.replace(/\/$/, "")}/v1/snapshot?${query}`)],
   );
 }

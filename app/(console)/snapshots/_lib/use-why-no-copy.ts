@@ -3,13 +3,13 @@ import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { whyNotRestorable } from "#app/_client/snapshot-facts.ts";
 import { useCanIn } from "#app/_client/viewer.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 
 /** Why the snapshot can't be copied into another datacenter; null if it can. */
 export function useWhyNoCopy(row: SnapshotRow): string | null {
   const canRestoreIn = useCanIn("restore.run");
   const datacenters = useQuery(datacentersQuery).data?.datacenters;
-  const hasTarget = datacenters?.some((dc) => keyOf(dc) !== keyOf(row) && canRestoreIn(dc)) ?? true;
+  const hasTarget = datacenters?.some((dc) => toScopeKey(dc) !== toScopeKey(row) && canRestoreIn(dc)) ?? true;
   return (
     whyNotRestorable(row) ?? (hasTarget ? null : "Snapkeep has no other datacenter that you can restore")
   );

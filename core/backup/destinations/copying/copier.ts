@@ -5,8 +5,8 @@ import type { Driver } from "#core/engine/storage/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import { endsWithin } from "#core/kernel/ends-within.ts";
-import { type AppError, fullText, toAppError } from "#core/kernel/errors.ts";
+import { waitAtMost } from "#core/kernel/ends-within.ts";
+import { type AppError, formatFullMessage, toAppError } from "#core/kernel/errors.ts";
 import { createOneJobPerKey } from "#core/kernel/one-job-per-key.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
@@ -65,7 +65,9 @@ export function createCopier(deps: CopierDeps) {
       const failure = toAppError(error);
       // The text of an internal error only refers to the log.
       const cause =
-        failure.code === "internal" ? { err: failure.cause ?? error } : { reason: fullText(failure) };
+        failure.code === "internal"
+          ? { err: failure.cause ?? error }
+          : { reason: formatFullMessage(failure) };
       log.warn({ destination: name, ...cause }, "destination unavailable");
     };
   snapshots.setCopyReader(fromCopies);
@@ -168,7 +170,7 @@ export function createCopier(deps: CopierDeps) {
     const damaged = await store.repairable();
     if (!lanes.isBusy(repairLane)) {
       const repaired = lanes.startUnlessBusy(repairLane, () => repair(damaged));
-      await endsWithin(repaired, destinationPatienceMs);
+      await waitAtMost(repaired, destinationPatienceMs);
     }
     await listing.dropLost();
     for (const destination of await store.destinations()) {

@@ -5,7 +5,7 @@ import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { type Driver, encryptedSuffix, type Stored } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
-import { AppError, fullText, isAppError, toAppError } from "#core/kernel/errors.ts";
+import { AppError, formatFullMessage, isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Drivers } from "../drivers.ts";
 import type { Locks } from "../expiry/locks.ts";
@@ -71,7 +71,10 @@ export function createCopyWriter(
     const waiting = { state: "waiting", text, said } as const;
     // The transfer was cancelled, which doesn't count as a failure of the destination.
     if (driver.signal.aborted) return void (await store.update(copy.id, { ...waiting, nextTryAt: now() }));
-    log.warn({ snapshotId: copy.snapshotId, destination: name, reason: fullText(failure) }, "copy failed");
+    log.warn(
+      { snapshotId: copy.snapshotId, destination: name, reason: formatFullMessage(failure) },
+      "copy failed",
+    );
     const waitMs = retryDelaysMs[Math.min(copy.attempts, retryDelaysMs.length - 1)] ?? dayMs;
     const nextTryAt = new Date(clock.nowMs() + waitMs);
     await store.update(copy.id, { ...waiting, attempts: copy.attempts + 1, nextTryAt });

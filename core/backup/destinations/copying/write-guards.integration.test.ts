@@ -2,7 +2,7 @@ import { mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
 import type { RemovableDriver } from "#core/engine/storage/index.ts";
-import { conflict } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import { ago, content, daysAgo, inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
@@ -63,7 +63,7 @@ const existing: Step<Fixture> = (r) => {
   return r.setCopy("s@a", { copiedAt: daysAgo(1) });
 };
 const damage: Step<Fixture> = (r) => r.damage(r.copyFile("s@a"));
-const refuse = () => Promise.reject(conflict("The file can't be overwritten."));
+const refuse = () => Promise.reject(createConflictError("The file can't be overwritten."));
 const onlyCopies: Step<Fixture> = (r) => {
   rmSync(r.archiveFile("s"));
   return r.setSnapshot("s", { awayAt: ago(0) });

@@ -1,6 +1,6 @@
-import { labelsAmong } from "#core/kernel/datacenter-label.ts";
-import { utcShort } from "#core/kernel/time-words.ts";
-import { allOf, countOf } from "#core/kernel/words.ts";
+import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
+import { formatUtcShort } from "#core/kernel/time-words.ts";
+import { formatAndList, pluralize } from "#core/kernel/words.ts";
 import type { Coverage, HostLoss } from "../contract.ts";
 
 type Datacenter = Coverage["datacenters"][number];
@@ -10,11 +10,11 @@ const namedMost = 3;
 const hasCopyOffHost = ({ latestAwayAt }: Datacenter): boolean => latestAwayAt !== null;
 
 function namesIn(all: readonly Datacenter[]) {
-  const nameOf = labelsAmong(all);
+  const nameOf = createDatacenterLabeler(all);
   const datacenterName = ({ datacenter, ...cluster }: Datacenter): string =>
     datacenter === null ? "Uploaded archives" : nameOf({ ...cluster, datacenter });
   const namesOf = (some: readonly Datacenter[]): string =>
-    some.length > namedMost ? countOf(some.length, "datacenter") : allOf(some.map(datacenterName));
+    some.length > namedMost ? pluralize(some.length, "datacenter") : formatAndList(some.map(datacenterName));
   // "Uploaded archives" is a plural, too.
   const haveOrHas = (some: readonly Datacenter[]): string =>
     `${namesOf(some)} ${some.length === 1 && some[0]?.datacenter !== null ? "has" : "have"}`;
@@ -34,7 +34,7 @@ export function hostLoss(coverage: Coverage, now: number): HostLoss {
     return { tone: "idle", title: "No snapshots yet", detail: "There is nothing to copy.", help: null };
   if (first !== undefined) {
     const snapshots = lost.reduce((sum, one) => sum + one.snapshots, 0);
-    const exist = `${countOf(snapshots, "snapshot")} ${snapshots === 1 ? "exists" : "exist"}`;
+    const exist = `${pluralize(snapshots, "snapshot")} ${snapshots === 1 ? "exists" : "exist"}`;
     const rest = safe.length === 0 ? "" : ` ${haveOrHas(safe)} an off-host copy.`;
     return {
       tone: "warn",
@@ -46,24 +46,25 @@ export function hostLoss(coverage: Coverage, now: number): HostLoss {
   if (late.length > 0) {
     const points = late
       .slice(0, namedMost)
-      .map((one) => `${datacenterName(one)} to ${utcShort(one.latestAwayAt, now)} UTC`);
+      .map((one) => `${datacenterName(one)} to ${formatUtcShort(one.latestAwayAt, now)} UTC`);
     const more =
       late.length > namedMost
-        ? ` Off-host copies are also behind for ${countOf(late.length - namedMost, "more datacenter")}.`
+        ? ` Off-host copies are also behind for ${pluralize(late.length - namedMost, "more datacenter")}.`
         : "";
     return {
       tone: "warn",
       title: `The latest snapshots of ${namesOf(late)} have no off-host copy`,
-      detail: `If the Snapkeep host is lost, you can restore ${allOf(points)}.${more}`,
+      detail: `If the Snapkeep host is lost, you can restore ${formatAndList(points)}.${more}`,
       help: null,
     };
   }
   const encrypted = offHost.filter(({ isSealed }) => isSealed).map(({ name }) => name);
-  const kits = encrypted.length === 0 ? "" : ` Keep the recovery kit for ${allOf(encrypted)} off-host, too.`;
+  const kits =
+    encrypted.length === 0 ? "" : ` Keep the recovery kit for ${formatAndList(encrypted)} off-host, too.`;
   return {
     tone: "good",
     title: `${haveOrHas(safe)} an off-host copy`,
-    detail: `The latest copies are in ${allOf(offHost.map(({ name }) => name))}.${kits}`,
+    detail: `The latest copies are in ${formatAndList(offHost.map(({ name }) => name))}.${kits}`,
     help: null,
   };
 }

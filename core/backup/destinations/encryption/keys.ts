@@ -1,8 +1,8 @@
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { z } from "zod";
 import type { DriverKeys } from "#core/engine/storage/index.ts";
-import { AppError, conflict } from "#core/kernel/errors.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { AppError, createConflictError } from "#core/kernel/errors.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 
 const pair = z.object({
   /** Decrypts copies on this host. It never leaves it. */
@@ -25,7 +25,7 @@ export const lostKeysText =
   "The encryption key of this destination was protected by an instance key that is lost. Change the encryption keys. You can still decrypt older copies with their recovery kit.";
 export type DestinationKeys = z.infer<typeof keys>;
 
-export const readKeys = storedJson("the encryption keys of a destination", keys).read;
+export const readKeys = defineStoredJson("the encryption keys of a destination", keys).read;
 export const lostKeys: DestinationKeys = { used: [], begun: null, areLost: true };
 
 /** Creates new keys in addition to the current ones, and returns the recovery kit's key, which is only shown once. */
@@ -81,7 +81,7 @@ export async function withNewIdentity({ used, begun, areLost }: DestinationKeys)
 
 /** null if copies aren't encrypted. @throws AppError if the keys are lost. */
 export async function driverKeysOf({ used, areLost }: DestinationKeys): Promise<DriverKeys | null> {
-  if (areLost) throw conflict(lostKeysText);
+  if (areLost) throw createConflictError(lostKeysText);
   const [current] = used;
   if (current === undefined) return null;
   return {

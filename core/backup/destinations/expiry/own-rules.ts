@@ -3,9 +3,9 @@ import { type Effect, type KeepRules, keepRules, ruleMax } from "#core/backup/re
 import { assertKeepsSomething, type RetentionService } from "#core/backup/retention/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { assertTimeZone, assertUnambiguousZone, isTimeZone } from "#core/kernel/cron.ts";
-import { labelsAmong } from "#core/kernel/datacenter-label.ts";
+import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { keepPreviewInput, saveDestinationInput } from "../contract.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
@@ -13,7 +13,7 @@ import { copiesToDelete, type Keeping } from "./copy-rules.ts";
 
 /** A form can leave out a count. In stored rules, that would delete the copies that the count keeps. */
 const count = z.number().int().min(0);
-const storedRules = storedJson(
+const storedRules = defineStoredJson(
   "the retention rules of a destination",
   keepRules.extend({
     last: count,
@@ -66,7 +66,7 @@ export function createOwnRules(deps: {
     /** @throws AppError if locks should follow the rules, but there are none. */
     async assertToLockBy({ clusterId, datacenter, rulesJson }: DestinationRecord): Promise<void> {
       if (rulesJson !== null) return;
-      const labelOf = labelsAmong((await clusters.list()).map(({ id }) => ({ clusterId: id })));
+      const labelOf = createDatacenterLabeler((await clusters.list()).map(({ id }) => ({ clusterId: id })));
       for (const { id, name } of await concerned(clusterId)) {
         if ((await retention.rulesAt({ clusterId: id, datacenter })) !== null) continue;
         const where =

@@ -1,7 +1,7 @@
 import type { Deletion } from "#core/backup/deletion/index.ts";
 import { type Driver, isNoResponse } from "#core/engine/storage/index.ts";
 import { hourMs, minuteMs } from "#core/kernel/durations.ts";
-import { fullText, toAppError } from "#core/kernel/errors.ts";
+import { formatFullMessage, toAppError } from "#core/kernel/errors.ts";
 import { isCopyName } from "../copying/object-name.ts";
 import { countUnencrypted } from "../encryption/unencrypted.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
@@ -52,7 +52,7 @@ export function createListing(deps: ListingDeps) {
           listingTimes.again(destination.id, retryMs);
           throw error;
         }
-        faults.push(`${file.name}: ${fullText(toAppError(error))}`);
+        faults.push(`${file.name}: ${formatFullMessage(toAppError(error))}`);
       });
     }
     await found.forget(removed);
@@ -107,7 +107,9 @@ export function createListing(deps: ListingDeps) {
         listingTimes.noteSkipped(destination, listing.skipped);
         await noteUnencrypted(destination, listing);
       }
-      const text = hasFailed ? fullText(listing) : await readUnknown(destination, driver, listing, between);
+      const text = hasFailed
+        ? formatFullMessage(listing)
+        : await readUnknown(destination, driver, listing, between);
       if (text !== null)
         log.warn({ destination: destination.name, text }, "destination could not be scanned");
       await found.noteSearch(destination, new Date(clock.nowMs()), text);

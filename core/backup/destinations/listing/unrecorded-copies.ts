@@ -1,5 +1,5 @@
 import type { Clock } from "#core/kernel/clock.ts";
-import { fullText, toAppError } from "#core/kernel/errors.ts";
+import { formatFullMessage, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type QueueDeps, queueCopies } from "../copying/queue-copies.ts";
 import type { Drivers } from "../drivers.ts";
@@ -28,7 +28,7 @@ export async function findUnrecordedCopies(deps: Deps): Promise<void> {
     .map((destination) =>
       search(deps, destination, signal).catch((error: unknown) =>
         deps.log.warn(
-          { destination: destination.name, reason: fullText(toAppError(error)) },
+          { destination: destination.name, reason: formatFullMessage(toAppError(error)) },
           "destination unavailable",
         ),
       ),

@@ -1,5 +1,5 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { conflict } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import { newSnapshotId } from "#core/kernel/ids.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { Drivers } from "../drivers.ts";
@@ -20,11 +20,11 @@ export function createBringBack(deps: {
     by: { userId: string | null; name: string },
   ): Promise<string> {
     const copy = await findCopy(id);
-    if (copy.leftAt === null) throw conflict("The snapshot is already in the history.");
+    if (copy.leftAt === null) throw createConflictError("The snapshot is already in the history.");
     const driver = await drivers.open(await find(copy.destinationId), new AbortController().signal);
     try {
       const source = await driver.open(copy.objectName, copy.version);
-      if (source === null) throw conflict("The copy is missing.");
+      if (source === null) throw createConflictError("The copy is missing.");
       const snapshotId = newSnapshotId();
       const context = {
         fileName: `${copy.snapshotId}.snap`,

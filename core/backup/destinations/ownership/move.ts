@@ -1,5 +1,5 @@
 import { type Driver, isNoResponse } from "#core/engine/storage/index.ts";
-import { conflict } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import type { Drivers } from "../drivers.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
 
@@ -35,14 +35,14 @@ export async function assertNothingLeftBehind(
   const missing = await missingIn(after);
   if (missing.size === 0) return;
   if (missing.size === names.length)
-    throw conflict(`${onlyThereText(names.length)} The new location doesn't have them.`);
+    throw createConflictError(`${onlyThereText(names.length)} The new location doesn't have them.`);
   const lost = await missingIn(before).catch((error: unknown) => {
     if (isNoResponse(error)) throw error;
     return missing;
   });
   const left = [...missing].filter((name) => !lost.has(name));
   if (left.length > 0)
-    throw conflict(
+    throw createConflictError(
       `${onlyThereText(left.length)} The new location doesn't have them yet, such as ${left[0]}.`,
     );
 }

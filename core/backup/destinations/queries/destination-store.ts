@@ -1,12 +1,15 @@
 import { archivesLostKey } from "#core/backup/snapshots/names.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
-import { sortedByName } from "#core/kernel/compare-names.ts";
+import { sortByName } from "#core/kernel/compare-names.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type UnencryptedFiles, unencryptedFiles } from "../encryption/unencrypted.ts";
 import { backupKeyOf, type HeldFor } from "../names.ts";
 
-const storedUnencrypted = storedJson("the list of unencrypted files in a destination", unencryptedFiles);
+const storedUnencrypted = defineStoredJson(
+  "the list of unencrypted files in a destination",
+  unencryptedFiles,
+);
 
 export type DestinationRecord = Awaited<ReturnType<Tx["destination"]["findFirstOrThrow"]>>;
 
@@ -16,7 +19,7 @@ const unencryptedKey = (id: string): string => `unencrypted:${id}`;
 /** The rows of destinations, with their markers and holds. */
 export function createDestinationStore({ prisma }: Pick<Database, "prisma">) {
   return {
-    destinations: () => prisma.destination.findMany({ orderBy: { name: "asc" } }).then(sortedByName),
+    destinations: () => prisma.destination.findMany({ orderBy: { name: "asc" } }).then(sortByName),
     findDestination: (id: string, tx: Tx = prisma) => tx.destination.findUnique({ where: { id } }),
     putDestination: (row: DestinationRecord, tx: Tx) =>
       tx.destination.upsert({ where: { id: row.id }, create: row, update: row }),

@@ -1,5 +1,5 @@
 import type { Driver } from "#core/engine/storage/index.ts";
-import { endsWithin } from "#core/kernel/ends-within.ts";
+import { waitAtMost } from "#core/kernel/ends-within.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { destinationPatienceMs } from "../names.ts";
 import type { Ownership } from "../ownership/ownership.ts";
@@ -31,7 +31,7 @@ export function createReadOther({ store, ownership, checks, withDriver }: Deps) 
     const whyHeld = withDriver(destination, (driver) =>
       ownership.whyHeld(destination, driver, { atOnce: true }),
     );
-    if (!(await endsWithin(whyHeld, destinationPatienceMs))) {
+    if (!(await waitAtMost(whyHeld, destinationPatienceMs))) {
       silent.add(destination.id);
       void Promise.allSettled([whyHeld]).then(() => silent.delete(destination.id));
       throw noResponse(destination);

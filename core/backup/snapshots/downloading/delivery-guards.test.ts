@@ -1,7 +1,7 @@
 import path from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { expect, it, onTestFinished } from "vitest";
-import { conflict } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { createDelivery } from "./delivery.ts";
@@ -18,7 +18,7 @@ it.each<[string, string, ("release" | "fail" | "close")[]]>([
 ])("if %s, the delivery of the last bytes ends with %s", async (_, outcome, steps) => {
   const delivery = createDelivery();
   await delivery.sendUnstored(archive);
-  for (const step of steps) await delivery[step](conflict("The snapshot has failed."));
+  for (const step of steps) await delivery[step](createConflictError("The snapshot has failed."));
   const received: Buffer[] = [];
   const receive = async () => {
     for await (const piece of delivery.pieces()) received.push(piece);

@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import type { SeenClock } from "#core/kernel/clock.ts";
-import { noSuch } from "#core/kernel/errors.ts";
-import { type Datacenter, keyOf, type Scope } from "#core/kernel/scope.ts";
+import { createNotFoundError } from "#core/kernel/errors.ts";
+import { type Datacenter, type Scope, toScopeKey } from "#core/kernel/scope.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type {
   ChartsInput,
@@ -46,7 +46,7 @@ export function createHistory(deps: {
     /** The datacenter of a snapshot. @throws AppError `not_found`. */
     async scopeOf(id: string): Promise<Scope> {
       const scope = await store.scopeOf(id);
-      if (scope === null) throw noSuch("snapshot");
+      if (scope === null) throw createNotFoundError("snapshot");
       return scope;
     },
     /** Datacenters with at least one snapshot attempt. */
@@ -91,7 +91,7 @@ export function createHistory(deps: {
     keptDatacenters: store.keptDatacenters,
     /** The latest finished attempt to take a snapshot. */
     async newestAttempt(dc: Datacenter) {
-      const attempt = (await store.lastAttempts([dc], new Date(clock.nowMs()))).get(keyOf(dc));
+      const attempt = (await store.lastAttempts([dc], new Date(clock.nowMs()))).get(toScopeKey(dc));
       return attempt === undefined ? null : { ...attempt, takenAt: new Date(attempt.takenAt) };
     },
     newestFileAt: store.newestFileAt,

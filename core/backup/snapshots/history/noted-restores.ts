@@ -1,5 +1,5 @@
 import { parseRestoreNote } from "#core/kernel/restore-note.ts";
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import type { SnapshotRow } from "../contract.ts";
 import type { SnapshotStore } from "../store.ts";
 
@@ -13,7 +13,7 @@ export async function readNotedRestores(
   return <Row extends SnapshotRow>(row: Row): Row => {
     const restore = restores.find(({ id }) => id === parseRestoreNote(row.note)?.id);
     // Users can write any note, and their roles may not cover another datacenter.
-    return restore?.snapshotTakenAt && keyOf(restore) === keyOf(row)
+    return restore?.snapshotTakenAt && toScopeKey(restore) === toScopeKey(row)
       ? { ...row, noteRestoredTo: restore.snapshotTakenAt.toISOString() }
       : row;
   };

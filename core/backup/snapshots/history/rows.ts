@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { toJson } from "#core/engine/db/index.ts";
-import { parseIfJson, storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson, parseIfJson } from "#core/kernel/stored-json.ts";
 import {
   raftServer,
   recordCount,
@@ -15,9 +15,9 @@ import { toLoadProblem } from "../storing/load-problem.ts";
 import type { Progress } from "../storing/transfer-progress.ts";
 
 const headersSchema = z.array(z.tuple([z.string(), z.string()]));
-const storedHeaders = storedJson("the response headers of a snapshot", headersSchema);
+const storedHeaders = defineStoredJson("the response headers of a snapshot", headersSchema);
 const recordsSchema = z.array(recordCount);
-const storedRecords = storedJson("the record types of a snapshot", recordsSchema);
+const storedRecords = defineStoredJson("the record types of a snapshot", recordsSchema);
 
 // The archive engine has validated meta.json. This only selects the fields for screens.
 const metaSchema = z.object({
@@ -65,7 +65,7 @@ const recordChanges = z.object({
   removed: z.number(),
   isFirst: z.boolean(),
 });
-const storedChanges = storedJson("the changes in a snapshot", recordChanges);
+const storedChanges = defineStoredJson("the changes in a snapshot", recordChanges);
 export type RecordChanges = z.infer<typeof recordChanges>;
 
 function toRecordChanges(json: string | null): SnapshotRow["recordChanges"] {

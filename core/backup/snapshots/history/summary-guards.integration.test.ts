@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import {
   daysAgo,
@@ -26,7 +26,7 @@ it.each(["lastAttempts", "lastVerified"] as const)(
       return rows;
     };
     const { attempts, good } = await readLatest({ ...store, [query]: thenEnd }, clock.nowMs(), 1);
-    expect([attempts.has(keyOf(dc1)), good.has(keyOf(dc1))]).not.toEqual([true, false]);
+    expect([attempts.has(toScopeKey(dc1)), good.has(toScopeKey(dc1))]).not.toEqual([true, false]);
   },
 );
 

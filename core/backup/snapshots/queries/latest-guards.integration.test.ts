@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import { createProtectionStore } from "#core/monitoring/protection/store.ts";
 import type { RestoreState } from "#core/restore/full/names.ts";
 import { daysAgo, dc1, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
@@ -41,7 +41,7 @@ it.each<[RestoreState, string, keyof typeof taken]>([
     await db.prisma.restore.create({ data: { ...restore, id: "without" } });
 
     const store = createSnapshotStore(db);
-    expect((await store.lastGood([dc1], now)).get(keyOf(dc1))?.id).toBe(id);
+    expect((await store.lastGood([dc1], now)).get(toScopeKey(dc1))?.id).toBe(id);
     expect(await store.newestVerified(dc1.clusterId, dc1.datacenter, now)).toEqual({ id });
     expect(await createProtectionStore(db).latestCopies([dc1], ["a"], now)).toMatchObject([taken[id]]);
   },
@@ -64,7 +64,7 @@ it.each([
     } as const;
     await addSnapshots({ earlier: taken.earlier, later: { ...copy, ...change } });
     const store = createSnapshotStore(db);
-    expect((await store.lastGood([dc1], now)).get(keyOf(dc1))?.id).toBe("earlier");
-    expect((await store.lastSuggested([dc1], now)).get(keyOf(dc1))?.id).toBe(id);
+    expect((await store.lastGood([dc1], now)).get(toScopeKey(dc1))?.id).toBe("earlier");
+    expect((await store.lastSuggested([dc1], now)).get(toScopeKey(dc1))?.id).toBe(id);
   },
 );

@@ -1,6 +1,6 @@
 import type { Database } from "#core/engine/db/index.ts";
 import type { ErrorCode } from "#core/kernel/errors.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { isFoundCopySql } from "../found-copy.ts";
 import type { SnapshotSource, SnapshotState } from "../names.ts";
 import { notReplacedSql } from "./row-filters.ts";
@@ -47,7 +47,7 @@ const toPairs = (datacenters: readonly Datacenter[]): string =>
   JSON.stringify(datacenters.map(({ clusterId, datacenter }) => [clusterId, datacenter]));
 const toIso = (stored: string): string => new Date(stored).toISOString();
 
-/** The latest snapshots of many datacenters in one query, by `keyOf`. Uploads don't count. */
+/** The latest snapshots of many datacenters in one query, by `toScopeKey`. Uploads don't count. */
 export function createLatestStore({ prisma, dialect }: Database) {
   const { queryJson } = createSqlQueries(prisma);
   const index = dialect.indexedBy(byDatacenter);
@@ -70,7 +70,7 @@ export function createLatestStore({ prisma, dialect }: Database) {
       });
       return new Map(
         rows.map(({ clusterId, datacenter, takenAt, seenAt, verifiedAt, ...rest }) => [
-          keyOf({ clusterId, datacenter }),
+          toScopeKey({ clusterId, datacenter }),
           {
             ...rest,
             takenAt: toIso(takenAt),
@@ -100,8 +100,8 @@ export function createLatestStore({ prisma, dialect }: Database) {
       for (const row of await prisma.$queryRawUnsafe<Row[]>(provenSql)) {
         const note = (time: Time, ms: Row["drillMs"]): void => {
           const at = time === null ? "" : new Date(time).toISOString();
-          if (at > (proven.get(keyOf(row))?.at ?? ""))
-            proven.set(keyOf(row), { at, ms: ms === null ? null : Number(ms) });
+          if (at > (proven.get(toScopeKey(row))?.at ?? ""))
+            proven.set(toScopeKey(row), { at, ms: ms === null ? null : Number(ms) });
         };
         note(row.drilledAt, row.drillMs);
         note(row.restoredAt, null);
@@ -123,7 +123,7 @@ export function createLatestStore({ prisma, dialect }: Database) {
       });
       return new Map(
         rows.map(([[clusterId, datacenter], archiveSizes]) => [
-          keyOf({ clusterId, datacenter }),
+          toScopeKey({ clusterId, datacenter }),
           archiveSizes,
         ]),
       );

@@ -1,5 +1,5 @@
 import type { Database } from "#core/engine/db/index.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { type Reach, touches, withinReach } from "#core/platform/access/contract.ts";
 import { createLatestStore } from "./latest-store.ts";
 import { newestFirst } from "./row-filters.ts";
@@ -28,7 +28,7 @@ export function createSummaryStore(db: Database) {
   const { queryRows, queryJson } = createSqlQueries(prisma);
 
   async function lastGoodRow(dc: Datacenter, now: Date) {
-    const good = (await latest.lastVerified([dc], now)).get(keyOf(dc));
+    const good = (await latest.lastVerified([dc], now)).get(toScopeKey(dc));
     return good === undefined ? null : prisma.snapshot.findUnique({ where: { id: good.id } });
   }
 

@@ -1,7 +1,7 @@
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { bytesText } from "#core/kernel/words.ts";
+import { formatByteSize } from "#core/kernel/words.ts";
 import type { MountCheck } from "../checking/mount-check.ts";
 import type { SnapshotSummary } from "../contract.ts";
 
@@ -52,7 +52,7 @@ export function createDiskSpace({
       if (freeBytes === null || bytes <= freeBytes) return;
       throw new AppError({
         code: "storage_full",
-        userMessage: `The upload is ${bytesText(bytes)}, but the archive disk has only ${bytesText(freeBytes)} left. Nothing was stored. Free up space, then try again.`,
+        userMessage: `The upload is ${formatByteSize(bytes)}, but the archive disk has only ${formatByteSize(freeBytes)} left. Nothing was stored. Free up space, then try again.`,
       });
     },
     /** @param sizes the latest archives, as an estimate for the next ones. */

@@ -1,9 +1,9 @@
 import type { Inspection } from "#core/engine/archive/index.ts";
 import { describeOwnLoad } from "#core/engine/archive/loadable/index.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { loadProblem, type SnapshotRow } from "../contract.ts";
 
-const storedProblem = storedJson("why Consul may not load a snapshot", loadProblem);
+const storedProblem = defineStoredJson("why Consul may not load a snapshot", loadProblem);
 
 /**
  * A text about records that the Consul that wrote them can't load again. It can be saved, because that version never

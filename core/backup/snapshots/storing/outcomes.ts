@@ -3,7 +3,7 @@ import type { Tx } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { AppError } from "#core/kernel/errors.ts";
-import { bytesText } from "#core/kernel/words.ts";
+import { formatByteSize } from "#core/kernel/words.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
 import type { SnapshotState } from "../contract.ts";
@@ -101,7 +101,7 @@ export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: 
   return {
     endAsStored(row: SnapshotRecord, archive: VerifiedArchive): JobEnd {
       const { report } = archive;
-      const size = bytesText(report.archiveBytes);
+      const size = formatByteSize(report.archiveBytes);
       return {
         subject: subjectWithDatacenter(row, archive),
         outcome: "ok",
@@ -114,7 +114,7 @@ export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: 
     endAsImported: (row: NewSnapshot, archive: VerifiedArchive): JobEnd => ({
       subject: subjectWithDatacenter(row, archive),
       outcome: "ok",
-      text: bytesText(archive.report.archiveBytes),
+      text: formatByteSize(archive.report.archiveBytes),
       row: async (tx) => makeAvailable(await store.create(row, tx), archive, tx),
     }),
 

@@ -1,5 +1,5 @@
 import type { VerifyReport } from "#core/engine/archive/index.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { raftIdsOf } from "../history/rows.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 
@@ -14,7 +14,7 @@ export async function markIfBehind(
   { meta }: VerifyReport,
 ): Promise<SnapshotRecord> {
   if (row.mode !== "stale" || meta === null) return row;
-  const previousId = (await store.lastGood([dc], row.takenAt)).get(keyOf(dc))?.id;
+  const previousId = (await store.lastGood([dc], row.takenAt)).get(toScopeKey(dc))?.id;
   const previous = previousId === undefined ? null : await store.find(previousId);
   if (previous?.raftIndex == null || meta.index >= previous.raftIndex) return row;
   // A busy follower can report 0 ms, as a leader does. But a leader's index only falls if the servers were replaced.

@@ -1,5 +1,5 @@
 import type { SeenClock } from "#core/kernel/clock.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { type JobQueue, outOfTurn, type Turn } from "#core/platform/jobs/index.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 import type { TransferJob } from "../storing/transfer-progress.ts";
@@ -23,7 +23,11 @@ export async function takeInTurn<T>(
 ): Promise<T> {
   if (row.source === "safety") return work(row, outOfTurn);
   const usualRank = row.source === "schedule" ? ranks.scheduled : ranks.requested;
-  const job = { signal, system: keyOf(dc), rank: () => (isUnreachable(dc) ? ranks.unreachable : usualRank) };
+  const job = {
+    signal,
+    system: toScopeKey(dc),
+    rank: () => (isUnreachable(dc) ? ranks.unreachable : usualRank),
+  };
   if (turns.isFree(job.system)) return turns.run(job, (turn) => work(row, turn));
   progress.enter("waiting");
   await store.updateIf(row.id, ["taking"], { phase: "waiting" });

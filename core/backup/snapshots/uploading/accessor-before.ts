@@ -1,4 +1,4 @@
-import { keyOf, type Scope } from "#core/kernel/scope.ts";
+import { type Scope, toScopeKey } from "#core/kernel/scope.ts";
 import type { SnapshotStore } from "../store.ts";
 
 /**
@@ -12,6 +12,6 @@ export async function accessorBefore(
 ): Promise<string | null> {
   if (clusterId === null || datacenter === null) return null;
   const dc = { clusterId, datacenter };
-  const previous = (await store.lastGood([dc], takenAt)).get(keyOf(dc));
+  const previous = (await store.lastGood([dc], takenAt)).get(toScopeKey(dc));
   return (previous && (await store.find(previous.id))?.tokenAccessorId) ?? null;
 }

@@ -1,4 +1,4 @@
-import { serversIn } from "#core/kernel/consul-servers.ts";
+import { extractServers } from "#core/kernel/consul-servers.ts";
 import { isFoundCopy, returnedRequestLine } from "../found-copy.ts";
 import { createdAtOf, toMeta } from "../history/rows.ts";
 import type { Assignment, SnapshotRecord, SnapshotStore } from "../store.ts";
@@ -30,7 +30,7 @@ export function createAssigner(store: SnapshotStore, { clusters, holdEarlier }: 
   /** Finds the datacenter of a file from the archive folder, if that is certain. */
   async function returnToDatacenter(archive: Archive): Promise<Assignment | null> {
     const meta = toMeta(archive.metaJson ?? "");
-    const dc = await findDatacenter(serversIn(meta), archive.datacenter);
+    const dc = await findDatacenter(extractServers(meta), archive.datacenter);
     if (dc === null) return null;
     const tokenAccessorId = await accessorBefore(store, dc, createdAtOf(meta?.id ?? "") ?? archive.takenAt);
     const requestLine = isFoundCopy(archive) ? archive.requestLine : returnedRequestLine(archive.id);

@@ -7,7 +7,7 @@ import type { Database } from "#core/engine/db/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { newSnapshotId, snapshotIdOf } from "#core/kernel/ids.ts";
+import { deriveSnapshotId, newSnapshotId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import { createSaveEnd } from "#core/platform/jobs/index.ts";
@@ -94,7 +94,7 @@ export function createImporter(deps: Deps) {
   /** Uses the ID in the file name if it is free. */
   async function chooseId({ name, isInStore }: ImportOptions, sha256: string) {
     const idInName = idIn(name);
-    for (const id of [idInName, snapshotIdOf(sha256)]) {
+    for (const id of [idInName, deriveSnapshotId(sha256)]) {
       if (id === null || (await store.find(id)) !== null) continue;
       if (isInStore && id === idInName) return { id, isThere: true };
       if ((await archives.stat(id)) === null) return { id, isThere: false };

@@ -1,4 +1,4 @@
-import { allOf } from "#core/kernel/words.ts";
+import { formatAndList } from "#core/kernel/words.ts";
 import type { OtherRecord, RecordKind } from "../records/visitor.ts";
 import type { ByConsul, FieldDifference } from "./contract.ts";
 import { type LoadedField, loadedFields, loadedRecords } from "./derived.ts";
@@ -104,5 +104,5 @@ function listed(names: readonly string[]): string {
   const shown = all.slice(0, namesMax);
   const more = all.length - shown.length;
   if (more > 0) return `${shown.join(", ")} and ${more} more`;
-  return allOf(shown);
+  return formatAndList(shown);
 }

@@ -1,5 +1,5 @@
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { faultWords, innermostFault } from "#core/kernel/network-faults.ts";
+import { describeNetworkFault, findInnermostFault } from "#core/kernel/network-faults.ts";
 import { readTlsFault } from "#core/kernel/tls-faults.ts";
 import { parseAddress, shownAddress } from "./address.ts";
 
@@ -108,7 +108,7 @@ const byText: [RegExp, Fault][] = [
 const nameCa = `Add the file of its CA to ${setting}: sslrootcert=/path/to/ca.pem, or sslrootcert=system for the CAs of the Snapkeep host.`;
 
 function tlsFault(error: unknown): Fault | null {
-  const tls = readTlsFault(innermostFault(error));
+  const tls = readTlsFault(findInnermostFault(error));
   if (tls === null) return null;
   if (tls.problem === "other_name")
     return lasting(
@@ -133,7 +133,7 @@ export function readFault(error: unknown): Fault {
   // The server's own words can contain names.
   if (error instanceof Error && "severity" in error)
     return { cause: `the server reports error ${codeOf(error)}`, isLasting: false };
-  return tlsFault(error) ?? { cause: faultWords(error), isLasting: false };
+  return tlsFault(error) ?? { cause: describeNetworkFault(error), isLasting: false };
 }
 
 /** Whether waiting is useless. During a failover, a server can be read-only for a while. */
@@ -153,7 +153,8 @@ export function connectionFault(url: string, cause: unknown): AppError {
     database,
     parameters,
   } = parseAddress(url);
-  const schema = /^permission denied for schema (.+)/.exec(faultWords(cause))?.[1] ?? parameters.schema;
+  const schema =
+    /^permission denied for schema (.+)/.exec(describeNetworkFault(cause))?.[1] ?? parameters.schema;
   const advice = readFault(cause).advice?.({
     user: quoted(user),
     database: quoted(database ?? process.env.PGDATABASE ?? user),
@@ -162,7 +163,7 @@ export function connectionFault(url: string, cause: unknown): AppError {
   const isOfServer = cause instanceof Error && "severity" in cause;
   const words = isOfServer
     ? cause.message
-    : (readTlsFault(innermostFault(cause))?.what ?? readFault(cause).cause);
+    : (readTlsFault(findInnermostFault(cause))?.what ?? readFault(cause).cause);
   return new AppError({
     code: "storage_failed",
     userMessage: `Can't use the database ${shownAddress(url)}: ${words}.${advice === undefined ? "" : ` ${advice}`}`,

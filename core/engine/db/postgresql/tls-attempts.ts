@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import type { ConnectionOptions } from "node:tls";
 import { readCaFile } from "#core/kernel/ca-file.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { systemCaFile } from "#core/kernel/host-cas.ts";
+import { findSystemCaFile } from "#core/kernel/host-cas.ts";
 import type { Address } from "./address.ts";
 
 /** false: without TLS. */
@@ -30,7 +30,7 @@ function readNamed(file: string): Buffer {
 
 /** The files are read for each connection, so that renewed ones are used. */
 function filesOf({ sslrootcert, sslcert, sslkey, sslpassword }: Address["parameters"]): ConnectionOptions {
-  const caFile = sslrootcert === "system" ? systemCaFile() : sslrootcert;
+  const caFile = sslrootcert === "system" ? findSystemCaFile() : sslrootcert;
   const ca = readCaFile(caFile);
   return {
     ...(ca === undefined ? {} : { ca }),

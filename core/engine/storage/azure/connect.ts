@@ -6,7 +6,7 @@ import {
 } from "@azure/storage-blob";
 import { readCaFile } from "#core/kernel/ca-file.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { literalAddress, type TargetPolicy } from "#core/kernel/target-policy.ts";
+import { parseIpLiteral, type TargetPolicy } from "#core/kernel/target-policy.ts";
 import { createHttpAgent } from "../http-agent.ts";
 import type { AzureAccess } from "./access.ts";
 import { createHostIdentity } from "./identity.ts";
@@ -20,7 +20,7 @@ export function connect(
   { endpoint, container, account, accountKey, sas }: AzureAccess,
   { targets, signal, caFile, usesIdentity }: ConnectOptions,
 ): { client: ContainerClient; close: () => void } {
-  const literal = literalAddress(new URL(endpoint).hostname);
+  const literal = parseIpLiteral(new URL(endpoint).hostname);
   const refusal = literal === null ? null : targets.refusal(literal);
   if (refusal !== null) throw new AppError({ code: "invalid_input", userMessage: `${refusal}.` });
   const credential =

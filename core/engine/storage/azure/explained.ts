@@ -1,6 +1,6 @@
 import { type AppError, isAppError } from "#core/kernel/errors.ts";
-import { foreignFailure } from "#core/kernel/foreign-text.ts";
-import { type Proxies, proxyHelp } from "#core/kernel/proxies.ts";
+import { createForeignError } from "#core/kernel/foreign-text.ts";
+import { formatProxyHint, type Proxies } from "#core/kernel/proxies.ts";
 import { connectionWords } from "../connection-words.ts";
 import { azureRole } from "../names.ts";
 import type { AzureAccess } from "./access.ts";
@@ -86,8 +86,8 @@ export function explained(
     (usesIdentity ? identityAdvice[code] : undefined) ??
     advice[code] ??
     connectionWords(error);
-  const help = proxyHelp(proxies, endpoint, error);
-  return foreignFailure(
+  const help = formatProxyHint(proxies, endpoint, error);
+  return createForeignError(
     {
       code: code.startsWith("BlobImmutable") ? "conflict" : "storage_failed",
       userMessage: explanation === undefined ? `Can't ${verb}.` : `Can't ${verb}: ${explanation}${help}`,

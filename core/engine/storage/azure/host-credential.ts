@@ -6,7 +6,7 @@ import {
   type TokenCredential,
   WorkloadIdentityCredential,
 } from "@azure/identity";
-import { secureContextOf } from "#core/kernel/trust.ts";
+import { loadSecureContext } from "#core/kernel/trust.ts";
 
 /**
  * The library gives each request an agent for HTTPS_PROXY, and has no option against that. A proxy could read the
@@ -18,7 +18,7 @@ function createDirectClient(): HttpClient {
     sendRequest: ({ agent: _, ...request }) =>
       client.sendRequest(
         request.url.startsWith("https:")
-          ? { ...request, agent: new Agent({ secureContext: secureContextOf() }) }
+          ? { ...request, agent: new Agent({ secureContext: loadSecureContext() }) }
           : request,
       ),
   };

@@ -4,7 +4,7 @@ import path from "node:path";
 import { readDiskSize } from "#core/kernel/disk-size.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { isOutOfSpace } from "#core/kernel/out-of-space.ts";
-import { isOwnedAs, makeFolder, ownAsFolder } from "#core/kernel/owner.ts";
+import { inheritFolderOwner, isOwnedAs, makeFolder } from "#core/kernel/owner.ts";
 import type { ArchivePart, ArchiveWriter, RemovableStore } from "../contract.ts";
 import { createBatchWriter } from "./batch-writer.ts";
 import { assertDiskSpace, freeForArchives, storageFull } from "./disk-space.ts";
@@ -127,7 +127,7 @@ export function createLocalStore(folder: string): RemovableStore {
       try {
         await makeFolder(root);
         await writeFile(path.join(root, markFile), `${mark}\n`, { mode: 0o600 });
-        ownAsFolder(path.join(root, markFile));
+        inheritFolderOwner(path.join(root, markFile));
         await syncFolder(root);
       } catch (error) {
         throw storageError(error, "write");
@@ -150,7 +150,7 @@ async function createWriter(root: string, partial: string, final: string): Promi
     // `wx`: an ID is written once. A second writer would be a bug and must not silently overwrite the file.
     .then(() => open(partial, "wx", 0o600))
     .then((opened) => {
-      ownAsFolder(partial);
+      inheritFolderOwner(partial);
       return opened;
     })
     .catch((error: unknown) => {

@@ -3,7 +3,7 @@ import { S3Client } from "@aws-sdk/client-s3";
 import { readCaFile } from "#core/kernel/ca-file.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { noProxies } from "#core/kernel/proxies.ts";
-import { literalAddress, type TargetPolicy } from "#core/kernel/target-policy.ts";
+import { parseIpLiteral, type TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { DriverConfig } from "../contract.ts";
 import { createHttpAgent } from "../http-agent.ts";
 import { addressOf } from "./address.ts";
@@ -54,7 +54,7 @@ function hostIdentity(region: string, targets: TargetPolicy, ca: string | undefi
 
 /** Names are checked when they are resolved. IP addresses aren't resolved and are checked here. */
 function assertTarget(endpoint: string, targets: TargetPolicy): void {
-  const literal = endpoint === "" ? null : literalAddress(new URL(endpoint).hostname);
+  const literal = endpoint === "" ? null : parseIpLiteral(new URL(endpoint).hostname);
   const refusal = literal === null ? null : targets.refusal(literal);
   if (refusal !== null) throw new AppError({ code: "invalid_input", userMessage: `${refusal}.` });
 }

@@ -1,6 +1,6 @@
 import type { AppError } from "#core/kernel/errors.ts";
-import { foreignFailure } from "#core/kernel/foreign-text.ts";
-import { type Proxies, proxyHelp } from "#core/kernel/proxies.ts";
+import { createForeignError } from "#core/kernel/foreign-text.ts";
+import { formatProxyHint, type Proxies } from "#core/kernel/proxies.ts";
 import { connectionWords } from "../connection-words.ts";
 
 const needsHost =
@@ -52,8 +52,8 @@ export function explained(error: unknown, verb: string, config: Access, proxies:
   const isLocked =
     lockedName.test(name) || lockedText.test(`${message} ${Reflect.get(Object(error), "Details")}`);
   const explanation = isLocked ? lockedWords : (adviceFor(name, verb) ?? connectionWords(error));
-  const help = proxyHelp(proxies, config.endpoint || awsEndpoint, error);
-  return foreignFailure(
+  const help = formatProxyHint(proxies, config.endpoint || awsEndpoint, error);
+  return createForeignError(
     {
       code: isLocked ? "conflict" : "storage_failed",
       userMessage: explanation === undefined ? `Can't ${verb}.` : `Can't ${verb}: ${explanation}${help}`,

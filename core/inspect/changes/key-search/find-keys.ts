@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import type { Clock } from "#core/kernel/clock.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { FoundKey, FoundKeys, findKeysInput } from "../contract.ts";
 import type { Good, IndexAccess } from "../earlier-snapshots.ts";
@@ -39,7 +39,7 @@ export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock:
       const batch: Older[] = await olderThan(store, dc, start);
       for (const older of batch) {
         if (search.isFull()) return;
-        yield { cursor: `${older.next.id} ${keyOf(dc)}`, search, older };
+        yield { cursor: `${older.next.id} ${toScopeKey(dc)}`, search, older };
       }
       start = batch[batchSnapshots - 1]?.source;
     }
@@ -51,7 +51,7 @@ export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock:
     { q, limit, cursor = "" }: Input,
   ): AsyncGenerator<Step> {
     const [, searchedId, fromKey = cursor] = /^(s-\S+) (.*)$/s.exec(cursor) ?? [];
-    const remaining = datacenters.filter((dc) => keyOf(dc) >= fromKey);
+    const remaining = datacenters.filter((dc) => toScopeKey(dc) >= fromKey);
     const searches = new Map<Datacenter, DatacenterSearch>();
     async function searchOf(dc: Datacenter): Promise<DatacenterSearch | undefined> {
       const [latest] = searches.has(dc) ? [] : await store.goodOf(dc, 1);
@@ -60,7 +60,7 @@ export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock:
     }
     for (const dc of searchedId === undefined ? remaining : []) {
       const search = await searchOf(dc);
-      if (search !== undefined) yield { cursor: keyOf(dc), search, older: null };
+      if (search !== undefined) yield { cursor: toScopeKey(dc), search, older: null };
     }
     for (const dc of searchedId === undefined ? datacenters : remaining) {
       const search = await searchOf(dc);
@@ -73,7 +73,7 @@ export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock:
     const startedMs = clock.monotonicMs();
     const datacenters = (await store.datacenters(reach, undefined, clusterId))
       .filter((dc) => (datacenter ?? dc.datacenter) === dc.datacenter)
-      .sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
+      .sort((a, b) => (toScopeKey(a) < toScopeKey(b) ? -1 : 1));
     const rows: FoundKey[] = [];
     let [steps, unread] = [0, 0];
     let nextCursor: string | null = null;

@@ -2,7 +2,7 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import { sentence } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { troubleOf } from "#core/platform/clusters/names.ts";
@@ -48,7 +48,7 @@ export type Outcome = Omit<LiveCheck, "checkedAt">;
 const deniedText = (kinds: ListedKind[]): string =>
   `The ACL token isn't allowed to read all ${kindWords(kinds)}, so a deletion only shows in the next snapshot. Give the token the policy from the docs, or turn off “Check for deletions between snapshots” for this cluster.`;
 const refusedText = ({ userMessage }: AppError): string =>
-  `Snapkeep can't ask Consul about its permissions, so a deletion only shows in the next snapshot. ${sentence(userMessage)}`;
+  `Snapkeep can't ask Consul about its permissions, so a deletion only shows in the next snapshot. ${ensureFullStop(userMessage)}`;
 const tooOldText =
   "Consul doesn't know a type of config entry that a snapshot has, so a deleted config entry only shows in the next snapshot. Check the Consul versions of the servers, and of the agent that Snapkeep connects to.";
 

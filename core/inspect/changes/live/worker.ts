@@ -2,8 +2,8 @@ import { minuteMs } from "#core/kernel/durations.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
-import { sentence } from "#core/kernel/sentence.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { createJobQueue } from "#core/platform/jobs/index.ts";
 import type { StoredCheck } from "../losses/store.ts";
 import {
@@ -21,7 +21,7 @@ import { afterCheck, firstPace, isDue, nextMs, type Pace, watchedForMs } from ".
 export type LiveDeps = CheckDeps & {
   /** All known datacenters with their health, without asking Consul. */
   datacenters: () => readonly CheckedDatacenter[];
-  /** Datacenters that Snapkeep is writing to, by `keyOf`. */
+  /** Datacenters that Snapkeep is writing to, by `toScopeKey`. */
   restoringDatacenters: () => Promise<ReadonlySet<string>>;
   /** The state of a check has changed. */
   onNews: () => void;
@@ -61,15 +61,17 @@ export function createLiveChecks(deps: LiveDeps) {
 
   async function checkOrFail(dc: CheckedDatacenter, one: CheckState, occasion: Occasion): Promise<Outcome> {
     const { memory } = one;
-    const isRestored = () => restoring.has(keyOf(dc)) || one.news === "restored";
-    const job = { system: keyOf(dc), signal: stopping.signal };
+    const isRestored = () => restoring.has(toScopeKey(dc)) || one.news === "restored";
+    const job = { system: toScopeKey(dc), signal: stopping.signal };
     try {
       return await turns.run(job, (turn) => check(dc, memory, occasion, isRestored, turn));
     } catch (error) {
       if (!isAppError(error) && !stopping.signal.aborted)
         log.warn({ err: error, ...dc }, "live check failed");
       memory.listedAfter = null;
-      const problem = isAppError(error) ? sentence(error.userMessage) : "See Snapkeep's log for the cause.";
+      const problem = isAppError(error)
+        ? ensureFullStop(error.userMessage)
+        : "See Snapkeep's log for the cause.";
       const notChecked = [...(memory.basis?.wanted.keys() ?? listedKinds)];
       return { state: "failed", keys: null, problem, notChecked };
     }
@@ -148,7 +150,7 @@ export function createLiveChecks(deps: LiveDeps) {
     if (stopping.signal.aborted) return;
     if (restoring.size > 0) onRestores();
     const nowMs = clock.monotonicMs();
-    const datacenters = new Map(deps.datacenters().map((dc) => [keyOf(dc), dc]));
+    const datacenters = new Map(deps.datacenters().map((dc) => [toScopeKey(dc), dc]));
     for (const [key, { running }] of states)
       if (running === null && !datacenters.has(key)) states.delete(key);
     const due = [...datacenters].flatMap(([key, dc]) => {
@@ -159,7 +161,7 @@ export function createLiveChecks(deps: LiveDeps) {
     due.sort((a, b) => a.rank - b.rank || Math.sign(a.one.pace.checkedMs - b.one.pace.checkedMs) || 0);
     let left = due.length;
     for (const { dc, one, occasion } of due) {
-      if (!turns.isFree(keyOf(dc))) return;
+      if (!turns.isFree(toScopeKey(dc))) return;
       left -= 1;
       void begin(dc, one, occasion).then(() => left > 0 && beginDue());
     }
@@ -181,15 +183,15 @@ export function createLiveChecks(deps: LiveDeps) {
   });
 
   return {
-    memoryOf: (dc: Datacenter): Memory => states.get(keyOf(dc))?.memory ?? emptyMemory(),
+    memoryOf: (dc: Datacenter): Memory => states.get(toScopeKey(dc))?.memory ?? emptyMemory(),
     /** The datacenter's page is open. */
     watch(dc: Datacenter): void {
-      const one = stateOf(keyOf(dc));
+      const one = stateOf(toScopeKey(dc));
       one.pace = { ...one.pace, watchedUntilMs: clock.monotonicMs() + watchedForMs };
     },
     /** A snapshot was compared with the one before it. */
     onSnapshot(dc: Datacenter): void {
-      stateOf(keyOf(dc)).news ??= "snapshots";
+      stateOf(toScopeKey(dc)).news ??= "snapshots";
     },
     /** A restore or partial restore has changed its state. */
     onRestores,
@@ -197,9 +199,9 @@ export function createLiveChecks(deps: LiveDeps) {
     async checkAll(): Promise<void> {
       await noteRestores();
       for (const dc of deps.datacenters()) {
-        const one = stateOf(keyOf(dc));
+        const one = stateOf(toScopeKey(dc));
         while (one.running !== null) await one.running;
-        if (!restoring.has(keyOf(dc))) await begin(dc, one, one.news === "restored" ? one.news : "due");
+        if (!restoring.has(toScopeKey(dc))) await begin(dc, one, one.news === "restored" ? one.news : "due");
       }
     },
     start(): void {

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { Database } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type Lesson, lessonParts, restoredMark } from "../rule/ages.ts";
 import { nameHashes } from "./missing.ts";
 
@@ -15,8 +15,8 @@ const lesson = z.union([
   byGroup.transform((ages): Lesson => ({ ages })),
   z.partialRecord(z.enum(lessonParts), byGroup),
 ]);
-export const storedLesson = storedJson("the ages of deleted records", lesson);
-export const storedRestored = storedJson("the names of restored records", restoredNames);
+export const storedLesson = defineStoredJson("the ages of deleted records", lesson);
+export const storedRestored = defineStoredJson("the names of restored records", restoredNames);
 
 /** A month of snapshots every ten minutes. */
 const historyMax = 5_000;

@@ -1,7 +1,7 @@
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import type { EarlierSnapshot } from "../contract.ts";
 import { type IndexDeps, openIndex, snapshotInventory } from "./inventory.ts";
 import type { StoredLoss } from "./loss.ts";
@@ -67,8 +67,8 @@ export function createEarlierSnapshots(deps: IndexDeps & { store: LossStore; clo
     const budget = { ms: readingMsPerCall };
     const [findings, histories] = [new Map<string, Finding>(), new Map<string, Candidates>()];
     for (const loss of losses.filter(({ parts }) => parts.length > 0)) {
-      const candidates = histories.get(keyOf(loss)) ?? (await store.allTaken(loss));
-      histories.set(keyOf(loss), candidates);
+      const candidates = histories.get(toScopeKey(loss)) ?? (await store.allTaken(loss));
+      histories.set(toScopeKey(loss), candidates);
       const finding = await search(loss, candidates, budget);
       findings.set(loss.id, finding);
       // Pages and alerts must work on a full disk, too. The next call tries again.

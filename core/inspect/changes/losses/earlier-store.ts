@@ -1,9 +1,12 @@
 import { z } from "zod";
 import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 
 const settingKey = "losses.earlierSnapshots";
-const storedOffers = storedJson("the earlier snapshots of losses", z.record(z.string(), z.array(z.string())));
+const storedOffers = defineStoredJson(
+  "the earlier snapshots of losses",
+  z.record(z.string(), z.array(z.string())),
+);
 
 /** Remembers which earlier snapshots each loss has offered. An ended loss has no records to find them again. */
 export function createEarlierStore({ prisma }: Database) {

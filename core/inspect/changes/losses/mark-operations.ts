@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import { type ActContext, operation, type Tx } from "#core/engine/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
-import { conflict, noSuch } from "#core/kernel/errors.ts";
+import { createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
 import { savedRef } from "#core/platform/approvals/contract.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import { lossWords, markIntendedInput } from "../contract.ts";
@@ -30,17 +30,18 @@ export const createMarkOperations = (deps: Deps) => ({
 export function markAsIntended({ store, approvals, clock }: Deps, name: string, kind: string) {
   async function find(id: string, tx?: Tx): Promise<StoredLoss> {
     const loss = await store.find(id, tx);
-    if (loss === null) throw noSuch(kind);
+    if (loss === null) throw createNotFoundError(kind);
     return loss;
   }
 
   async function run(context: ActContext, input: Input) {
     const loss = await find(input.id, context.tx);
     const { clusterId, datacenter, markedBy, parts } = loss;
-    if (markedBy !== null) throw conflict(`${markedBy} has already confirmed this.`);
-    if (loss.endedAt !== null) throw conflict("The records are back. There is nothing to confirm.");
+    if (markedBy !== null) throw createConflictError(`${markedBy} has already confirmed this.`);
+    if (loss.endedAt !== null)
+      throw createConflictError("The records are back. There is nothing to confirm.");
     if (input.count !== undefined && countOfParts(parts) > input.count)
-      throw conflict(`The loss has grown to ${lossWords(parts)}. Review it again.`);
+      throw createConflictError(`The loss has grown to ${lossWords(parts)}. Review it again.`);
     const waiting = await approvals.hold(context, {
       operation: name,
       input,

@@ -2,7 +2,7 @@
 
 import { z } from "zod";
 import { createNameSet, hashBytes, type NameSet } from "#core/engine/archive/changes/index.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { lossKinds } from "../names.ts";
 import { isFull } from "../rule/counts.ts";
 import { type Inventory, turnoverKinds } from "./inventory.ts";
@@ -78,7 +78,7 @@ const toStored = ({
 
 export const toMissingJson = (missing: Missing): string => JSON.stringify(toStored(missing));
 
-export const storedMissing = storedJson("the records of a loss", missingSet);
+export const storedMissing = defineStoredJson("the records of a loss", missingSet);
 
 export const sizeOf = ({ keys, records, shortfalls }: Missing): number =>
   keys.length / hashBytes + records.length + countOfParts(shortfalls);

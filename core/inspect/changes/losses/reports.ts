@@ -1,6 +1,6 @@
 import type { Clock } from "#core/kernel/clock.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { TimeCursor } from "#core/kernel/time-pages.ts";
 import type { ClusterView, RemovalFacts } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
@@ -70,11 +70,15 @@ export function createLossReports({ store, clusters, datacenters, findEarlierSna
     async all(least: "small" | "notice" = "small"): Promise<LossState[]> {
       const known = new Map((await clusters.list()).map((cluster) => [cluster.id, cluster]));
       const checks = await store.checks();
-      const open = groupBy(await openLosses({}, least), keyOf);
+      const open = groupBy(await openLosses({}, least), toScopeKey);
       return (await datacenters()).flatMap((dc) => {
         const cluster = known.get(dc.clusterId);
         if (cluster === undefined) return [];
-        return toState(dc, checkOf(checks.get(keyOf(dc)) ?? null, cluster), open.get(keyOf(dc)) ?? []);
+        return toState(
+          dc,
+          checkOf(checks.get(toScopeKey(dc)) ?? null, cluster),
+          open.get(toScopeKey(dc)) ?? [],
+        );
       });
     },
 

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { liveCheck } from "../contract.ts";
 import { parseKinds, toPaths } from "../rows.ts";
 import type { Summary } from "../rule/amounts.ts";
@@ -9,7 +9,7 @@ import type { Summary } from "../rule/amounts.ts";
 /** `validUntil`: the next check is overdue from then on. */
 const datedCheck = liveCheck.extend({ validUntil: z.string() });
 export type StoredCheck = z.infer<typeof datedCheck>;
-export const storedCheck = storedJson("the result of a live check", datedCheck.nullable());
+export const storedCheck = defineStoredJson("the result of a live check", datedCheck.nullable());
 /** `seenAt` orders snapshots even if the clock was changed between them. */
 export type Taken = { id: string; takenAt: Date; seenAt: Date };
 
@@ -46,11 +46,11 @@ export function createSearchStore({ prisma }: Database) {
   return {
     check: async (dc: Datacenter, tx?: Tx): Promise<StoredCheck | null> =>
       storedCheck.readOr((await report(dc, tx))?.checkJson ?? null, null),
-    /** By `keyOf`. */
+    /** By `toScopeKey`. */
     checks: async (): Promise<Map<string, StoredCheck | null>> =>
       new Map(
         (await prisma.lossReport.findMany()).map((row) => [
-          keyOf(row),
+          toScopeKey(row),
           storedCheck.readOr(row.checkJson, null),
         ]),
       ),
@@ -76,12 +76,12 @@ export function createSearchStore({ prisma }: Database) {
       });
       return rows.reverse().map(toTaken);
     },
-    /** By `keyOf`: the `seenAt` of the last snapshot that was searched in each datacenter. */
+    /** By `toScopeKey`: the `seenAt` of the last snapshot that was searched in each datacenter. */
     async searchedUntil(): Promise<Map<string, string>> {
       const rows = await prisma.lossReport.findMany({
         select: { clusterId: true, datacenter: true, searchedAt: true },
       });
-      return new Map(rows.map((row) => [keyOf(row), row.searchedAt?.toISOString() ?? ""]));
+      return new Map(rows.map((row) => [toScopeKey(row), row.searchedAt?.toISOString() ?? ""]));
     },
     noteSearched: (dc: Datacenter, searchedAt: Date) => putReport(dc, { searchedAt }),
     /** Notes the large loss that a snapshot shows, or the restore that explains its low counts. */

@@ -2,8 +2,8 @@ import { z } from "zod";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
-import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import { type TimeCursor, toCursorFilter } from "#core/kernel/time-pages.ts";
 import { type Reach, withinReach } from "#core/platform/access/contract.ts";
 import { missingPart } from "../contract.ts";
 import { storedCounts } from "../count-store.ts";
@@ -52,8 +52,8 @@ const withAlert = (alertKey: string) => ({
   OR: [{ id: alertKey.slice(alertKey.lastIndexOf("/") + 1) }, { alertKey }],
 });
 
-export const storedParts = storedJson("the records of a loss", z.array(missingPart));
-export const storedLostCounts = storedJson(
+export const storedParts = defineStoredJson("the records of a loss", z.array(missingPart));
+export const storedLostCounts = defineStoredJson(
   "the size of a loss",
   z.array(
     z.object({ name: z.string(), usual: z.number(), left: z.number(), ofPeers: z.number().exactOptional() }),
@@ -146,7 +146,7 @@ export function createLossStore(db: Database) {
     openLarge: async (filter: LossFilter = {}) =>
       (await prisma.loss.findMany({ where: { ...within(filter), ...stillLarge }, ...listed })).map(toLoss),
     async largePage(filter: LossFilter, after: TimeCursor | null, limit: number) {
-      const where = { AND: [within(filter), large, behind("startedAt", after)] };
+      const where = { AND: [within(filter), large, toCursorFilter("startedAt", after)] };
       return (await prisma.loss.findMany({ where, take: limit + 1, ...listed })).map(toLoss);
     },
     async find(id: string, tx: Tx = prisma): Promise<StoredLoss | null> {

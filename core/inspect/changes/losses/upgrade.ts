@@ -4,7 +4,7 @@ import { z } from "zod";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { missingPart, loss as shownLoss } from "../contract.ts";
@@ -26,7 +26,7 @@ const formerPiece = missingPart.extend({
   isLarge: z.boolean().optional(),
 });
 type Piece = z.infer<typeof formerPiece>;
-export const storedReport = storedJson(
+export const storedReport = defineStoredJson(
   "the losses of an earlier version",
   z.object({ pieces: z.array(formerPiece) }),
 );

@@ -1,4 +1,4 @@
-import { allOf, formatCount } from "#core/kernel/words.ts";
+import { formatAndList, formatCount } from "#core/kernel/words.ts";
 import type { Effect } from "#core/platform/approvals/index.ts";
 import { lossWords } from "../names.ts";
 import type { Lost } from "../rule/counts.ts";
@@ -21,7 +21,7 @@ export function lostWords(lost: readonly Lost[]): string {
     const noun = nouns[name] ?? "keys in a watched folder";
     return `${formatCount(usual - left)} of ${formatCount(usual - ofPeers)} ${noun}`;
   });
-  return allOf(words);
+  return formatAndList(words);
 }
 
 /** What a loss lacks. Keys are counted by name, because new ones would hide some in the total. */

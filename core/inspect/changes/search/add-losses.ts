@@ -1,4 +1,4 @@
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import { continues, type Followed, newLoss } from "../losses/loss.ts";
 import { type Falls, fallsExplainedBy } from "../losses/lost-counts.ts";
 import { together } from "../losses/missing.ts";
@@ -17,7 +17,7 @@ import type { Observation } from "./observation.ts";
 export type AddLossesDeps = {
   store: LossStore;
   usualCounts: UsualCounts;
-  /** By `keyOf`. A restart forgets them, which costs a running cleanup one more alert at most. */
+  /** By `toScopeKey`. A restart forgets them, which costs a running cleanup one more alert at most. */
   cleanups: Map<string, { baseId: string | undefined; cleaned: ByGroup }>;
 };
 
@@ -36,10 +36,10 @@ export async function addLosses(
   if (deletion === null && snapshot === null) return { losses: [...known], lesson: {}, restoreId: null };
   const { lostCounts, restoreId } = await findLostCounts(observation, usualCounts);
   const falls = { lostCounts, percent, before: base?.counts ?? {} };
-  const last = cleanups.get(keyOf(observation));
+  const last = cleanups.get(toScopeKey(observation));
   const cleaned = last && last.baseId === base?.id ? last.cleaned : {};
   const answer = deletion && (await judgeDeletion({ ...deletion, cleaned }, falls));
-  cleanups.set(keyOf(observation), { baseId: base?.id, cleaned: answer?.cleaned ?? {} });
+  cleanups.set(toScopeKey(observation), { baseId: base?.id, cleaned: answer?.cleaned ?? {} });
 
   // Only a snapshot shows whether the keys that the live check has missed were replaced.
   let losses = known.map((loss) => {

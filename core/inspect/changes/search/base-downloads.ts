@@ -4,7 +4,7 @@ import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { type IndexDeps, openIndex } from "../losses/inventory.ts";
 
 export type DownloadDeps = IndexDeps & {
@@ -56,7 +56,7 @@ export function createBaseDownloads(
     lacksIndex,
     /** Creates the index if this snapshot has none. @returns whether the search has to wait for a download */
     async isAwaited(dc: Datacenter, snapshotId: string): Promise<boolean> {
-      const started = downloads.get(keyOf(dc));
+      const started = downloads.get(toScopeKey(dc));
       if (started?.snapshotId === snapshotId) return clock.monotonicMs() < started.untilMs;
       if (!(await lacksIndex(snapshotId))) return false;
       if (!isRemoteOnly(await snapshots.get(snapshotId))) {
@@ -65,7 +65,7 @@ export function createBaseDownloads(
         return false;
       }
       const download = { snapshotId, untilMs: clock.monotonicMs() + patienceMs };
-      downloads.set(keyOf(dc), download);
+      downloads.set(toScopeKey(dc), download);
       void run(dc, download);
       return true;
     },

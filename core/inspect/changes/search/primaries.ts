@@ -2,7 +2,7 @@ import type { Primary } from "#core/engine/archive/compare/index.ts";
 import { readPrimary } from "#core/engine/consul/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { hourMs } from "#core/kernel/durations.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { troubleOf } from "#core/platform/clusters/names.ts";
@@ -21,11 +21,11 @@ export function createPrimaries({ store, clusters, datacenters, clock }: Primary
   const answers = new Map<string, { primary: Primary | null; untilMs: number }>();
 
   async function ask(dc: Datacenter): Promise<Primary | null> {
-    const known = answers.get(keyOf(dc));
+    const known = answers.get(toScopeKey(dc));
     if (known !== undefined && clock.monotonicMs() < known.untilMs) return known.primary;
     try {
       const primary = await readPrimary(await clusters.client(dc.clusterId), dc.datacenter);
-      answers.set(keyOf(dc), { primary, untilMs: clock.monotonicMs() + hourMs });
+      answers.set(toScopeKey(dc), { primary, untilMs: clock.monotonicMs() + hourMs });
       return primary;
     } catch {
       return known?.primary ?? null;

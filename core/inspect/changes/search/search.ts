@@ -1,6 +1,6 @@
 import { ContentsIndexError } from "#core/engine/archive/contents-index/index.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { createTurns } from "#core/kernel/turns.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { type Lists, openIndex } from "../losses/inventory.ts";
@@ -36,7 +36,8 @@ export function createSearch(deps: SearchDeps) {
   const judging = { ...deps, cleanups: new Map() };
   const turns = createTurns();
   /** One observation at a time for each datacenter, because each builds on the one before. */
-  const inTurn = <T>(dc: Datacenter, work: () => Promise<T>): Promise<T> => turns.inTurn(work, keyOf(dc));
+  const inTurn = <T>(dc: Datacenter, work: () => Promise<T>): Promise<T> =>
+    turns.inTurn(work, toScopeKey(dc));
 
   async function learnRestored(dc: Datacenter, last: Taken, next: OpenSnapshot) {
     const sources: OpenSnapshot[] = [];

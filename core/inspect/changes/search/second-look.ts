@@ -5,7 +5,7 @@ import { hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { isLarge, keptMs, type StoredLoss, secondLookMs } from "../losses/loss.ts";
 import type { LossStore } from "../losses/store.ts";
@@ -27,7 +27,7 @@ export function createSecondLooks(deps: {
   snapshots: Pick<SnapshotService, "ended" | "newestAttempt" | "runningIn">;
   take: (dc: Datacenter) => Promise<{ id: string }>;
   searchLosses: (dc: Datacenter) => Promise<unknown>;
-  /** Datacenters that Snapkeep is writing to, by `keyOf`. */
+  /** Datacenters that Snapkeep is writing to, by `toScopeKey`. */
   restoringDatacenters: () => Promise<ReadonlySet<string>>;
   /** When Snapkeep last wrote something back there, since then. */
   writtenAt: (dc: Datacenter, since: Date) => Promise<Date | null>;
@@ -49,9 +49,9 @@ export function createSecondLooks(deps: {
     if (all.every(({ isSeenTwice }) => isSeenTwice)) wantedMs.clear();
     if (all.length + restores.length === 0) return;
     const restoring = await deps.restoringDatacenters();
-    const idle = all.filter((loss) => !restoring.has(keyOf(loss)));
-    await Promise.all([...groupBy(idle, keyOf).values()].map(attendInTurn));
-    for (const { appliedAt, ...dc } of restores.filter((restore) => !restoring.has(keyOf(restore))))
+    const idle = all.filter((loss) => !restoring.has(toScopeKey(loss)));
+    await Promise.all([...groupBy(idle, toScopeKey).values()].map(attendInTurn));
+    for (const { appliedAt, ...dc } of restores.filter((restore) => !restoring.has(toScopeKey(restore))))
       await takeUnlessSince(dc, appliedAt).catch((error: unknown) =>
         log.info({ err: error, ...dc }, "snapshot of the restored writes could not be taken yet"),
       );

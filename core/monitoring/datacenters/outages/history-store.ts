@@ -1,6 +1,6 @@
 import { isFoundCopy, isUploadSql, notReplacedSql, raftIdsOf } from "#core/backup/snapshots/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
-import { shareServer } from "#core/kernel/consul-servers.ts";
+import { hasCommonServerId } from "#core/kernel/consul-servers.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { OutageSnapshots, RaftSnapshot } from "./standing.ts";
 
@@ -129,7 +129,7 @@ export function createHistoryStore({ prisma }: Database) {
         takenAt: { gt: new Date(good?.takenAt ?? 0) },
       });
       const isOfOldServers = ({ serverIds }: RaftSnapshot): boolean =>
-        oldIds.length === 0 || shareServer(serverIds, oldIds);
+        oldIds.length === 0 || hasCommonServerId(serverIds, oldIds);
       return { good, stale: stale.filter(isOfOldServers) };
     },
     /**

@@ -1,4 +1,4 @@
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { TakenSnapshot } from "./history-store.ts";
 import type { OfferDeps } from "./offers.ts";
@@ -28,7 +28,7 @@ export function createLeaderWatch({ store, clock }: OfferDeps) {
   const watches = new Map<string, Watched>();
 
   async function load(reading: LeaderReading): Promise<Watched> {
-    const before = watches.get(keyOf(reading));
+    const before = watches.get(toScopeKey(reading));
     const snapshot = await store.endedBefore(reading, clock.seenMs());
     const isSame = before !== undefined && before.snapshot?.id === snapshot?.id;
     // A snapshot of a leader that was low begins another history.
@@ -39,7 +39,7 @@ export function createLeaderWatch({ store, clock }: OfferDeps) {
         : { snapshot, knownMs: performance.now(), soundIndex, lowChecks: new Set<number>() }),
       sinceMs: reading.sinceMs,
     };
-    watches.set(keyOf(reading), watched);
+    watches.set(toScopeKey(reading), watched);
     return watched;
   }
 
@@ -49,7 +49,7 @@ export function createLeaderWatch({ store, clock }: OfferDeps) {
       const { raftIndex, indexAskedMs, sinceMs } = reading;
       const isLow = ({ snapshot, soundIndex }: Watched): boolean =>
         indexAskedMs !== undefined && (raftIndex ?? 0) < Math.min(snapshot?.raftIndex ?? 0, soundIndex);
-      const known = watches.get(keyOf(reading));
+      const known = watches.get(toScopeKey(reading));
       const watched = known?.sinceMs === sinceMs && !isLow(known) ? known : await load(reading);
       const { snapshot, knownMs, lowChecks } = watched;
       if (snapshot === undefined || indexAskedMs === undefined || !isLow(watched)) {
@@ -62,12 +62,12 @@ export function createLeaderWatch({ store, clock }: OfferDeps) {
     },
     /** Whether the leader came back from an outage below the latest snapshot. That alone is no proof. */
     isBackBelow({ raftIndex, recoveredAt, ...dc }: Recovered): boolean {
-      const snapshot = watches.get(keyOf(dc))?.snapshot;
+      const snapshot = watches.get(toScopeKey(dc))?.snapshot;
       if (snapshot === undefined || raftIndex === null) return false;
       return raftIndex < snapshot.raftIndex && snapshot.takenAt < new Date(recoveredAt ?? 0);
     },
     onSnapshot(dc: Datacenter): void {
-      const watched = watches.get(keyOf(dc));
+      const watched = watches.get(toScopeKey(dc));
       if (watched !== undefined) watched.sinceMs = null;
     },
   };

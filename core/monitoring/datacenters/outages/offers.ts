@@ -2,7 +2,7 @@ import type { LossHolds } from "#core/backup/retention/index.ts";
 import { lossKeptMs } from "#core/inspect/changes/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import { type Datacenter, keyOf, type Scope } from "#core/kernel/scope.ts";
+import { type Datacenter, type Scope, toScopeKey } from "#core/kernel/scope.ts";
 import type { OutageOffer, Proof } from "../contract.ts";
 import { newerStaleOf } from "./standing.ts";
 import { isOpen, type Outage, type OutageStore } from "./store.ts";
@@ -50,7 +50,8 @@ export async function restoresFromOffers(
   return outages.flatMap(({ clusterId, datacenter, snapshotId }) =>
     restores
       .filter(
-        (restore) => restore.snapshotId === snapshotId && keyOf(restore) === keyOf({ clusterId, datacenter }),
+        (restore) =>
+          restore.snapshotId === snapshotId && toScopeKey(restore) === toScopeKey({ clusterId, datacenter }),
       )
       .map(({ appliedAt }) => ({ clusterId, datacenter, appliedAt })),
   );

@@ -1,11 +1,11 @@
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
-import { conflict } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { Aftermath, AlertOffer } from "#core/monitoring/alerts/index.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
@@ -43,7 +43,7 @@ export function createOutages(deps: Deps) {
   let isStopped = false;
 
   function quorumOf(health: Health, maxAgeMs = quorumKeptMs): Quorum | null {
-    const asked = health.state === "no_leader" ? quorums.get(keyOf(health)) : undefined;
+    const asked = health.state === "no_leader" ? quorums.get(toScopeKey(health)) : undefined;
     return asked?.since === health.since && clock.monotonicMs() - asked.atMs < maxAgeMs ? asked.quorum : null;
   }
 
@@ -53,13 +53,13 @@ export function createOutages(deps: Deps) {
       health.datacenter,
       clock.nowMs(),
     );
-    quorums.set(keyOf(health), { quorum, since: health.since, atMs: clock.monotonicMs() });
+    quorums.set(toScopeKey(health), { quorum, since: health.since, atMs: clock.monotonicMs() });
     if (!isStopped) await tracker.addSurvivors(health, survivorsOf(quorum));
   }
 
   /** Callers join a request that is running. */
   function askServers(health: Health): Promise<void> {
-    const key = keyOf(health);
+    const key = toScopeKey(health);
     const running = asking.get(key) ?? ask(health).finally(() => asking.delete(key));
     asking.set(key, running);
     return running;
@@ -69,7 +69,7 @@ export function createOutages(deps: Deps) {
     await tracker.update();
     // A server that comes back has been restarted.
     for (const health of deps.health.lastReadings())
-      if (health.state === "unreachable") quorums.delete(keyOf(health));
+      if (health.state === "unreachable") quorums.delete(toScopeKey(health));
     const due = deps.health
       .lastReadings()
       .filter((health) => health.state === "no_leader" && quorumOf(health, askEveryMs) === null);
@@ -122,9 +122,9 @@ export function createOutages(deps: Deps) {
         health: Health,
       ) => Promise<Pick<Situation, "isBackBelow" | "nextOffer" | "offer" | "outage" | "quorum">>
     > {
-      const byDatacenter = groupBy(await store.list(only), keyOf);
+      const byDatacenter = groupBy(await store.list(only), toScopeKey);
       return async (health) => {
-        const outages = byDatacenter.get(keyOf(health)) ?? [];
+        const outages = byDatacenter.get(toScopeKey(health)) ?? [];
         const [offer, ...others] = await offersOf(deps, outages);
         const nextOffer = others.find(({ snapshotId }) => snapshotId !== offer?.snapshotId);
         const outage =
@@ -179,7 +179,8 @@ export function createOutages(deps: Deps) {
     restoresFromOffers: (since: Date) => restoresFromOffers(deps, since),
     withFindings: store.withFindings,
     async dismiss(dc: Datacenter, snapshotId: string, tx: Tx): Promise<void> {
-      if (!(await store.dismiss(dc, snapshotId, tx))) throw conflict("This snapshot is no longer offered.");
+      if (!(await store.dismiss(dc, snapshotId, tx)))
+        throw createConflictError("This snapshot is no longer offered.");
     },
     runRound,
     start: rounds.start,

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { createTurns } from "#core/kernel/turns.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { troubleOf } from "#core/platform/clusters/names.ts";
@@ -53,7 +53,7 @@ export function createOutageTracker(deps: TrackerDeps) {
     const oldIds = ids.filter((id) => formerIds.includes(id));
     const ending = endingOf({ ...outage, serverIds }, oldIds, snapshots, reading.consulVersion);
     // An open outage keeps its snapshots.
-    if (ending.offer === null && doubtful.has(keyOf(outage))) return;
+    if (ending.offer === null && doubtful.has(toScopeKey(outage))) return;
     // After an earlier outage has gone back, the servers' indexes are from another history than the snapshot's.
     const earlier = await store.between(
       outage,
@@ -89,14 +89,14 @@ export function createOutageTracker(deps: TrackerDeps) {
   }
 
   async function followOutages(all: readonly Reading[]): Promise<void> {
-    const readings = new Map(all.map((reading) => [keyOf(reading), reading]));
+    const readings = new Map(all.map((reading) => [toScopeKey(reading), reading]));
     const troubled = [...readings.values()].filter((reading) => troubleOf(reading) !== null);
     if (troubled.length === 0 && !mayHaveRows) return;
     const outages = await store.list();
     mayHaveRows = outages.length + troubled.length > 0;
     const openKeys = new Set<string>();
     for (const outage of outages) {
-      const reading = readings.get(keyOf(outage));
+      const reading = readings.get(toScopeKey(outage));
       const isRemoved = reading === undefined && !(await clusters.exists(outage.clusterId));
       if (isRemoved) await store.remove(outage);
       else if (isExpired(outage, clock)) await store.close(outage);
@@ -104,19 +104,19 @@ export function createOutageTracker(deps: TrackerDeps) {
         const hasEnded = reading.state === "ok" || (await goodBetween(outage.since, reading)) !== null;
         if (hasEnded) await settle(outage, reading);
         else {
-          openKeys.add(keyOf(outage));
+          openKeys.add(toScopeKey(outage));
           await noteLeaderless(outage, reading);
         }
       }
     }
-    for (const reading of troubled) if (!openKeys.has(keyOf(reading))) await begin(reading);
+    for (const reading of troubled) if (!openKeys.has(toScopeKey(reading))) await begin(reading);
   }
 
   async function prove(dc: Datacenter, snapshot: TakenSnapshot, later: Sighting): Promise<void> {
     if (await isExplained(deps, dc, snapshot, later)) return;
     // The outage ends first, because only it knows the fork.
-    const reading = health.lastReadings().find((candidate) => keyOf(candidate) === keyOf(dc));
-    doubtful.delete(keyOf(dc));
+    const reading = health.lastReadings().find((candidate) => toScopeKey(candidate) === toScopeKey(dc));
+    doubtful.delete(toScopeKey(dc));
     for (const outage of await store.between(dc, snapshot.takenAt, later.takenAt))
       if (reading !== undefined && isOpen(outage)) await settle(outage, reading);
     mayHaveRows = true;
@@ -133,8 +133,8 @@ export function createOutageTracker(deps: TrackerDeps) {
       takenAt: new Date(clock.nowMs()),
       durationMs: 0,
     };
-    if (below?.isCertain === false) doubtful.add(keyOf(reading));
-    else doubtful.delete(keyOf(reading));
+    if (below?.isCertain === false) doubtful.add(toScopeKey(reading));
+    else doubtful.delete(toScopeKey(reading));
     if (below?.isCertain && (await clusters.exists(reading.clusterId)))
       await prove(reading, below.snapshot, sighting);
   }
@@ -161,7 +161,7 @@ export function createOutageTracker(deps: TrackerDeps) {
       inTurn(() => prove(dc, snapshot, later)),
     onSnapshot: leaders.onSnapshot,
     isBackBelow: leaders.isBackBelow,
-    isInDoubt: (dc: Datacenter): boolean => doubtful.has(keyOf(dc)),
+    isInDoubt: (dc: Datacenter): boolean => doubtful.has(toScopeKey(dc)),
     addSurvivors: (dc: Datacenter, running: readonly Survivor[]): Promise<void> =>
       inTurn(() => addSurvivors(dc, running)),
   };

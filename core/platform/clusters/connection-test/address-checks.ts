@@ -5,9 +5,9 @@ import {
   readDatacenters,
 } from "#core/engine/consul/index.ts";
 import { areApart, type Servers } from "#core/kernel/consul-servers.ts";
-import { endsWithin } from "#core/kernel/ends-within.ts";
+import { waitAtMost } from "#core/kernel/ends-within.ts";
 import { type AppError, isAppError } from "#core/kernel/errors.ts";
-import { someOf } from "#core/kernel/words.ts";
+import { formatShortList } from "#core/kernel/words.ts";
 import type { ConnectionCheck } from "../contract.ts";
 import { failedReading } from "../read-health.ts";
 import { readAnsweringServers, readServersWithLeader } from "../servers/answering.ts";
@@ -35,10 +35,10 @@ export const probeAddresses = (client: ConsulClient, inTime: InTime): Probe[] =>
 export async function firstReached(probes: readonly Probe[]): Promise<Reached | AppError[]> {
   const allEnded = Promise.all(probes.map(({ result }) => result));
   await Promise.race(probes.map(async ({ result }) => isAppError(await result) && allEnded));
-  await endsWithin(allEnded, graceMs);
+  await waitAtMost(allEnded, graceMs);
   const failures: AppError[] = [];
   for (const { address, result } of probes) {
-    if (!(await endsWithin(result, 0))) continue;
+    if (!(await waitAtMost(result, 0))) continue;
     const answer = await result;
     if (!isAppError(answer)) return { address, datacenters: answer };
     failures.push(answer);
@@ -70,7 +70,7 @@ export function checkOtherAddresses(
       return warning(
         "address",
         `${address} doesn't know ${datacenter}`,
-        `It lists ${someOf(datacenters) || "no datacenter"}. ${advice}`,
+        `It lists ${formatShortList(datacenters) || "no datacenter"}. ${advice}`,
       );
     const [expectedServers, servers] = await Promise.all([reachedServers, serversAt(address)]);
     if (servers.length === 0 || expectedServers.length === 0) {

@@ -1,4 +1,4 @@
-import { endsWithin } from "#core/kernel/ends-within.ts";
+import { waitAtMost } from "#core/kernel/ends-within.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
 
 /** Resolves with the result of some work or with its failure, at the latest when the test's time is up. */
@@ -7,7 +7,7 @@ export type InTime = <T>(work: Promise<T>) => Promise<T | AppError>;
 export function createDeadline(limitMs: number): InTime {
   const endsMs = performance.now() + limitMs;
   return async (work) =>
-    (await endsWithin(work, Math.max(0, endsMs - performance.now())))
+    (await waitAtMost(work, Math.max(0, endsMs - performance.now())))
       ? work.catch(toAppError)
       : new AppError({ code: "consul_unreachable", userMessage: "No response in time.", retryable: true });
 }

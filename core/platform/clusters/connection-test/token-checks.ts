@@ -9,8 +9,8 @@ import {
 } from "#core/engine/consul/index.ts";
 import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
-import { sentence } from "#core/kernel/sentence.ts";
-import { allOf } from "#core/kernel/words.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { formatAndList } from "#core/kernel/words.ts";
 import type { ConnectionCheck } from "../contract.ts";
 import { block, pass, warning } from "./check.ts";
 import type { InTime } from "./deadline.ts";
@@ -43,11 +43,15 @@ export async function checkToken(client: ConsulClient, hasToken: boolean): Promi
         return block(
           "token",
           "Unknown token",
-          `${sentence(error.userMessage)} Enter the SecretID of a token, not its AccessorID.`,
+          `${ensureFullStop(error.userMessage)} Enter the SecretID of a token, not its AccessorID.`,
         );
       // Without a token, Consul says "not found", which would be misleading.
       return hasToken
-        ? block("token", "This token can't take snapshots", `${sentence(error.userMessage)} ${tokenHelp}`)
+        ? block(
+            "token",
+            "This token can't take snapshots",
+            `${ensureFullStop(error.userMessage)} ${tokenHelp}`,
+          )
         : block("token", "ACL token required", `ACLs are enabled, but no token is set. ${tokenHelp}`);
     }
     return warning("token", "Could not check the token", toAppError(error).userMessage);
@@ -69,14 +73,14 @@ export async function checkOtherDatacenters(
       const denial = await inTime(request);
       if (denial === null) return [];
       return isAppError(denial)
-        ? [{ datacenter, title: "Could not check the token", detail: sentence(denial.userMessage) }]
+        ? [{ datacenter, title: "Could not check the token", detail: ensureFullStop(denial.userMessage) }]
         : [{ datacenter, title: "This token can't take snapshots", detail: denial }];
     }),
   );
   return [...groupBy(results.flat(), ({ detail }) => detail)].map(([detail, problems]) =>
     warning(
       "datacenters",
-      `${problems[0]?.title} in ${allOf(problems.map(({ datacenter }) => datacenter))}`,
+      `${problems[0]?.title} in ${formatAndList(problems.map(({ datacenter }) => datacenter))}`,
       detail,
     ),
   );

@@ -5,7 +5,7 @@ import {
   readGossipMembers,
   statusTimeoutMs,
 } from "#core/engine/consul/index.ts";
-import { type Servers, serversIn } from "#core/kernel/consul-servers.ts";
+import { extractServers, type Servers } from "#core/kernel/consul-servers.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 
 /** Without a token or an address, the client uses its own. */
@@ -19,7 +19,7 @@ export type ServerQuestion = {
 export const serversOfAutopilot = (health: {
   Servers: readonly { ID: string; Address: string }[];
 }): Servers =>
-  serversIn({ servers: health.Servers.map(({ ID, Address }) => ({ id: ID, address: Address })) });
+  extractServers({ servers: health.Servers.map(({ ID, Address }) => ({ id: ID, address: Address })) });
 
 /**
  * The servers that answer now. Autopilot needs operator:read, and knows none right after an election. The agent's members

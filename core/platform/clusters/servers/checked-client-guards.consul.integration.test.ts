@@ -2,7 +2,7 @@ import { Readable } from "node:stream";
 import { expect, it, onTestFinished } from "vitest";
 import { sendArchive } from "#core/engine/consul/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
-import { conflict } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import type { Fault } from "#testing/faults/fault-types.ts";
 import { connectTo, prepareConsul } from "#testing/fixtures/consul-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
@@ -25,7 +25,7 @@ it.each<[string, number, Fault | null, boolean]>([
   let nowMs = 0;
   let hasMoved = false;
   const client = withAddressCheck(connection.client, { monotonicMs: () => nowMs }, async () => {
-    if (hasMoved) throw conflict("Not sent.");
+    if (hasMoved) throw createConflictError("Not sent.");
   });
   const write = (key: string) =>
     refusal(client.change(`/v1/kv/${key}`, { method: "PUT", token: connection.token }));
@@ -44,7 +44,7 @@ it.each(["a change", "an archive"])("the next address is checked before it gets 
   const client = connectTo(first.address, second.address);
   onTestFinished(client.close);
   async function assertAddress(address: string): Promise<void> {
-    if (address === second.address) throw conflict("Not sent.");
+    if (address === second.address) throw createConflictError("Not sent.");
   }
   const sending =
     kind === "a change"

@@ -5,11 +5,11 @@ import {
   areApart,
   areOtherServers,
   haveSameServer,
-  idsOf,
   type Servers,
+  toServerIds,
 } from "#core/kernel/consul-servers.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { otherServersText } from "../names.ts";
 import type { KnownServers } from "./known.ts";
 
@@ -34,8 +34,10 @@ export async function areOtherThanChecked(
   checked: Datacenter & { servers: Servers },
   answering: Servers,
 ): Promise<boolean> {
-  if (areOtherServers(idsOf(checked.servers), idsOf(answering))) return true;
+  if (areOtherServers(toServerIds(checked.servers), toServerIds(answering))) return true;
   if (!areApart(checked.servers, answering)) return false;
   const connected = await health.knownServers();
-  return connected.some((dc) => keyOf(dc) !== keyOf(checked) && haveSameServer(dc.servers, answering));
+  return connected.some(
+    (dc) => toScopeKey(dc) !== toScopeKey(checked) && haveSameServer(dc.servers, answering),
+  );
 }

@@ -4,7 +4,7 @@ import { areApart, type Servers } from "#core/kernel/consul-servers.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { AddressSide, ClusterView } from "../contract.ts";
 import type { KnownDatacenters } from "../known-datacenters.ts";
 import { readServersWithLeader } from "./answering.ts";
@@ -26,7 +26,7 @@ export function createAddressComparisons(
   /** The latest regular comparison of each cluster, and the version of the settings that it is for. */
   const latest = new Map<string, { updatedAt: string; startedMs: number; hasEnded: boolean }>();
 
-  /** The comparisons that health rounds have started for unexpected servers, by `keyOf`. */
+  /** The comparisons that health rounds have started for unexpected servers, by `toScopeKey`. */
   const doubts = new Map<string, { servers: Servers; hasEnded: boolean }>();
 
   /** The servers that last answered at each address, by the cluster's ID. */
@@ -70,7 +70,7 @@ export function createAddressComparisons(
   async function compare(cluster: ClusterView, datacenter: string): Promise<readonly string[]> {
     const dc = { clusterId: cluster.id, datacenter };
     // Another connected datacenter's servers aren't this one's until a user has accepted them.
-    const trail = known.get(keyOf(dc))?.trail;
+    const trail = known.get(toScopeKey(dc))?.trail;
     const knownServers = trail?.movedAddress
       ? trail.formerServers
       : await knownServersOf(cluster, datacenter);
@@ -142,7 +142,7 @@ export function createAddressComparisons(
       servers: Servers,
       onCompared: () => void,
     ): Promise<boolean> {
-      const key = keyOf({ clusterId: cluster.id, datacenter });
+      const key = toScopeKey({ clusterId: cluster.id, datacenter });
       const earlier = doubts.get(key);
       if (earlier?.hasEnded) doubts.delete(key);
       if (!(await areUnexpected(cluster, datacenter, servers))) return false;

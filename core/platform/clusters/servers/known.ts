@@ -1,12 +1,12 @@
 import type { Servers } from "#core/kernel/consul-servers.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { KnownDatacenter } from "../known-datacenters.ts";
 import type { ClusterService } from "../service.ts";
 
 export type KnownServers = Datacenter & { clusterName: string; servers: Servers };
 export type KnownServersDeps = {
   clusters: ClusterService;
-  /** The servers in the latest verified snapshot of each datacenter, by `keyOf`. */
+  /** The servers in the latest verified snapshot of each datacenter, by `toScopeKey`. */
   snapshotServers: (datacenters: readonly Datacenter[]) => Promise<ReadonlyMap<string, Servers>>;
 };
 
@@ -24,7 +24,7 @@ export async function readKnownServers(
   );
   return datacenters.flatMap(({ clusterId, datacenter, raftServers }) => {
     const clusterName = clusterNames.get(clusterId);
-    const servers = inSnapshots.get(keyOf({ clusterId, datacenter })) ?? raftServers;
+    const servers = inSnapshots.get(toScopeKey({ clusterId, datacenter })) ?? raftServers;
     return clusterName === undefined ? [] : [{ clusterId, clusterName, datacenter, servers }];
   });
 }

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { type ConsulClient, readAgentSelf, statusTimeoutMs } from "#core/engine/consul/index.ts";
-import { areApart, haveSameServer, idsOf, type Servers } from "#core/kernel/consul-servers.ts";
+import { areApart, haveSameServer, type Servers, toServerIds } from "#core/kernel/consul-servers.ts";
 import { AppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { readAnsweringServers, readPeers } from "./answering.ts";
 
@@ -36,7 +36,8 @@ export function createRoutingCheck(client: ConsulClient, address: string, names?
     agent ??= readAgentSelf(client, { address }).catch(nullIfExpected);
     if (((await agent)?.datacenter ?? datacenter) !== datacenter) return false;
     const ownServers = await readAnsweringServers(question);
-    if (idsOf(ownServers).length > 0 && idsOf(servers).length > 0) return haveSameServer(ownServers, servers);
+    if (toServerIds(ownServers).length > 0 && toServerIds(servers).length > 0)
+      return haveSameServer(ownServers, servers);
     // Separate networks can use the same raft addresses. But Consul refuses a datacenter that doesn't exist.
     return (await ask("/v1/status/leader?dc=snapkeep-routing-check")) !== null;
   }

@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished, vi } from "vitest";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { type ConsulCluster, startConsulServer } from "#testing/consul-cluster.ts";
 import { fetchArchive } from "#testing/consul-http.ts";
 import { type Federation, startConsulFederation } from "#testing/consul-wan.ts";
@@ -25,7 +25,7 @@ const check = async (dc: Datacenter) => (await snapkeep.execute("datacenters.che
 async function afterRound(dc: Datacenter) {
   await snapkeep.runtime.checkLive();
   const { datacenters } = await snapkeep.execute("clusters.datacenters", {});
-  return datacenters.find((health) => keyOf(health) === keyOf(dc));
+  return datacenters.find((health) => toScopeKey(health) === toScopeKey(dc));
 }
 
 async function openAlerts() {

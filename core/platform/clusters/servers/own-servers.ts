@@ -1,7 +1,7 @@
 import type { ConsulClient } from "#core/engine/consul/index.ts";
 import type { Servers } from "#core/kernel/consul-servers.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { ClusterView } from "../contract.ts";
 import type { KnownDatacenters } from "../known-datacenters.ts";
 import type { Listings } from "../listings.ts";
@@ -52,7 +52,7 @@ export function createOwnServers(
         const problem = reading.tokenProblem ? null : await routing.problemOf(datacenter, servers);
         if (problem !== null) return { state: "unreachable", problem, misroutedAddress: routing.address };
         // Servers that the token can't list never become the known ones, and must not cause a comparison in every round.
-        const leaderBefore = known.get(keyOf({ clusterId: cluster.id, datacenter }))?.leader;
+        const leaderBefore = known.get(toScopeKey({ clusterId: cluster.id, datacenter }))?.leader;
         if (reading.raftServers === undefined && reading.leader === leaderBefore) return reading;
         if (round === undefined) await comparisons.asideAfterSeeing(cluster, datacenter, servers);
         else if (await comparisons.holdsBack(cluster, datacenter, servers, round.onCompared)) return null;

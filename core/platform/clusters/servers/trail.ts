@@ -1,5 +1,11 @@
 import { z } from "zod";
-import { areApart, idsOf, type Servers, serverList, shareServer } from "#core/kernel/consul-servers.ts";
+import {
+  areApart,
+  hasCommonServerId,
+  type Servers,
+  serverList,
+  toServerIds,
+} from "#core/kernel/consul-servers.ts";
 
 /** How a datacenter came to its known servers. */
 export const serverTrail = z.object({
@@ -16,7 +22,7 @@ type Tracked = { raftServers: Servers; trail?: ServerTrail | undefined };
 
 /** Up to 1.4, only the IDs were stored, so an unknown raft address counts as the same one. */
 const overlap = (first: Servers, second: Servers): boolean =>
-  shareServer(idsOf(first), idsOf(second)) && !areApart(first, second);
+  hasCommonServerId(toServerIds(first), toServerIds(second)) && !areApart(first, second);
 
 /** A datacenter's trail after a health check has read its servers. @param connected can include `before` */
 export function nextTrail(

@@ -15,17 +15,17 @@ import {
 import type { Clock } from "#core/kernel/clock.ts";
 import { parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
-import { conflict, toAppError } from "#core/kernel/errors.ts";
+import { createConflictError, toAppError } from "#core/kernel/errors.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { AuthMethodsCheck, KeptAuthMethods, WrittenAuthMethods } from "../contract.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
 import { clientForRepair } from "../same-servers.ts";
 import type { RestoreRecord, RestoreStore } from "../store.ts";
 
-const storedNames = storedJson("the saved auth methods", authMethodName.array());
-const storedMethods = storedJson("the saved auth methods", authMethod.array());
+const storedNames = defineStoredJson("the saved auth methods", authMethodName.array());
+const storedMethods = defineStoredJson("the saved auth methods", authMethod.array());
 
 const contextOf = encryptedColumns.Restore.sealedAuthMethods;
 
@@ -116,9 +116,10 @@ export function createKeptMethods(deps: {
     async writeBack(row: RestoreRecord, token: string | undefined): Promise<WrittenAuthMethods> {
       const set = await findRestoreWithMethods(row);
       const encrypted = set && (await store.sealedAuthMethods(set.id));
-      if (set === null || encrypted === null) throw conflict("No auth methods were saved with this restore.");
+      if (set === null || encrypted === null)
+        throw createConflictError("No auth methods were saved with this restore.");
       const problem = await whyNot(row);
-      if (problem !== null) throw conflict(problem);
+      if (problem !== null) throw createConflictError(problem);
       const client = await clientForRepair(deps, row, token);
       const methods = storedMethods.read(box.decrypt(encrypted, contextOf(set.id)));
       const where = { datacenter: row.datacenter, token };
@@ -127,7 +128,8 @@ export function createKeptMethods(deps: {
       const missing = methods.filter(({ Name }) => !existing.has(Name));
       const route = createAuthRoute(client, where);
       const warning = missing.length === 0 ? null : await warningOf(route, row.datacenter);
-      if (warning !== null && (await route.destination()).state === "wrong") throw conflict(warning);
+      if (warning !== null && (await route.destination()).state === "wrong")
+        throw createConflictError(warning);
       const written: string[] = [];
       const refused: string[] = [];
       const write = (method: AuthMethod) =>
@@ -139,10 +141,10 @@ export function createKeptMethods(deps: {
         await write(method);
         // Each further write could replace another method in the agent's own datacenter.
         if (warning !== null && written.includes(method.Name) && !(await readNames()).has(method.Name))
-          throw conflict(`Could not recreate ${method.Name}. ${notArrivedText(row.datacenter)}`);
+          throw createConflictError(`Could not recreate ${method.Name}. ${notArrivedText(row.datacenter)}`);
       }
       if (refused.length > 0)
-        throw conflict(
+        throw createConflictError(
           `Could not recreate: ${refused.join("; ")}. ${written.length === 0 ? "" : `Recreated: ${written.join(", ")}.`}`.trim(),
         );
       await store.update(row.id, { authMethodsBackAt: new Date(clock.nowMs()) });

@@ -1,6 +1,6 @@
 import { lostWords } from "#core/inspect/changes/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import { allOf, countOf } from "#core/kernel/words.ts";
+import { formatAndList, pluralize } from "#core/kernel/words.ts";
 import type { Candidate, Choice } from "./choose.ts";
 import type { OfferedSnapshot, SnapshotChoice } from "./contract.ts";
 
@@ -18,7 +18,7 @@ export function describeChoice(choice: Choice): SnapshotChoice {
   const reason =
     pick === "complete"
       ? `The latest snapshot is missing ${missing}. It may have been taken after an accidental deletion.`
-      : `The latest snapshot is missing ${missing}, which had already been gone for ${countOf(days, "day")}.`;
+      : `The latest snapshot is missing ${missing}, which had already been gone for ${pluralize(days, "day")}.`;
   return { pick, latest, complete: toOffered(complete), reason };
 }
 
@@ -33,9 +33,9 @@ export const suggestedOf = ({ pick, latest, complete }: SnapshotChoice): Offered
 
 function toOffered({ id, atMs, counts: { keys, acl, config } }: Candidate): OfferedSnapshot {
   const words = [
-    ...(keys === undefined ? [] : [countOf(keys, "key")]),
-    ...(acl ? [countOf(acl, "ACL record")] : []),
-    ...(config ? [countOf(config, "config entry", "config entries")] : []),
+    ...(keys === undefined ? [] : [pluralize(keys, "key")]),
+    ...(acl ? [pluralize(acl, "ACL record")] : []),
+    ...(config ? [pluralize(config, "config entry", "config entries")] : []),
   ];
-  return { id, takenAt: new Date(atMs).toISOString(), countsText: allOf(words) };
+  return { id, takenAt: new Date(atMs).toISOString(), countsText: formatAndList(words) };
 }

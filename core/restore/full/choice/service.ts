@@ -2,7 +2,7 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
 import { type StoredLoss, storedCounts } from "#core/inspect/changes/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { type Candidate, chooseSnapshot, missedForMs } from "./choose.ts";
 import type { SnapshotChoice } from "./contract.ts";
 import { describeChoice } from "./describe.ts";
@@ -60,7 +60,7 @@ export function createFindToRestore({ store, snapshots, countsOf, lossesIn }: De
   }
 
   return async function findToRestore(dc, stale) {
-    const row = stale ?? (await snapshots.lastSuggested([dc])).get(keyOf(dc));
+    const row = stale ?? (await snapshots.lastSuggested([dc])).get(toScopeKey(dc));
     if (row === undefined) return null;
     const atMs = Date.parse(row.takenAt);
     const losses = await lossesIn(dc);
@@ -74,7 +74,7 @@ export function createFindToRestore({ store, snapshots, countsOf, lossesIn }: De
     const restores = await store.restores(dc, since);
     const decisions = { losses, restores, partialRestores: await store.partialRestores(dc, since) };
     const basis = JSON.stringify([row.id, await store.sizes(dc, since), decisions]);
-    const cacheKey = `${stale === undefined ? "good" : "stale"} ${keyOf(dc)}`;
+    const cacheKey = `${stale === undefined ? "good" : "stale"} ${toScopeKey(dc)}`;
     const cached = cache.get(cacheKey);
     if (cached?.basis === basis) return cached.choice;
 

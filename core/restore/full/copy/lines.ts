@@ -1,4 +1,4 @@
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
 import { isCopy } from "#core/restore/origin/names.ts";
 import type { PreflightLine } from "../contract.ts";
@@ -104,7 +104,7 @@ function foldedWords({ name, reason, extent }: CheckResult): Partial<Words> | nu
     case "deleted_tokens":
       return {
         ...common,
-        title: `${countOf(extent, "ACL token")} from the snapshot will be valid in the target`,
+        title: `${pluralize(extent, "ACL token")} from the snapshot will be valid in the target`,
         accept: "The target gets the snapshot's ACL tokens",
       };
     default:

@@ -1,5 +1,5 @@
 import { haveSameServer, type Servers } from "#core/kernel/consul-servers.ts";
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
 import { isCopy } from "#core/restore/origin/names.ts";
@@ -21,6 +21,6 @@ export function withSourceServers(
   const { source } = origin;
   if (source === null || !isCopy(origin)) return origin;
   if (haveSameServer(inSnapshot, inTarget)) return { ...origin, sourceServers: "shared" };
-  const hasLeader = datacenters.some((dc) => keyOf(dc) === keyOf(source) && dc.state === "ok");
+  const hasLeader = datacenters.some((dc) => toScopeKey(dc) === toScopeKey(source) && dc.state === "ok");
   return hasLeader ? origin : { ...origin, sourceServers: "unavailable" };
 }

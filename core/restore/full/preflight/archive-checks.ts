@@ -3,9 +3,9 @@ import { verifyStored } from "#core/backup/snapshots/index.ts";
 import { type Outline, outlineOf, outlineWithoutWorkloads } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { assertUnchanged } from "#core/engine/consul/index.ts";
-import { allEnded } from "#core/kernel/all-ended.ts";
+import { waitForAll } from "#core/kernel/all-ended.ts";
 import type { Servers } from "#core/kernel/consul-servers.ts";
-import { labelsAmongClusters } from "#core/kernel/datacenter-label.ts";
+import { createLabelerForClusters } from "#core/kernel/datacenter-label.ts";
 import type { AppError } from "#core/kernel/errors.ts";
 import { formatCount } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
@@ -49,7 +49,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
     context.onComparison(id);
     // The snapshot's outline is read while a thread compares the archives. An empty target has no workloads to lose.
     const compared = start(null);
-    const [impact, snapshot] = await allEnded([
+    const [impact, snapshot] = await waitForAll([
       compared.then(() => impactOf(id, index, context.signal)),
       Promise.race([outlined, compared]).then(
         () => live && (isEmpty(live) ? outlineWithoutWorkloads(index) : outlineOf(index)),
@@ -90,7 +90,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
   ) {
     return liveLines({
       ...sides,
-      datacenter: labelsAmongClusters(await clusters.list())(target),
+      datacenter: createLabelerForClusters(await clusters.list())(target),
       targetVersion,
       removalPercent: (await clusters.get(target.clusterId)).removalPercent,
       nowMs: deps.clock.nowMs(),

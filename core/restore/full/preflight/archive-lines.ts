@@ -1,7 +1,7 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { consulSays } from "#core/engine/consul/index.ts";
 import type { ErrorReason } from "#core/kernel/errors.ts";
-import { countOf, formatCount } from "#core/kernel/words.ts";
+import { formatCount, pluralize } from "#core/kernel/words.ts";
 import type { Impact } from "../contract.ts";
 import { block, type CheckResult, duration, moment, pass, warning } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
@@ -9,12 +9,12 @@ import type { SnapshotFacts } from "./snapshot-facts.ts";
 /** Sessions are restored with their full TTL. */
 export function sessionsLine({ sessions, lockedKeys }: SnapshotFacts): CheckResult {
   if (sessions === 0) return pass("sessions", "The snapshot has no sessions");
-  return warning("sessions", `${countOf(sessions, "session")} will be restored with a full TTL`, {
+  return warning("sessions", `${pluralize(sessions, "session")} will be restored with a full TTL`, {
     reason: "sessions",
     detail:
       lockedKeys === 0
         ? "They don't lock any keys."
-        : `${countOf(lockedKeys, "key stays locked", "keys stay locked")} until the sessions expire, even if the lock holders no longer exist.`,
+        : `${pluralize(lockedKeys, "key stays locked", "keys stay locked")} until the sessions expire, even if the lock holders no longer exist.`,
     todo: "Clients may have to wait for a lock for up to one TTL. A session without a TTL keeps its locks until its node fails or someone ends it.",
     accept: "Old sessions and locks may be restored",
   });
@@ -42,7 +42,7 @@ export function ageLine({ ageMs, newerAt, ...since }: Since & { ageMs: number })
       : pass(
           "age",
           "Nothing is reverted or removed",
-          `${countOf(changes.comesBack, "deleted record")} will be restored`,
+          `${pluralize(changes.comesBack, "deleted record")} will be restored`,
         );
   const [title, accept] = since.isForeign
     ? ["The target loses its current data", "I accept losing the target's current data"]
@@ -72,7 +72,7 @@ function writesSince({ snapshotIndex, liveIndex, changes, isSameHistory }: Since
     return `The snapshot is at raft index ${formatCount(snapshotIndex ?? 0)}, the target at ${formatCount(liveIndex ?? 0)}. The target is a different or newly created cluster.`;
   if (!isSameHistory && isOld) return "The restore replaces the target's own data.";
   if (!isSameHistory) return "After the restore, the target's own data exists only in the safety snapshot.";
-  const count = countOf(entries, "raft entry has", "raft entries have");
+  const count = pluralize(entries, "raft entry has", "raft entries have");
   if (isOld) return `At least ${count} been committed since.`;
   return `${count} been committed since. After the restore, they exist only in the safety snapshot.`;
 }

@@ -4,7 +4,7 @@ import { oneAuthMethodText as fault, keepsOneAuthMethod } from "#core/engine/arc
 import { type ConsulClient, listAuthMethods } from "#core/engine/consul/index.ts";
 import { parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { toAppError } from "#core/kernel/errors.ts";
-import { countOf, someOf } from "#core/kernel/words.ts";
+import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import { type CheckResult, pass, warning } from "./line.ts";
 import { text } from "./snapshot-facts.ts";
 
@@ -42,15 +42,21 @@ export async function authMethodLines(question: {
   for await (const { fields } of recordsOf(index, "acl-auth-method")) kept.add(text(fields.Name));
   const lost = live.map(({ name }) => name).filter((name) => !kept.has(name));
   if (lost.length === 0)
-    return [pass("auth_methods", "The snapshot contains all auth methods of the target", someOf([...kept]))];
+    return [
+      pass(
+        "auth_methods",
+        "The snapshot contains all auth methods of the target",
+        formatShortList([...kept]),
+      ),
+    ];
   return [
     warning(
       "auth_methods",
-      `${countOf(lost.length, "auth method is", "auth methods are")} lost in the restore`,
+      `${pluralize(lost.length, "auth method is", "auth methods are")} lost in the restore`,
       {
         reason: "lost",
         extent: lost.length,
-        detail: `${someOf(lost, 10)}. ${fault}, including the safety snapshot.`,
+        detail: `${formatShortList(lost, 10)}. ${fault}, including the safety snapshot.`,
         todo: "Snapkeep saves the auth methods separately. Afterwards, recreate them on the restore's page.",
         accept: `Logins with ${lost.length === 1 ? "this auth method fail until it is" : "these auth methods fail until they are"} recreated`,
       },

@@ -1,7 +1,7 @@
 import type { Outline } from "#core/engine/archive/changes/index.ts";
 import { isIssuedToken } from "#core/engine/archive/identity/index.ts";
 import { tokenLabel } from "#core/engine/archive/names.ts";
-import { countOf, someOf } from "#core/kernel/words.ts";
+import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import type { ExplainedStep } from "#core/restore/verdict/contract.ts";
 import { isEmpty } from "./empty-target.ts";
 import { type CheckResult, warning } from "./line.ts";
@@ -42,17 +42,17 @@ export function deletedTokenLines(
     ...tokens.filter(({ isManagement }) => !isManagement).map(({ label }) => label),
   ];
   const share =
-    management.length > namedMax ? ` ${countOf(management.length, "token")} can manage ACLs.` : "";
+    management.length > namedMax ? ` ${pluralize(management.length, "token")} can manage ACLs.` : "";
   // If only the anonymous token is shared, the snapshot is from another cluster, so nobody has deleted these tokens.
   const hasSameTokens = tokensIn(snapshot).filter(({ identity }) => existing.has(identity)).length > 1;
   const title = hasSameTokens
-    ? `${countOf(tokens.length, "deleted ACL token becomes", "deleted ACL tokens become")} valid again`
-    : `${countOf(tokens.length, "ACL token", "ACL tokens")} from the snapshot will be valid in the target`;
+    ? `${pluralize(tokens.length, "deleted ACL token becomes", "deleted ACL tokens become")} valid again`
+    : `${pluralize(tokens.length, "ACL token", "ACL tokens")} from the snapshot will be valid in the target`;
   return [
     warning("deleted_tokens", title, {
       reason: "deleted",
       extent: tokens.length,
-      detail: `Restored with the snapshot: ${someOf(names, namedMax)}.${share}`,
+      detail: `Restored with the snapshot: ${formatShortList(names, namedMax)}.${share}`,
       todo: "If a token was revoked on purpose, delete it again right after the restore.",
       accept: "I will delete revoked tokens again after the restore",
     }),

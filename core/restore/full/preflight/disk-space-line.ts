@@ -1,4 +1,4 @@
-import { bytesText } from "#core/kernel/words.ts";
+import { formatByteSize } from "#core/kernel/words.ts";
 import { type CheckResult, pass, warning } from "./line.ts";
 
 export type DiskSpaceQuestion = {
@@ -29,13 +29,13 @@ export function diskSpaceLine({ freeBytes, liveBytes, chosenBytes }: DiskSpaceQu
       detail:
         freeBytes === null
           ? "Could not read the free disk space."
-          : `The size of the target's data is unknown. ${bytesText(freeBytes)} of disk space left.`,
+          : `The size of the target's data is unknown. ${formatByteSize(freeBytes)} of disk space left.`,
       todo: "Check manually that the safety snapshot and the verification snapshot fit on the disk.",
       accept: "There is enough disk space for both snapshots",
     });
   const archiveBytes = Math.max(liveBytes, chosenBytes);
   const needed = (archives: number) => archives * archiveBytes * reserve + reserveBytes;
-  const detail = `Archive sizes: target ${bytesText(liveBytes)}, selected snapshot ${bytesText(chosenBytes)}. The safety snapshot and the verification snapshot need up to ${bytesText(archiveBytes)} each, ${bytesText(needed(archivesWritten))} including a reserve. ${bytesText(freeBytes)} left.`;
+  const detail = `Archive sizes: target ${formatByteSize(liveBytes)}, selected snapshot ${formatByteSize(chosenBytes)}. The safety snapshot and the verification snapshot need up to ${formatByteSize(archiveBytes)} each, ${formatByteSize(needed(archivesWritten))} including a reserve. ${formatByteSize(freeBytes)} left.`;
   const todo = "Free up disk space, then run the checks again.";
   if (freeBytes < needed(1))
     return warning("room", "The safety snapshot may not fit on the disk", {
@@ -56,6 +56,6 @@ export function diskSpaceLine({ freeBytes, liveBytes, chosenBytes }: DiskSpaceQu
   return pass(
     "room",
     "Enough disk space for the safety and verification snapshots",
-    `${bytesText(archiveBytes)} per snapshot, ${bytesText(freeBytes)} free on the Snapkeep host`,
+    `${formatByteSize(archiveBytes)} per snapshot, ${formatByteSize(freeBytes)} free on the Snapkeep host`,
   );
 }

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { replacedNode } from "#core/restore/new-servers/index.ts";
 import { origin } from "#core/restore/origin/contract.ts";
 import { type PreflightLine, type PreflightName, preflightLine } from "../contract.ts";
@@ -25,7 +25,7 @@ export const checkResult = preflightLine.extend({
 });
 export type CheckResult = z.output<typeof checkResult>;
 
-const storedChecks = storedJson("the checks of a preflight", checkResult.array());
+const storedChecks = defineStoredJson("the checks of a preflight", checkResult.array());
 export const storedLines = (preflight: { linesJson: string } | null): CheckResult[] =>
   storedChecks.read(preflight?.linesJson ?? "[]");
 export const readableLines = (preflight: { linesJson: string } | null): CheckResult[] =>

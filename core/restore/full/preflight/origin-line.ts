@@ -1,6 +1,6 @@
 import { readClusterId } from "#core/engine/consul/index.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
-import { sentence } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { Where } from "#core/restore/new-servers/index.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
 import { originWarning, type Route } from "#core/restore/origin/index.ts";
@@ -67,7 +67,7 @@ function foreignLine(route: Route, hasOtherCa: boolean): CheckResult | null {
 const uncheckedLine = (problem: string): CheckResult =>
   warning("origin", "Could not check the target's cluster ID", {
     reason: "unread",
-    detail: `${sentence(problem)} If the target has another ID than the snapshot, the restore replaces the CA of its service mesh.`,
+    detail: `${ensureFullStop(problem)} If the target has another ID than the snapshot, the restore replaces the CA of its service mesh.`,
     todo: "Run the checks again.",
     accept: "The restore may replace the CA of the service mesh",
   });

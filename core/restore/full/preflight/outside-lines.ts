@@ -3,7 +3,7 @@
 
 import { type Outline, recordsOf } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { countOf, someOf } from "#core/kernel/words.ts";
+import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import { type CheckResult, warning } from "./line.ts";
 import { text } from "./snapshot-facts.ts";
 
@@ -23,7 +23,7 @@ function peersIn(outline: Outline): Map<string, string> {
 export function peeringLines(snapshot: Outline, isInPlace: boolean): CheckResult[] {
   const names = [...peersIn(snapshot).values()];
   if (names.length === 0) return [];
-  const title = `The snapshot has ${countOf(names.length, "cluster peering")}: ${someOf(names)}`;
+  const title = `The snapshot has ${pluralize(names.length, "cluster peering")}: ${formatShortList(names)}`;
   const dead = "A peering that was deleted after the snapshot is restored, but doesn't work.";
   if (isInPlace)
     return [
@@ -51,7 +51,7 @@ export function lostPeeringLines({ snapshot, live }: { snapshot: Outline; live: 
   return [
     warning(
       "lost_peering",
-      `The restore removes ${countOf(names.length, "cluster peering")}: ${someOf(names)}`,
+      `The restore removes ${pluralize(names.length, "cluster peering")}: ${formatShortList(names)}`,
       {
         reason: "removed",
         detail: "The snapshot lacks the current peering, so the clusters stop sharing their services.",

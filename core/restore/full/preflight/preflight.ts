@@ -3,8 +3,8 @@ import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { outlineOf } from "#core/engine/archive/changes/index.ts";
 import { needsEnterprise } from "#core/engine/archive/loadable/index.ts";
 import { readReportedPrimary, readServerBuild } from "#core/engine/consul/index.ts";
-import { allEnded } from "#core/kernel/all-ended.ts";
-import { labelsAmongClusters } from "#core/kernel/datacenter-label.ts";
+import { waitForAll } from "#core/kernel/all-ended.ts";
+import { createLabelerForClusters } from "#core/kernel/datacenter-label.ts";
 import { nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { readAnsweringServers } from "#core/platform/clusters/index.ts";
 import { suggestedOf } from "../choice/describe.ts";
@@ -42,7 +42,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
   ) {
     const { clusterId, datacenter, snapshotId } = target;
     const current = await health.check(clusterId, datacenter, token);
-    const lines = healthLines(current, labelsAmongClusters(await clusters.list())(target));
+    const lines = healthLines(current, createLabelerForClusters(await clusters.list())(target));
     const primary =
       current.state === "ok" ? await readReportedPrimary(await clusters.client(clusterId), datacenter) : null;
     if (current.state === "ok") {
@@ -119,7 +119,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
     const servers = current.state === "ok" ? await readAnsweringServers(question) : [];
     context.signal.throwIfAborted();
     // The contents are checked while Consul writes its snapshot.
-    const [{ liveBytes, ...findings }] = await allEnded([
+    const [{ liveBytes, ...findings }] = await waitForAll([
       archiveAndImpact(target, snapshot, { current, isSecondary: primary !== null, facts }, context),
       snapshotLines(target, { snapshot, facts, current, servers }, context).then((contentLines) => {
         lines.push(...contentLines);

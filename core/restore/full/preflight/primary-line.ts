@@ -1,5 +1,5 @@
 import type { Primary } from "#core/engine/consul/index.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { type CheckResult, pass, warning } from "./line.ts";
 
 /**
@@ -20,7 +20,7 @@ export function primaryLine(target: string, primary: Primary, differing: number 
       todo: `Fix the replication first. Check the replication token of ${target} and its connection to ${datacenter}.`,
       accept: `${target} may use outdated ACLs until replication works`,
     });
-  const count = differing === null ? "Changed records" : countOf(differing, "record");
+  const count = differing === null ? "Changed records" : pluralize(differing, "record");
   const tokens = acls === "tokens" ? " Until then, tokens deleted since the snapshot are valid again." : "";
   return warning("primary", `${what} belong to ${datacenter}`, {
     reason: "differs",

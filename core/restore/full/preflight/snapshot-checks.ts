@@ -1,6 +1,6 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { type Servers, serversIn } from "#core/kernel/consul-servers.ts";
-import { labelsAmongClusters } from "#core/kernel/datacenter-label.ts";
+import { extractServers, type Servers } from "#core/kernel/consul-servers.ts";
+import { createLabelerForClusters } from "#core/kernel/datacenter-label.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { areOfOtherCluster, findOrigin } from "#core/restore/origin/index.ts";
 import { withSourceServers } from "../copy/source-servers.ts";
@@ -33,11 +33,11 @@ export function createSnapshotChecks(deps: PreflightDeps) {
     const client = await clusters.client(clusterId);
     const index = await contents.indexOf(await snapshots.stored(snapshot.id));
     const versions = { snapshotVersion: versionOf(snapshot, facts), targetVersion: current.consulVersion };
-    const labelOf = labelsAmongClusters(await clusters.list());
+    const labelOf = createLabelerForClusters(await clusters.list());
     const { name: clusterName, addresses } = await clusters.get(clusterId);
     const route = {
       origin: withSourceServers(await findOrigin(deps, snapshot, target), {
-        inSnapshot: serversIn(snapshot.meta),
+        inSnapshot: extractServers(snapshot.meta),
         inTarget: servers,
         datacenters: deps.health.lastKnown(),
       }),

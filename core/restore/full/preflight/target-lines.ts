@@ -1,7 +1,7 @@
 import { type ConsulClient, consulSays, readAgentNodes, readRights } from "#core/engine/consul/index.ts";
 import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
-import { sentence } from "#core/kernel/sentence.ts";
-import { countOf, formatCount, someOf } from "#core/kernel/words.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { formatCount, formatShortList, pluralize } from "#core/kernel/words.ts";
 import { type DatacenterHealth, troubleOf } from "#core/platform/clusters/contract.ts";
 import { describeLeader } from "#core/platform/clusters/names.ts";
 import { block, type CheckResult, pass, warning } from "./line.ts";
@@ -16,7 +16,7 @@ export function healthLines(health: DatacenterHealth, label: string): CheckResul
     case "no_leader":
       return [
         block("target", "The target has no leader", {
-          detail: `${sentence(problem ?? "No cluster leader")} Consul can't restore without a leader.`,
+          detail: `${ensureFullStop(problem ?? "No cluster leader")} Consul can't restore without a leader.`,
           todo: "Start the servers that are down, or follow the steps on the datacenter's page. Then run the checks again.",
         }),
       ];
@@ -56,7 +56,7 @@ export function serversLine(healthy: number | null, total: number | null): Check
     });
   if (healthy === total)
     return pass("servers", `All servers are healthy`, `Autopilot reports ${healthy} of ${total} as healthy`);
-  return warning("servers", `${formatCount(total - healthy)} of ${countOf(total, "server")} unhealthy`, {
+  return warning("servers", `${formatCount(total - healthy)} of ${pluralize(total, "server")} unhealthy`, {
     reason: "unhealthy",
     // How many more servers can fail according to autopilot if every server votes.
     extent: Math.floor(total / 2) + 1 - healthy,
@@ -76,7 +76,7 @@ export async function nodesLine(
 ): Promise<CheckResult> {
   const agents = await readAgentNodes(client, { datacenter, token }).catch(toAppError);
   if (isAppError(agents)) {
-    const detail = `Could not read the catalog. ${sentence(agents.userMessage)}`;
+    const detail = `Could not read the catalog. ${ensureFullStop(agents.userMessage)}`;
     return unseenLine(detail, agents.code === "consul_denied" ? otherToken : "run the checks again");
   }
   // Consul ignores the case of node names.
@@ -97,19 +97,19 @@ export async function nodesLine(
   // Without ACLs, Consul reports no permissions either, but it hides nothing.
   if (rights === null && (await readTokenInUse(client, datacenter, token)).acl)
     return unseenLine(
-      `Consul didn't list ${countOf(missing.length, "node")} in the snapshot: ${someOf(missing)}. It didn't report whether the token can read ${missing.length === 1 ? "that node" : "those nodes"}.`,
+      `Consul didn't list ${pluralize(missing.length, "node")} in the snapshot: ${formatShortList(missing)}. It didn't report whether the token can read ${missing.length === 1 ? "that node" : "those nodes"}.`,
       "run the checks again",
     );
   const hidden = missing.filter((_, at) => rights?.[at] === false);
   const gone = missing.filter((_, at) => rights?.[at] !== false);
-  const unseen = `The token can't read ${countOf(hidden.length, "node")} in the snapshot: ${someOf(hidden)}.`;
+  const unseen = `The token can't read ${pluralize(hidden.length, "node")} in the snapshot: ${formatShortList(hidden)}.`;
   if (gone.length === 0) return unseenLine(unseen, otherToken);
   return warning(
     "nodes",
-    `${countOf(gone.length, "node")} in the snapshot ${gone.length === 1 ? "is no longer a member" : "are no longer members"}`,
+    `${pluralize(gone.length, "node")} in the snapshot ${gone.length === 1 ? "is no longer a member" : "are no longer members"}`,
     {
       reason: "gone",
-      detail: `${someOf(gone)}. Consul reaps ${gone.length === 1 ? "it" : "them"} with all services after the restore.${hidden.length === 0 ? "" : ` ${unseen}`}`,
+      detail: `${formatShortList(gone)}. Consul reaps ${gone.length === 1 ? "it" : "them"} with all services after the restore.${hidden.length === 0 ? "" : ` ${unseen}`}`,
       todo: "This is expected after replacing nodes. Agents register their services again.",
       accept: `${gone.length === 1 ? "That node" : "Those nodes"} may be reaped`,
     },

@@ -10,7 +10,7 @@ import {
 } from "#core/engine/consul/index.ts";
 import { isOlder, parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { aclsDisabledReason, block, type CheckResult, pass, warning } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
@@ -156,7 +156,7 @@ function administratorsLine({ administrators, tokens, targetVersion, primary }: 
     return pass(
       "administrators",
       "The snapshot contains a management token",
-      `${able.length} of ${countOf(tokens, "token")} ${able.length === 1 ? "is a management token" : "are management tokens"}`,
+      `${able.length} of ${pluralize(tokens, "token")} ${able.length === 1 ? "is a management token" : "are management tokens"}`,
     );
   if (primary && primary.acls !== "none")
     return pass("administrators", `Management tokens come from ${primary.datacenter}`);
@@ -173,7 +173,7 @@ function administratorsLine({ administrators, tokens, targetVersion, primary }: 
     detail:
       tokens === 0
         ? "The snapshot contains no ACL tokens."
-        : `None of the ${countOf(tokens, "token")} in the snapshot is a management token.${lapsed}`,
+        : `None of the ${pluralize(tokens, "token")} in the snapshot is a management token.${lapsed}`,
     todo: `Servers with acl.tokens.initial_management recreate that token. ${otherwise}`,
     accept: "I know how to get a management token after the restore",
   });

@@ -13,7 +13,7 @@ import {
   isOlder,
   parseConsulVersion,
 } from "#core/kernel/consul-version.ts";
-import { countOf, formatCount, someOf } from "#core/kernel/words.ts";
+import { formatCount, formatShortList, pluralize } from "#core/kernel/words.ts";
 import { droppedBy, tokensByRules } from "./fields.ts";
 import { block, type CheckResult, pass, warning } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
@@ -43,7 +43,7 @@ export function editionLine({ facts, serverBuild }: Omit<VersionQuestion, "index
   if (serverBuild !== null && isEnterprise(serverBuild))
     return pass("edition", "Enterprise snapshot and Enterprise target", serverBuild);
   const typeNames = [...types.map(({ name }) => name), ...kinds];
-  const detail = `The snapshot contains Consul Enterprise records (${typeNames.length === 0 ? "namespaces or partitions" : someOf(typeNames)}).`;
+  const detail = `The snapshot contains Consul Enterprise records (${typeNames.length === 0 ? "namespaces or partitions" : formatShortList(typeNames)}).`;
   const version = parseConsulVersion(serverBuild);
   if (version === null)
     return warning("edition", "The snapshot is from Consul Enterprise", {
@@ -84,13 +84,13 @@ async function versionLine(question: VersionQuestion): Promise<CheckResult> {
   });
   if (refused.length > 0)
     return block("version", `Consul ${targetVersion} can't load this snapshot`, {
-      detail: `Unknown record types: ${someOf(refused)}. The leader crashes when it reads such a record.`,
+      detail: `Unknown record types: ${formatShortList(refused)}. The leader crashes when it reads such a record.`,
       todo: `Restore into ${snapshotVersion ?? "the version that took it"}, or use a partial restore.`,
     });
   if (doubtful.length > 0)
     return warning("version", `Consul ${targetVersion} may not be able to load this snapshot`, {
       reason: "unheard of",
-      detail: `Snapkeep doesn't know ${someOf(doubtful)}. ${isOwn ? "The snapshot is from the same Consul version, which should be able to load them." : "If Consul doesn't know them either, the leader crashes."}`,
+      detail: `Snapkeep doesn't know ${formatShortList(doubtful)}. ${isOwn ? "The snapshot is from the same Consul version, which should be able to load them." : "If Consul doesn't know them either, the leader crashes."}`,
       todo: "Run a drill with the target's Consul version first.",
       accept: `Consul ${targetVersion} can load this snapshot`,
     });
@@ -121,7 +121,7 @@ async function compareVersions(
   const tokens =
     powerless === 0
       ? ""
-      : ` ${countOf(powerless, "token from before Consul 1.4 loses its", "tokens from before Consul 1.4 lose their")} permissions, because Consul 1.15 and later ignore token rules and types.`;
+      : ` ${pluralize(powerless, "token from before Consul 1.4 loses its", "tokens from before Consul 1.4 lose their")} permissions, because Consul 1.15 and later ignore token rules and types.`;
   return warning(
     "version",
     `The snapshot is from Consul ${snapshotVersion}, the target runs ${targetVersion}`,
@@ -140,9 +140,9 @@ async function lostWords(target: ConsulVersion, index: ContentsIndex): Promise<s
   const ports =
     portless.length === 0
       ? ""
-      : ` This version supports only one port per service: ${countOf(portless.length, "service with several ports loses them all", "services with several ports lose them all")} (${someOf(portless, 10)}).`;
+      : ` This version supports only one port per service: ${pluralize(portless.length, "service with several ports loses them all", "services with several ports lose them all")} (${formatShortList(portless, 10)}).`;
   const reversed = reversesMatch
     ? " Inverted header matches of HTTP routes turn into their opposite, so requests go to the wrong service."
     : "";
-  return `${ports}${reversed}${fields.length === 0 ? "" : ` Consul drops these fields: ${someOf(fields, 10)}.`}`;
+  return `${ports}${reversed}${fields.length === 0 ? "" : ` Consul drops these fields: ${formatShortList(fields, 10)}.`}`;
 }

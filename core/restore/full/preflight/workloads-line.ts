@@ -1,4 +1,4 @@
-import { countOf, someOf } from "#core/kernel/words.ts";
+import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import type { ExplainedStep } from "#core/restore/verdict/contract.ts";
 import { type CheckResult, warning } from "./line.ts";
 import type { WorkloadImpact } from "./workloads.ts";
@@ -11,12 +11,12 @@ const namesInStep = 100;
 export function workloadLines(workloads: WorkloadImpact): CheckResult[] {
   const { cutOff, tokens, registrations, stopped } = workloads;
   if (cutOff.count + stopped.count === 0) return [];
-  const dead = countOf(stopped.count, "stopped service instance comes", "stopped service instances come");
-  const lost = `These workloads started after the snapshot: ${someOf(cutOff.names, namesInWarning)}. The restore removes ${countOf(tokens, "token")} and ${countOf(registrations, "registration")}.`;
-  const back = `${dead} back, and lookups can return dead addresses for ${someOf(stopped.names, namesInWarning)}.`;
+  const dead = pluralize(stopped.count, "stopped service instance comes", "stopped service instances come");
+  const lost = `These workloads started after the snapshot: ${formatShortList(cutOff.names, namesInWarning)}. The restore removes ${pluralize(tokens, "token")} and ${pluralize(registrations, "registration")}.`;
+  const back = `${dead} back, and lookups can return dead addresses for ${formatShortList(stopped.names, namesInWarning)}.`;
   const isCutOff = cutOff.count > 0;
   const title = isCutOff
-    ? `${countOf(cutOff.count, "workload loses its", "workloads lose their")} ACL token or registration`
+    ? `${pluralize(cutOff.count, "workload loses its", "workloads lose their")} ACL token or registration`
     : `${dead} back`;
   const act = isCutOff ? "restart these workloads" : "deregister the stopped instances";
   const line = warning("workloads", title, {
@@ -37,12 +37,12 @@ export function workloadSteps(workloads: WorkloadImpact | undefined): ExplainedS
   if (workloads === undefined) return [];
   const { cutOff, stopped } = workloads;
   const restart = {
-    title: `Restart ${countOf(cutOff.count, "workload")} that started after the snapshot`,
-    text: `The snapshot lacks their ACL token or registration: ${someOf(cutOff.names, namesInStep)}. On Nomad, replace their allocations with "nomad job restart -reschedule". On Kubernetes, replace their pods with "kubectl rollout restart". Register external services again.`,
+    title: `Restart ${pluralize(cutOff.count, "workload")} that started after the snapshot`,
+    text: `The snapshot lacks their ACL token or registration: ${formatShortList(cutOff.names, namesInStep)}. On Nomad, replace their allocations with "nomad job restart -reschedule". On Kubernetes, replace their pods with "kubectl rollout restart". Register external services again.`,
   };
   const remove = {
-    title: `Remove ${countOf(stopped.count, "stopped service instance")} from the catalog`,
-    text: `No agent checks these instances, so lookups can return dead addresses for ${someOf(stopped.names, namesInStep)}. On Kubernetes, restart Consul's connect-injector, which compares the catalog with the pods. Deregister the instances that are left.`,
+    title: `Remove ${pluralize(stopped.count, "stopped service instance")} from the catalog`,
+    text: `No agent checks these instances, so lookups can return dead addresses for ${formatShortList(stopped.names, namesInStep)}. On Kubernetes, restart Consul's connect-injector, which compares the catalog with the pods. Deregister the instances that are left.`,
   };
   const steps = [...(cutOff.count > 0 ? [restart] : []), ...(stopped.count > 0 ? [remove] : [])];
   return steps.map((step) => ({ ...step, command: null, manual }));

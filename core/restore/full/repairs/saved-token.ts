@@ -1,5 +1,5 @@
 import { readTokenSelf } from "#core/engine/consul/index.ts";
-import { conflict, isAppError, nullIfExpected, nullIfNotFound } from "#core/kernel/errors.ts";
+import { createConflictError, isAppError, nullIfExpected, nullIfNotFound } from "#core/kernel/errors.ts";
 import { whyTokenFixed } from "#core/platform/clusters/names.ts";
 import type { Where } from "#core/restore/new-servers/index.ts";
 import { assertSameServersAnswer } from "../same-servers.ts";
@@ -51,23 +51,26 @@ export function createSavedToken(deps: RepairsDeps) {
     whyNot: string | null,
     readToken: () => Promise<string | null>,
   ): Promise<string> {
-    if (whyNot !== null) throw conflict(whyNot);
+    if (whyNot !== null) throw createConflictError(whyNot);
     const { datacenter } = row;
     const client = await clusters.client(row.clusterId ?? "");
     const rejected = await isRejected({ client, datacenter, token: undefined });
     if (rejected === null)
-      throw conflict(
+      throw createConflictError(
         `Could not check the cluster's saved token. Try again when ${datacenter} responds and has a leader.`,
       );
-    if (!rejected) throw conflict("Consul accepts the cluster's saved token, so Snapkeep keeps it.");
+    if (!rejected)
+      throw createConflictError("Consul accepts the cluster's saved token, so Snapkeep keeps it.");
     const token = await readToken();
     const self = token === null ? null : await readTokenSelf(client, token, datacenter);
     if (token === null || self === null)
-      throw conflict("Could not read the token from the snapshot. Edit the cluster and enter one.");
+      throw createConflictError(
+        "Could not read the token from the snapshot. Edit the cluster and enter one.",
+      );
     await assertSameServersAnswer(deps, row, token);
     await db.transaction(async (tx) => {
       if ((await store.busyInCluster(row.clusterId ?? "", row.id)) > 0)
-        throw conflict("Another restore is running in this cluster. Wait until it finishes.");
+        throw createConflictError("Another restore is running in this cluster. Wait until it finishes.");
       await clusters.replaceToken(row.clusterId ?? "", token, tx);
     });
     return self.accessorId;

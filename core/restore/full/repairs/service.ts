@@ -1,6 +1,6 @@
-import { conflict, nullIfExpected } from "#core/kernel/errors.ts";
+import { createConflictError, nullIfExpected } from "#core/kernel/errors.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { createTurns } from "#core/kernel/turns.ts";
 import {
   areStillStranded,
@@ -26,7 +26,7 @@ import type { RepairsDeps } from "./deps.ts";
 import { readPreviousToken } from "./previous-token.ts";
 import { createSavedToken, isRejected } from "./saved-token.ts";
 
-const storedRepairs = storedJson("the open repairs of a restore", openRepairs);
+const storedRepairs = defineStoredJson("the open repairs of a restore", openRepairs);
 
 export type Repairs = ReturnType<typeof createRepairs>;
 
@@ -119,17 +119,17 @@ export function createRepairs(deps: RepairsDeps) {
   async function dismissNow(id: string): Promise<void> {
     const row = await store.find(id);
     if (row === null || !openRepairsOf(row)?.hasOtherServers)
-      throw conflict("Only open repairs can be dismissed, and only while other servers answer.");
+      throw createConflictError("Only open repairs can be dismissed, and only while other servers answer.");
     await store.update(id, { openRepairsJson: null });
   }
 
   /** @throws AppError `conflict` unless the datacenter may have this restore's data, and nothing else writes there. */
   async function assertRepairable(row: RestoreRecord): Promise<void> {
     if (row.state !== "succeeded" && row.state !== "unknown")
-      throw conflict("This restore hasn't replaced any data, so there is nothing to repair.");
-    if (await isOtherConsul(clusters, row)) throw conflict(`${otherConsulText}.`);
+      throw createConflictError("This restore hasn't replaced any data, so there is nothing to repair.");
+    if (await isOtherConsul(clusters, row)) throw createConflictError(`${otherConsulText}.`);
     if ((await store.busyIn(row.clusterId ?? "", row.datacenter)) > 0)
-      throw conflict("A restore is running. Wait until it finishes.");
+      throw createConflictError("A restore is running. Wait until it finishes.");
   }
 
   async function readRepairBasis(row: RestoreRecord) {

@@ -1,9 +1,9 @@
-import { countOf, someOf } from "#core/kernel/words.ts";
+import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import type { RepairedNodes } from "../contract.ts";
 
 export function repairedText({ repaired, endedSessions }: RepairedNodes): string {
-  const names = repaired.length === 0 ? "" : ` (${someOf(repaired, 20)})`;
-  return `Repaired ${countOf(repaired.length, "node")}${names}, ended ${countOf(endedSessions, "session")}`;
+  const names = repaired.length === 0 ? "" : ` (${formatShortList(repaired, 20)})`;
+  return `Repaired ${pluralize(repaired.length, "node")}${names}, ended ${pluralize(endedSessions, "session")}`;
 }
 
 export const previousTokenText = (accessorId: string): string =>

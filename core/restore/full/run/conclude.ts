@@ -1,5 +1,5 @@
 import { type Outcome, readPrimary } from "#core/engine/consul/index.ts";
-import { allEnded } from "#core/kernel/all-ended.ts";
+import { waitForAll } from "#core/kernel/all-ended.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 
 import {
@@ -102,7 +102,7 @@ export function createConclusion(deps: RunDeps) {
       const { signal } = job;
       const onFirstResult = (examination: Examination) => saveDoubt(restoring, examination);
       // The stored snapshots are read while Consul writes the new one.
-      const [result, lateImpact, counted] = await allEnded([
+      const [result, lateImpact, counted] = await waitForAll([
         examine(question, { clock, signal, say: steps.log, onFirstResult }),
         readLateImpact(deps, row, job.progress.safetyOutline),
         countRemoved(deps, restoring),

@@ -1,14 +1,14 @@
 // Reasons to distrust the target of a restore. They are stored with its comparison, even if that has no result.
 
 import { z } from "zod";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { RestoreRecord } from "../store.ts";
 
 const doubts = z.object({
   mayServersDiffer: z.boolean().optional(),
   hasMetOtherServers: z.boolean().optional(),
 });
-const stored = storedJson("the comparison after a restore", doubts.loose());
+const stored = defineStoredJson("the comparison after a restore", doubts.loose());
 
 type Doubts = z.infer<typeof doubts>;
 type Column = Pick<RestoreRecord, "verdictJson">;

@@ -2,7 +2,7 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { TemporaryToKeep } from "#core/backup/snapshots/index.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId, newRequestId } from "#core/kernel/ids.ts";
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import { previousAccessorOf } from "../repairs/previous-token.ts";
 import type { Restoring, RunDeps } from "./deps.ts";
 import type { Compared } from "./sides.ts";
@@ -41,7 +41,7 @@ async function storeAndLog(
 ): Promise<void> {
   const { row, secrets, steps } = restoring;
   const dc = { clusterId: row.clusterId ?? "", datacenter: row.datacenter };
-  const before = (await deps.snapshots.lastAttempts([dc])).get(keyOf(dc));
+  const before = (await deps.snapshots.lastAttempts([dc])).get(toScopeKey(dc));
   // A snapshot with another token says nothing about the saved one. The health check reports if Consul rejects that.
   if (token !== undefined) await deps.health.check(dc.clusterId, dc.datacenter);
   const isPrevious = ![undefined, secrets.token, secrets.tokenAfter].includes(token);

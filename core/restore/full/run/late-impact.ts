@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { type Outline, outlineOf } from "#core/engine/archive/changes/index.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { PreflightDeps } from "../preflight/deps.ts";
 import { findLateImpact, type LateImpact } from "../preflight/late-impact.ts";
 import { type CheckResult, checkResult } from "../preflight/line.ts";
@@ -29,7 +29,7 @@ export async function readLateImpact(
   }
 }
 
-const stored = storedJson(
+const stored = defineStoredJson(
   "the comparison after a restore",
   z.object({ workloads: workloadImpact.optional(), deletedTokens: checkResult.array().optional() }),
 );

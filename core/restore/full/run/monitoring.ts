@@ -1,5 +1,5 @@
 import { readLeader } from "#core/engine/consul/index.ts";
-import { conflict, isAppError, nullIfExpected } from "#core/kernel/errors.ts";
+import { createConflictError, isAppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { otherServersText } from "#core/platform/clusters/names.ts";
 import type { RestoreSample } from "../contract.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
@@ -38,7 +38,7 @@ export function createMonitoring(deps: RunDeps, recordSample: Look) {
       look: async () => {
         const reason = await whyOutOfReach(row, secrets.tokenAfter);
         if (reason !== null) {
-          watching.abort(conflict(reason));
+          watching.abort(createConflictError(reason));
           return null;
         }
         const sample = await recordSample(row, secrets.tokenAfter, count);

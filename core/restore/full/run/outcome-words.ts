@@ -1,8 +1,8 @@
 import { z } from "zod";
 import type { Outcome } from "#core/engine/consul/index.ts";
 import { toAppError } from "#core/kernel/errors.ts";
-import { sentence } from "#core/kernel/sentence.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import {
   type Examination,
   isUnchanged,
@@ -17,7 +17,10 @@ import { moment } from "../preflight/line.ts";
 import type { RestoreRecord } from "../store.ts";
 import { doubtsOf } from "./doubts.ts";
 
-const storedAccepted = storedJson("the accepted warnings of a restore", z.array(z.enum(preflightNames)));
+const storedAccepted = defineStoredJson(
+  "the accepted warnings of a restore",
+  z.array(z.enum(preflightNames)),
+);
 
 export const auditOutcome: Record<Outcome["state"], "ok" | "failed" | "unknown"> = {
   succeeded: "ok",
@@ -108,7 +111,7 @@ export function fromThrown(error: unknown, isSent: boolean, isAborted: boolean):
   if (isSent) {
     return {
       state: "unknown",
-      text: `${sentence(failure.message)} Part of the archive had been sent, so the data may have been replaced.`,
+      text: `${ensureFullStop(failure.message)} Part of the archive had been sent, so the data may have been replaced.`,
       consulStatus: null,
       reason: failure.reason,
     };
@@ -117,7 +120,7 @@ export function fromThrown(error: unknown, isSent: boolean, isAborted: boolean):
   const why = text.replace(/ ?Nothing was sent to Consul\.$/, "");
   return {
     state: isAborted ? "cancelled" : "failed",
-    text: `${sentence(why)} Nothing was sent to Consul.`.trim(),
+    text: `${ensureFullStop(why)} Nothing was sent to Consul.`.trim(),
     consulStatus: null,
     reason: failure.reason,
   };

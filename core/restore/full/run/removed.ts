@@ -4,8 +4,8 @@ import { compareRecords } from "#core/engine/archive/changes/index.ts";
 import { readInThread } from "#core/engine/archive/thread/index.ts";
 import { lossKinds } from "#core/inspect/changes/names.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
-import { sentence } from "#core/kernel/sentence.ts";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { isCopy } from "#core/restore/origin/names.ts";
 import type { RemovedRecords } from "../contract.ts";
 import { isEmpty } from "../preflight/empty-target.ts";
@@ -17,7 +17,7 @@ import type { Restoring, RunDeps } from "./deps.ts";
 type Deps = Pick<RunDeps, "snapshots" | "contents">;
 type Sides = readonly [StoredArchive, StoredArchive];
 
-const stored = storedJson(
+const stored = defineStoredJson(
   "the comparison after a restore",
   z.object({
     wasEmpty: z.boolean().optional(),
@@ -55,7 +55,7 @@ export async function countRemoved(deps: Deps, { row, job, steps }: Restoring): 
     return { replaced: replacedIn(kinds), wasEmpty };
   } catch (error) {
     job.signal.throwIfAborted();
-    await steps.log(`Could not count the removed records: ${sentence(toAppError(error).userMessage)}`);
+    await steps.log(`Could not count the removed records: ${ensureFullStop(toAppError(error).userMessage)}`);
     return {};
   }
 }

@@ -3,7 +3,7 @@ import type { Outline } from "#core/engine/archive/changes/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import { AppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { newRequestId } from "#core/kernel/ids.ts";
-import { bytesText } from "#core/kernel/words.ts";
+import { formatByteSize } from "#core/kernel/words.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 
 import type { RestoreRecord } from "../store.ts";
@@ -36,7 +36,9 @@ export async function takeSafety(deps: SafetyDeps, restoring: Restoring): Promis
     }
     assertLoadProblemAccepted(row, taken);
     await deps.store.update(row.id, { liveIndex: taken.raftIndex === null ? null : BigInt(taken.raftIndex) });
-    setText(`${id}, ${bytesText(taken.archiveBytes ?? 0)} at index ${taken.raftIndex}, verified and pinned`);
+    setText(
+      `${id}, ${formatByteSize(taken.archiveBytes ?? 0)} at index ${taken.raftIndex}, verified and pinned`,
+    );
   });
 }
 

@@ -1,7 +1,7 @@
 import type { TemporaryToKeep } from "#core/backup/snapshots/index.ts";
 import { recordsOf } from "#core/engine/archive/changes/index.ts";
 import { idOfRecord, isIssuedToken, mayEnd } from "#core/engine/archive/identity/index.ts";
-import { serversIn } from "#core/kernel/consul-servers.ts";
+import { extractServers } from "#core/kernel/consul-servers.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Side } from "#core/restore/verdict/index.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
@@ -61,7 +61,7 @@ export function createFreshSnapshots(
         onBytes: () => undefined,
       });
       last = { snapshot: { ...taken, ...file }, token };
-      await assertSameServers(deps, row, serversIn(taken.report.meta));
+      await assertSameServers(deps, row, extractServers(taken.report.meta));
     },
     open: () => checks.open(id),
     last: () => last,

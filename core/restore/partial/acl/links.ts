@@ -1,5 +1,5 @@
 import { groupBy } from "#core/kernel/group-by.ts";
-import { someOf } from "#core/kernel/words.ts";
+import { formatShortList } from "#core/kernel/words.ts";
 import type { WantedRecord } from "../planning/plan-archive.ts";
 import type { Compared } from "../planning/plan-record.ts";
 import { linkFields, linkIds, linkNames, toLinks } from "../records/acl.ts";
@@ -84,7 +84,7 @@ export function unlinkedNotes(
       .map((target) => ({ target, holder }));
   });
   return [...groupBy(unlinked, ({ target }) => target)].map(([target, pairs]) => {
-    const names = someOf(
+    const names = formatShortList(
       pairs.map(({ holder }) => labelOf(holder)),
       10,
     );

@@ -1,7 +1,7 @@
 import { ownerOf, recordName } from "#core/engine/archive/index.ts";
 import { readDatacenters } from "#core/engine/consul/index.ts";
 import { isAppError, nullIfExpected } from "#core/kernel/errors.ts";
-import { countOf, someOf } from "#core/kernel/words.ts";
+import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import { isAclKind } from "../contract.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import type { NewItem } from "../plan-files/plan-item.ts";
@@ -131,7 +131,7 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
       );
       const needed = planLinks(holders, linking, nowMs);
       const links = needed.filter(({ holder }) => hasAgent || !isLocal(holder));
-      const leftOut = countOf(
+      const leftOut = pluralize(
         needed.length - links.length,
         "local token doesn't get its",
         "local tokens don't get their",
@@ -158,6 +158,6 @@ async function otherDatacenterNotes({ client, datacenter }: Reading): Promise<st
   );
   if (others.length === 0) return [];
   return [
-    `Local tokens of ${someOf(others)} don't get their links back. Afterwards, restore the same policies and roles with each of these datacenters as the target.`,
+    `Local tokens of ${formatShortList(others)} don't get their links back. Afterwards, restore the same policies and roles with each of these datacenters as the target.`,
   ];
 }

@@ -1,6 +1,6 @@
 import {
   consulSays,
-  faultWords,
+  describeNetworkFault,
   isBeforeWork,
   isNeverConnected,
   isRateLimited,
@@ -44,7 +44,7 @@ export function toOutcome(
 export function toLost(error: unknown): Answer {
   const text = isAppError(error)
     ? error.userMessage
-    : `Consul's response was interrupted: ${faultWords(error)}.`;
+    : `Consul's response was interrupted: ${describeNetworkFault(error)}.`;
   if (error instanceof OtherServersError) return { kind: "refused", text };
   return isNeverConnected(error) ? { kind: "unsent", text } : { kind: "lost", text };
 }

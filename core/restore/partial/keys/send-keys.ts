@@ -1,6 +1,6 @@
 import { setTimeout as wait } from "node:timers/promises";
 import { nullIfExpected } from "#core/kernel/errors.ts";
-import { sentence } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { type ChangeOutcome, toOutcome } from "./answers.ts";
 import { sendKeysOnce } from "./ask-keys.ts";
 import { type KeyChange, settleTogether } from "./key-changes.ts";
@@ -127,7 +127,7 @@ async function resolveLostResponse(
       if (lastWords === null) continue;
       const stateText =
         result?.kind === "untouched" ? "The key was unchanged when Snapkeep checked it." : unreadable;
-      outcomes.push(toOutcome(change, "unknown", `${sentence(lastWords)} ${stateText}`));
+      outcomes.push(toOutcome(change, "unknown", `${ensureFullStop(lastWords)} ${stateText}`));
     }
   }
   await onOutcomes(outcomes);

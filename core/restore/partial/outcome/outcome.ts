@@ -1,4 +1,4 @@
-import { sentence } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatCount } from "#core/kernel/words.ts";
 import type { PartialRestoreCounts, PartialRestoreState } from "../contract.ts";
 import { countWrites } from "../names.ts";
@@ -25,7 +25,7 @@ export function toApplyOutcome(counts: PartialRestoreCounts, how: RunEnd, leftOu
     counts.refused > 0 ? refusedWords(counts.refused, how) : "",
     counts.unknown > 0 ? `For ${formatCount(counts.unknown)} of them, the result is unknown.` : "",
     stopped ? stoppedWords : "",
-    stoppedBy === null ? "" : sentence(stoppedBy),
+    stoppedBy === null ? "" : ensureFullStop(stoppedBy),
   ];
   const text = words.filter((word) => word !== "").join(" ");
   if (total === 0 && stoppedBy === null)
@@ -46,7 +46,7 @@ function refusedWords(count: number, { stoppedBy, firstRefusal = null }: RunEnd)
   const refused = `${formatCount(count)} rejected by Consul`;
   // A refusal that ended the run follows later.
   if (firstRefusal === null || stoppedBy !== null) return `${refused}.`;
-  return `${refused}${count === 1 ? "" : ", the first one with"}: ${sentence(firstRefusal)}`;
+  return `${refused}${count === 1 ? "" : ", the first one with"}: ${ensureFullStop(firstRefusal)}`;
 }
 
 /** Describes the result of undoing. Items that are still `applied` were not undone. */
@@ -57,7 +57,7 @@ export function toUndoOutcome(counts: PartialRestoreCounts, { stoppedBy, stopped
     counts.applied > 0 ? `${formatCount(counts.applied)} not undone.` : "",
     counts.unknown > 0 ? `${formatCount(counts.unknown)} unknown.` : "",
     stopped ? stoppedWords : "",
-    stoppedBy === null ? "" : sentence(stoppedBy),
+    stoppedBy === null ? "" : ensureFullStop(stoppedBy),
   ];
   const text = words.filter((word) => word !== "").join(" ");
   const isWhole = counts.applied + counts.undoConflict + counts.unknown === 0;

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { partialRestoreItem } from "../contract.ts";
 import type { PlainFields } from "../records/kind.ts";
 
@@ -74,5 +74,5 @@ export type NewItem = Omit<PlanItem, "n">;
 
 export const needsWrite = ({ want, action }: PlanItem): boolean => want !== null || action === "delete";
 
-export const parsePlanItem = storedJson("the plan of a partial restore", planItem).read;
-export const parseStoredRecord = storedJson("the plan of a partial restore", storedRecord).read;
+export const parsePlanItem = defineStoredJson("the plan of a partial restore", planItem).read;
+export const parseStoredRecord = defineStoredJson("the plan of a partial restore", storedRecord).read;

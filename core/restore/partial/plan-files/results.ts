@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { parseIfJson, storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson, parseIfJson } from "#core/kernel/stored-json.ts";
 import { partialRestoreResults } from "../contract.ts";
 import type { PartialRestoreFiles } from "./files.ts";
 
@@ -13,7 +13,7 @@ const itemResult = z.object({
   ref: z.string().exactOptional(),
 });
 export type ItemResult = z.infer<typeof itemResult>;
-export const storedResult = storedJson(
+export const storedResult = defineStoredJson(
   "the results of a partial restore",
   z.union([itemResult.extend({ n: z.number() }), z.object({ sent: z.array(z.number()), undo: z.boolean() })]),
 );

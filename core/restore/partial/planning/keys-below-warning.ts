@@ -1,6 +1,6 @@
 // A large Terraform state is a key that names its chunks, which are below that key. Without them, it is unreadable.
 import { isUtf8 } from "node:buffer";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { prefixCharsMax, selectionsMax, transactionOpsMax } from "../contract.ts";
 import { folderOf } from "../keys/keys.ts";
 import { type Reading, readKeys } from "../keys/read-keys.ts";
@@ -33,7 +33,7 @@ export async function keysBelowWarning(reading: Reading, below: KeysBelow): Prom
     title:
       missing.size === 0
         ? `Keys may be missing ${where}`
-        : `${countOf(missing.size, "key is", "keys are")} missing ${where}`,
+        : `${pluralize(missing.size, "key is", "keys are")} missing ${where}`,
     detail: sentences.filter(Boolean).join(" "),
     todo: "Restore them, too, unless they were deleted on purpose.",
     accept: "The missing keys aren't needed",

@@ -1,6 +1,6 @@
 import { consulSays, type Right, readRights } from "#core/engine/consul/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
-import { sentence } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { Reading } from "../keys/read-keys.ts";
 
 function toRule({ Resource, Segment, Access }: Right): string {
@@ -12,7 +12,7 @@ function toRule({ Resource, Segment, Access }: Right): string {
 /** Adds the rules to a denial that doesn't name them. */
 export function withRules(text: string, lacking: readonly Right[]): string {
   if (!consulSays("deniedWithoutRule", text) || lacking.length === 0) return text;
-  return `${sentence(text.trim())} The ACL token needs ${[...new Set(lacking.map(toRule))].join(" and ")}.`;
+  return `${ensureFullStop(text.trim())} The ACL token needs ${[...new Set(lacking.map(toRule))].join(" and ")}.`;
 }
 
 /** Asks Consul which of these permissions the token lacks, and adds their rules to a denial. */

@@ -1,6 +1,6 @@
 // The warnings about what is lost when a plan overwrites an existing record, or adds one whose surroundings have changed.
 import { groupBy } from "#core/kernel/group-by.ts";
-import { countOf, someOf } from "#core/kernel/words.ts";
+import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import { isAclKind, type PlanWarning, warnedNamesMax } from "../contract.ts";
 import { deletedItemNames } from "../records/entry-items.ts";
 import { intentionsIn, isDeny } from "../records/wildcards.ts";
@@ -15,8 +15,8 @@ export function changedAcls({ records }: Planned): Words {
   if (changed.length === 0) return null;
   const names = changed.map(({ label, parts }) => `${label} (${parts.join(", ")})`);
   return {
-    title: `${countOf(changed.length, "ACL record is", "ACL records are")} reset to the snapshot`,
-    detail: `${someOf(names, warnedNamesMax)}. Permissions that were revoked since then come back, and newer ones are removed.`,
+    title: `${pluralize(changed.length, "ACL record is", "ACL records are")} reset to the snapshot`,
+    detail: `${formatShortList(names, warnedNamesMax)}. Permissions that were revoked since then come back, and newer ones are removed.`,
     todo: "Find out why they were changed, or create a plan without them.",
     accept: "None of these records was changed on purpose",
   };
@@ -37,8 +37,8 @@ function changedSettings(records: PlannedRecords): Words {
   const names = [...changesByItem(records, "setting")].map(([item, fields]) => `${item} (${fields})`);
   if (names.length === 0) return null;
   return {
-    title: `${countOf(names.length, "intention or service comes", "intentions or services come")} back with other settings`,
-    detail: `${someOf(names, warnedNamesMax)}. These fields of the config entry have changed since the snapshot, and stay as they are now.`,
+    title: `${pluralize(names.length, "intention or service comes", "intentions or services come")} back with other settings`,
+    detail: `${formatShortList(names, warnedNamesMax)}. These fields of the config entry have changed since the snapshot, and stay as they are now.`,
     todo: "Find out why these fields were changed. To restore them too, select the whole config entry in the snapshot.",
     accept: "I accept restoring them with the current settings",
   };
@@ -63,8 +63,8 @@ export function deletedEntryItems({ records }: Planned): Words {
   );
   if (names.length === 0) return null;
   return {
-    title: `${countOf(names.length, "newer intention or service is", "newer intentions or services are")} deleted`,
-    detail: `${someOf(names, warnedNamesMax)}. A selected config entry is restored as a whole.`,
+    title: `${pluralize(names.length, "newer intention or service is", "newer intentions or services are")} deleted`,
+    detail: `${formatShortList(names, warnedNamesMax)}. A selected config entry is restored as a whole.`,
     todo: "Add them again afterwards, or create a plan without their config entry.",
     accept: "These intentions and services may be deleted",
   };
@@ -88,8 +88,8 @@ export function liftedDenies({ records }: Planned): Words {
   ];
   if (names.length === 0) return null;
   return {
-    title: `${countOf(names.length, "denied connection is", "denied connections are")} allowed again`,
-    detail: `${someOf(names, warnedNamesMax)}. Someone added the deny after the snapshot.`,
+    title: `${pluralize(names.length, "denied connection is", "denied connections are")} allowed again`,
+    detail: `${formatShortList(names, warnedNamesMax)}. Someone added the deny after the snapshot.`,
     todo: "Find out why these intentions were changed, or create a plan without them.",
     accept: "None of these connections was denied on purpose",
   };
@@ -103,7 +103,7 @@ function changesByItem({ restored }: PlannedRecords, type: Change["type"]): Map<
   return new Map(
     [...groupBy(changes, ({ item }) => item)].map(([item, itemChanges]) => [
       item,
-      someOf(itemChanges.map(({ name }) => name)),
+      formatShortList(itemChanges.map(({ name }) => name)),
     ]),
   );
 }

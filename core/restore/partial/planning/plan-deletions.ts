@@ -1,7 +1,7 @@
 import { toShortName } from "#core/engine/archive/contents-index/index.ts";
 import { credentialRule } from "#core/engine/archive/redaction/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
-import { someOf } from "#core/kernel/words.ts";
+import { formatShortList } from "#core/kernel/words.ts";
 import { plannedBytesMax, transactionOpsMax } from "../contract.ts";
 import { isPathKey, transactionValueBytesMax } from "../keys/keys.ts";
 import { isLock } from "../keys/locks.ts";
@@ -45,7 +45,7 @@ export async function planDeletions(
     }
   const labelsOf = (items: KeptItem[]) => items.map(({ label }) => label);
   const notes = [...groupBy(kept, ({ why }) => why)].map(
-    ([why, items]) => `The plan doesn't delete an item if ${why}: ${someOf(labelsOf(items), 10)}.`,
+    ([why, items]) => `The plan doesn't delete an item if ${why}: ${formatShortList(labelsOf(items), 10)}.`,
   );
   return { labels: labelsOf(kept), notes };
 }

@@ -1,5 +1,5 @@
 import { isAppError } from "#core/kernel/errors.ts";
-import { sentence } from "#core/kernel/sentence.ts";
+import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import type { Appender } from "../plan-files/files.ts";
 import type { NewItem, StoredRecord } from "../plan-files/plan-item.ts";
@@ -40,7 +40,7 @@ type Comparing = {
 };
 
 export const leftOutBecause = (reason: string, isNeedless = false): LeftOut => ({
-  why: `, because ${sentence(reason)}`,
+  why: `, because ${ensureFullStop(reason)}`,
   isNeedless,
 });
 export const isWritten = ({ live, parts }: Compared): boolean => live === null || parts.length > 0;

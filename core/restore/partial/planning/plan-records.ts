@@ -2,7 +2,7 @@ import { entryItemKind, entryItemNames, ownerOf, recordName } from "#core/engine
 import type { WriteTarget } from "#core/engine/consul/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
-import { countOf, someOf } from "#core/kernel/words.ts";
+import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import { lostPoliciesOf, needsOf } from "../acl/needs.ts";
 import { type AclPlanner, type AclSources, createAclPlanner } from "../acl/plan-acls.ts";
 import { isAclKind } from "../contract.ts";
@@ -84,7 +84,7 @@ export async function planRecords(
     withheld,
     notes: [
       ...counted.flatMap(([count, singular, plural]) =>
-        count > 0 ? `${countOf(count, `record ${singular}`, `records ${plural}`)}.` : [],
+        count > 0 ? `${pluralize(count, `record ${singular}`, `records ${plural}`)}.` : [],
       ),
       ...toSentences(remarks),
       ...notes,
@@ -234,6 +234,6 @@ function toSentences(remarks: readonly Remark[]): string[] {
   return [...groupBy(remarks, ({ why }) => why)].flatMap(([why, sameRemarks]) => {
     const [first, ...others] = sameRemarks.map(({ label }) => label);
     if (others.length < 10) return sameRemarks.map(({ label }) => `${label}${why}`);
-    return `${first}${why} The same applies to ${someOf(others, 10)}.`;
+    return `${first}${why} The same applies to ${formatShortList(others, 10)}.`;
   });
 }

@@ -4,7 +4,7 @@ import { unknownAgentWarning } from "#core/engine/consul/index.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
 import { parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
-import { countOf, someOf } from "#core/kernel/words.ts";
+import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import { createArchived, otherNameWarning } from "#core/restore/new-servers/index.ts";
 import { originWarning, type Route } from "#core/restore/origin/index.ts";
 import { type PlanWarning, warnedNamesMax } from "../contract.ts";
@@ -74,7 +74,7 @@ export async function findWarnings(facts: PlanFacts): Promise<PlanWarning[]> {
 function locks({ keys: { writtenLocks } }: PlanFacts): Words {
   if (writtenLocks.length === 0) return null;
   return {
-    title: `${countOf(writtenLocks.length, "selected key is a lock", "selected keys are locks")}`,
+    title: `${pluralize(writtenLocks.length, "selected key is a lock", "selected keys are locks")}`,
     detail: `${quotedNames(writtenLocks)}. Only the value is restored, not the session. A current holder may give up its role, and a key without a session never expires.`,
     todo: "Leave the lock out, because its applications create it again. Otherwise, stop them first.",
     accept: "I want to write the old value into the lock",
@@ -118,7 +118,7 @@ function authMethods({ snapshotVersion, choice, records: { acls } }: PlanFacts):
   if (lacking.length === 0 || !keepsOneAuthMethod(parseConsulVersion(snapshotVersion))) return null;
   return {
     title: "The snapshot lacks auth methods",
-    detail: `${someOf([...new Set(lacking.map(({ method }) => method))], 10)}. ${oneAuthMethodText}.`,
+    detail: `${formatShortList([...new Set(lacking.map(({ method }) => method))], 10)}. ${oneAuthMethodText}.`,
     todo: "If they were deleted, create them manually first. Consul rejects their binding rules until then.",
     accept: "These auth methods aren't restored",
   };
@@ -148,7 +148,7 @@ async function ownToken({ reading, records: { restored, acls } }: PlanFacts): Pr
   if (labels.length === 0) return null;
   return {
     title: "The plan changes the permissions of the token in use",
-    detail: `${someOf(labels)}. With the old permissions, the rest of the plan and later snapshots may be rejected.`,
+    detail: `${formatShortList(labels)}. With the old permissions, the rest of the plan and later snapshots may be rejected.`,
     todo: "Have a management token ready.",
     accept: "The token in use may lose permissions",
   };
@@ -165,8 +165,8 @@ function deletedTokens({ records }: PlanFacts): Words {
   if (tokens.length === 0) return null;
   const labels = tokens.map(({ accessorId, description }) => tokenLabel(accessorId, description));
   return {
-    title: `${countOf(tokens.length, "deleted token becomes", "deleted tokens become")} valid again`,
-    detail: `${someOf(labels, 10)}. Everyone who has the old secret gets access. A token may have been deleted because it leaked.`,
+    title: `${pluralize(tokens.length, "deleted token becomes", "deleted tokens become")} valid again`,
+    detail: `${formatShortList(labels, 10)}. Everyone who has the old secret gets access. A token may have been deleted because it leaked.`,
     todo: "Leave out each token that was revoked on purpose.",
     accept: "None of these tokens was revoked on purpose",
     tokens: tokens.slice(0, warnedNamesMax),
@@ -183,8 +183,8 @@ function links({ records: { acls, items, losingLinks } }: PlanFacts): Words {
     };
   if (losingLinks.length === 0) return null;
   return {
-    title: `${countOf(losingLinks.length, "token or role also links", "tokens and roles also link")} to other deleted records`,
-    detail: `${someOf(losingLinks, 10)}. Consul erases these links when the token or role is written.`,
+    title: `${pluralize(losingLinks.length, "token or role also links", "tokens and roles also link")} to other deleted records`,
+    detail: `${formatShortList(losingLinks, 10)}. Consul erases these links when the token or role is written.`,
     todo: "If those policies or roles are needed, too, select them in the same plan.",
     accept: "The links to other deleted policies and roles may be erased",
   };

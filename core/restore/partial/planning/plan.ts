@@ -1,7 +1,7 @@
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import { credentialRule } from "#core/engine/archive/redaction/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { Route } from "#core/restore/origin/index.ts";
 import { countWrites, isAclKind, type PlanWarning } from "../contract.ts";
 import { isPathKey, isTransactionKey, transactionValueBytesMax } from "../keys/keys.ts";
@@ -104,7 +104,7 @@ export async function createPlan(deps: PlanDeps, choice: Choice): Promise<Planne
 /** What was selected but isn't in the plan, except locks, and what exists and was only wanted in case it is missing. */
 function missingByCause(keys: KeyNotes, records: PlannedRecords, { elsewhere }: Wanted): [Cause, string[]][] {
   const prefixes = keys.emptyPrefixes.map((prefix) => (prefix === "" ? "All keys" : prefix));
-  const lostKeys = keys.absentLostKeys > 0 ? [`${countOf(keys.absentLostKeys, "key")} of the loss`] : [];
+  const lostKeys = keys.absentLostKeys > 0 ? [`${pluralize(keys.absentLostKeys, "key")} of the loss`] : [];
   return [
     ["leftOut", [...records.leftOut, ...keys.refused]],
     ["withheld", records.withheld],

@@ -2,7 +2,7 @@
 // whose surroundings have changed, instead of warning about it.
 import { entryItemNames } from "#core/engine/archive/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
-import { allOf } from "#core/kernel/words.ts";
+import { formatAndList } from "#core/kernel/words.ts";
 import { filterItems } from "../records/entry-items.ts";
 import { type Compared, leftOutBecause } from "./plan-record.ts";
 import type { Change } from "./surroundings.ts";
@@ -14,7 +14,7 @@ const words: Record<Change["type"], (names: string) => string> = {
 
 function whyLeftOut(changes: readonly Change[]): string {
   const reasons = [...groupBy(changes, ({ type }) => type)].map(([type, changesOfType]) =>
-    words[type](allOf(changesOfType.map(({ name }) => name))),
+    words[type](formatAndList(changesOfType.map(({ name }) => name))),
   );
   return leftOutBecause(
     `${reasons.join(", and ")}. To restore it anyway, use the datacenter's page, or set onlyMissing to false`,

@@ -1,6 +1,6 @@
 // Takes config entries apart by their items: the sources of intentions, and the services of gateways and exports.
 import { entryItemName, entryItemNames } from "#core/engine/archive/index.ts";
-import { someOf } from "#core/kernel/words.ts";
+import { formatShortList } from "#core/kernel/words.ts";
 import { differingFields } from "./differences.ts";
 import { listIn, type PlainFields, pick } from "./kind.ts";
 
@@ -62,6 +62,6 @@ export function itemChangeWords(wanted: PlainFields, live: PlainFields): string 
     Deletes: deletedItemNames(wanted, live),
   };
   return Object.entries(changes)
-    .flatMap(([verb, names]) => (names.length === 0 ? [] : `${verb} ${someOf(names, namesMax)}.`))
+    .flatMap(([verb, names]) => (names.length === 0 ? [] : `${verb} ${formatShortList(names, namesMax)}.`))
     .join(" ");
 }

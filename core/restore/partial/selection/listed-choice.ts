@@ -1,7 +1,7 @@
 // The row of a plan from a list of differences only names groups, and the list ends with its comparison. To be planned
 // again, the selection has to be stored in full.
 import { z } from "zod";
-import { storedJson } from "#core/kernel/stored-json.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type Selection, selection } from "../contract.ts";
 import { type Choice, keyOfName, nameOfKey, toBulkChoice } from "./selection.ts";
 
@@ -11,7 +11,7 @@ const listedChoice = z.object({
   deletedEntries: z.array(z.string()).readonly(),
   indexes: z.array(z.tuple([z.string(), z.number()])),
 });
-const storedChoice = storedJson("the selection of a partial restore", listedChoice);
+const storedChoice = defineStoredJson("the selection of a partial restore", listedChoice);
 
 /** Returns null if the choice isn't from a list. */
 export function toListedBytes({ listed, deletions, listedIndexes }: Choice): Buffer | null {

@@ -1,10 +1,10 @@
 import { createNameSet, hasKey } from "#core/engine/archive/changes/index.ts";
 import { isCutInIndex } from "#core/engine/archive/contents-index/index.ts";
 import { entryItemNames, type OtherRecord } from "#core/engine/archive/index.ts";
-import { AppError, conflict } from "#core/kernel/errors.ts";
+import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
-import { type Datacenter, keyOf } from "#core/kernel/scope.ts";
-import { countOf, someOf } from "#core/kernel/words.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import type { PartialRestore, PlannedSelection, Selection } from "../contract.ts";
 
 type ExactRecords = {
@@ -69,7 +69,7 @@ const inexactNote =
 
 /** A loss only tracks names. A key that exists again may have an application's default instead of its old value. */
 const backNote = (count: number): string =>
-  `The plan leaves out ${countOf(count, "key or record that was", "keys and records that were")} written again. Snapkeep hasn't compared the values, which may be an application's defaults. To check them, open the snapshot and choose Compare with now.`;
+  `The plan leaves out ${pluralize(count, "key or record that was", "keys and records that were")} written again. Snapkeep hasn't compared the values, which may be an application's defaults. To check them, open the snapshot and choose Compare with now.`;
 
 function toLossRecords(loss: StoredLossRecords, snapshotId: string): LossRecords {
   const { hasEnded, missing, intendedAcls } = loss;
@@ -122,7 +122,7 @@ export async function assertNotIntended(
   for (const lossId of lossIdsOf(selections)) {
     const { markedBy = null, intendedAcls = [] } = (await findLoss(lossId)) ?? {};
     if (markedBy !== null)
-      throw conflict(
+      throw createConflictError(
         `${markedBy} has marked this loss as intended. To restore its records anyway, select them in the snapshot.`,
       );
     const newMarks = intendedAcls.filter(
@@ -132,8 +132,8 @@ export async function assertNotIntended(
     const createdAcls = await readCreatedAcls();
     const labels = newMarks.flatMap(({ id }) => createdAcls.get(id) ?? []);
     if (labels.length > 0)
-      throw conflict(
-        `The deletion of ${someOf(labels)} was marked as intended after this plan was created. Create a new plan.`,
+      throw createConflictError(
+        `The deletion of ${formatShortList(labels)} was marked as intended after this plan was created. Create a new plan.`,
       );
   }
 }
@@ -145,13 +145,13 @@ export async function assertNotIntended(
  */
 export async function readLosses(
   { selections, snapshotId }: { selections: readonly Selection[]; snapshotId: string },
-  datacenters: readonly Parameters<typeof keyOf>[0][],
+  datacenters: readonly Parameters<typeof toScopeKey>[0][],
   findLoss: FindLoss,
 ): Promise<Map<string, LossRecords>> {
   const losses = new Map<string, LossRecords>();
   for (const id of lossIdsOf(selections)) {
     const loss = await findLoss(id);
-    if (loss === null || !datacenters.map(keyOf).includes(keyOf(loss))) {
+    if (loss === null || !datacenters.map(toScopeKey).includes(toScopeKey(loss))) {
       const userMessage = "The selected loss doesn't exist in this datacenter. Reload the list of losses.";
       throw new AppError({ code: "not_found", userMessage });
     }

@@ -1,5 +1,5 @@
 import { cleanText } from "#core/kernel/clean-text.ts";
-import { someOf } from "#core/kernel/words.ts";
+import { formatShortList } from "#core/kernel/words.ts";
 import type { PlannedSelection } from "../contract.ts";
 
 /** What was selected, for the audit log and reports. */
@@ -27,7 +27,7 @@ const labelNamesMax = 3;
 /** The target of the audit entries of a partial restore. */
 export function labelOf({ snapshotId, datacenter, clusterName, selections }: Aim): string {
   const names = selectionNames(selections).map((name) => cleanText(name, 120));
-  return `part of ${snapshotId} (${someOf(names, labelNamesMax)}) into ${datacenter} in ${clusterName}`;
+  return `part of ${snapshotId} (${formatShortList(names, labelNamesMax)}) into ${datacenter} in ${clusterName}`;
 }
 
 /** The selections that a label leaves out or cuts. A later one counts even if it is a part of another name there. */

@@ -1,4 +1,4 @@
-import { conflict } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import type { PlanInput } from "../contract.ts";
 import type { PartialRestoreFiles } from "../plan-files/files.ts";
 import { assertReadable, parseFacts, parseSelections } from "../rows.ts";
@@ -20,8 +20,8 @@ export function withFolders(files: PartialRestoreFiles, plan: PartialRestoreReco
     .flatMap(({ folders = [] }) => folders)
     .map((prefix) => ({ prefix, onlyMissing: true }));
   if (clusterId === null || plan.state !== "planned")
-    throw conflict("This plan was already used or isn't ready. Create a new one.");
-  if (added.length === 0) throw conflict("This plan has no folders to add.");
+    throw createConflictError("This plan was already used or isn't ready. Create a new one.");
+  if (added.length === 0) throw createConflictError("This plan has no folders to add.");
   const request = {
     snapshotId,
     clusterId,

@@ -5,7 +5,7 @@ import { createFingerprinter } from "#core/engine/archive/thread/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import { type Disclosure, toKeyValue } from "#core/inspect/contents/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { AppError, conflict, isAppError, nullIfNotFound } from "#core/kernel/errors.ts";
+import { AppError, createConflictError, isAppError, nullIfNotFound } from "#core/kernel/errors.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { type ItemValues, type LiveItem, type PlannedValues, showsValues } from "../contract.ts";
 import type { createGuard } from "../guard.ts";
@@ -58,7 +58,7 @@ export function createPlanValues(deps: Deps) {
     const item = await findItem(files, plan.id, key);
     if (item === null) throw notFound("The plan doesn't contain this item.");
     if (!showsValues(item))
-      throw conflict("A plan only shows the keys, config entries and policies that it changes.");
+      throw createConflictError("A plan only shows the keys, config entries and policies that it changes.");
     const values = await files.openValues(plan.id);
     return read(item, values).finally(values.close);
   }
@@ -121,7 +121,7 @@ export function createPlanValues(deps: Deps) {
     reveal: (plan: PartialRestoreRecord, key: string): Promise<PlannedValues> =>
       withItem(plan, key, async (item, values) => {
         if (item.kind !== "kv")
-          throw conflict("A plan only reveals keys. Reveal this record in the snapshot.");
+          throw createConflictError("A plan only reveals keys. Reveal this record in the snapshot.");
         return readKey(item, values, "revealed");
       }),
   };

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { type Loss, liveState, loss } from "#core/inspect/changes/contract.ts";
 import type { createLossOperations, LossReports } from "#core/inspect/changes/index.ts";
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import { removal, toRemoval } from "./removal.ts";
 import { withAnswer } from "./with-answer.ts";
 
@@ -25,7 +25,7 @@ export const releasedLosses = (
         datacenters: datacenters.map((state) => ({
           ...state,
           losses: state.losses.map(toReleasedLoss),
-          removal: removals.find((one) => keyOf(one) === keyOf(state)) ?? null,
+          removal: removals.find((one) => toScopeKey(one) === toScopeKey(state)) ?? null,
         })),
       };
     },

@@ -3,7 +3,7 @@ import type { ChangedPath } from "#core/engine/archive/changes/index.ts";
 import { isConsulsOwn } from "#core/engine/archive/names.ts";
 import { lossWords } from "#core/inspect/changes/contract.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { groupNamesMax, type PickGroup, pickGroup } from "#core/monitoring/datacenters/contract.ts";
 import {
   type createDatacenterOperations,
@@ -38,7 +38,7 @@ function changedGroup({ keyId, text, isUtf8, isFolder, count, names }: ChangedPa
     id: `changed:${keyId}`,
     title: named(text),
     count,
-    countText: countOf(count, "key"),
+    countText: pluralize(count, "key"),
     note: "",
     names: isFolder ? namesInside(text, names) : [],
     isPreselected: false,

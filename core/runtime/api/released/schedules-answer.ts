@@ -2,9 +2,9 @@ import { z } from "zod";
 import type { ScheduledDatacenter, ScheduleList } from "#core/backup/schedules/contract.ts";
 import type { RunState } from "#core/backup/schedules/names.ts";
 import { operation } from "#core/engine/db/index.ts";
-import { type LabelOf, labelsAmong } from "#core/kernel/datacenter-label.ts";
-import { utcShort } from "#core/kernel/time-words.ts";
-import { allOf, someOf } from "#core/kernel/words.ts";
+import { createDatacenterLabeler, type LabelOf } from "#core/kernel/datacenter-label.ts";
+import { formatUtcShort } from "#core/kernel/time-words.ts";
+import { formatAndList, formatShortList } from "#core/kernel/words.ts";
 import { type AlertView, alertList } from "#core/monitoring/alerts/contract.ts";
 import { sentences, withoutStop } from "#core/monitoring/datacenters/index.ts";
 import type { Services } from "../../services.ts";
@@ -47,7 +47,7 @@ export function answerOf(
   alerts: readonly AlertView[],
   now: number,
 ): SchedulesAnswer {
-  const nameOf = labelsAmong(datacenters);
+  const nameOf = createDatacenterLabeler(datacenters);
   const { names, onTime, next } = wordsOf(datacenters, nameOf, now);
   const open = alerts.filter(({ endedAt, severity }) => endedAt === null && severity !== "notice");
   const about = (dc: ScheduledDatacenter): AlertView | null =>
@@ -64,7 +64,7 @@ export function answerOf(
       failed.length === 1
         ? `The last run of ${nameOf(first)} failed`
         : `The last runs of ${failed.length} datacenters failed`;
-    const at = utcShort(first.lastRun?.dueAt, now);
+    const at = formatUtcShort(first.lastRun?.dueAt, now);
     const detail = [`${why === "" ? "It failed" : withoutStop(why)} at ${at}.`, onTime, next];
     return { ...nothing, tone: "bad", title, detail: joined(detail), alarm: about(first) };
   }
@@ -118,13 +118,13 @@ const joined = (all: readonly string[]): string => sentences(...all);
 
 function wordsOf(datacenters: readonly ScheduledDatacenter[], nameOf: LabelOf, now: number) {
   const names = (some: readonly ScheduledDatacenter[]): string =>
-    (some.length > namesMax ? someOf : allOf)(some.map(nameOf));
+    (some.length > namesMax ? formatShortList : formatAndList)(some.map(nameOf));
   const fine = datacenters.filter(({ lastRun }) => lastRun?.state === "verified");
   const coming = datacenters
     .filter(({ nextAt }) => nextAt !== null)
     .sort((a, b) => Date.parse(a.nextAt ?? "") - Date.parse(b.nextAt ?? ""))
     .slice(0, 2)
-    .map((dc) => `${nameOf(dc)} at ${utcShort(dc.nextAt, now)}`);
+    .map((dc) => `${nameOf(dc)} at ${formatUtcShort(dc.nextAt, now)}`);
   return {
     names,
     onTime: fine.length === 0 ? "" : `${names(fine)} ran on time.`,

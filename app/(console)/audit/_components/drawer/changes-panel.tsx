@@ -4,7 +4,7 @@ import { useMemo, useState } from "react";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import diff from "#app/_ui/values/text-diff.module.css";
 import { TextDiff } from "#app/_ui/values/text-diff.tsx";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { AuditEntryDetail } from "#core/platform/audit/contract.ts";
 import { diffFields } from "../../_lib/change-diff.ts";
 import css from "./entry-drawer.module.css";
@@ -54,7 +54,7 @@ export function ChangesPanel({ changes }: { changes: NonNullable<AuditEntryDetai
 }
 
 function headWords({ before, after }: NonNullable<AuditEntryDetail["changes"]>, changed: number): string {
-  const fields = countOf(changed, "field");
+  const fields = pluralize(changed, "field");
   if (before === null) return `new, ${fields}`;
   return after === null ? `deleted, ${fields}` : fields;
 }

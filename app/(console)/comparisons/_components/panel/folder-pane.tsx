@@ -1,7 +1,7 @@
 import panes from "#app/_ui/layout/two-panes.module.css";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { DifferenceGroup } from "#core/restore/differences/contract.ts";
 import { describeChanges, describeFolder } from "../../_lib/difference-words.ts";
 import { countRows, type Entry } from "../../_lib/entries.ts";
@@ -16,7 +16,7 @@ function summarize({ entry, groups }: Props): Summary {
   if (entry.type === "section") {
     const { title, folders } = entry.section;
     const lines = folders.map((folder) => ({ name: folder.title, note: describeFolder(folder) }));
-    return { title, counts: countOf(countRows(folders), "difference"), lines, total: folders.length };
+    return { title, counts: pluralize(countRows(folders), "difference"), lines, total: folders.length };
   }
   const { folder, rows } = entry;
   const names = rows.slice(0, linesMax).map(({ label }) => label);

@@ -2,7 +2,7 @@
 
 import { Tip } from "#app/_ui/popups/tip.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { countChosen, countShownChosen } from "../../_lib/difference-choice.ts";
 import { countRows } from "../../_lib/entries.ts";
 import { churnText, rewrittenWords } from "../../_lib/kinds.ts";
@@ -30,7 +30,7 @@ export function ListFooter({
   const selected = restore === null ? 0 : countChosen(restore.choice, restore.groups);
   const filteredOut = restore === null ? 0 : selected - countShownChosen(restore.choice, folders);
   const matching = countRows(folders);
-  const counted = `${matching < outline.total ? `${formatNumber(matching)} of ` : ""}${countOf(outline.total, "difference")}`;
+  const counted = `${matching < outline.total ? `${formatNumber(matching)} of ` : ""}${pluralize(outline.total, "difference")}`;
   const selection =
     selected === 0
       ? "Select what to restore"
@@ -41,7 +41,7 @@ export function ListFooter({
       <p className={css.summary} role="status">
         <span className="med">{restore === null ? counted : selection}</span>{" "}
         {filteredOut > 0 && (
-          <span className="c-warn">{countOf(filteredOut, "selected is", "selected are")} filtered out</span>
+          <span className="c-warn">{pluralize(filteredOut, "selected is", "selected are")} filtered out</span>
         )}
       </p>
       {outline.churn > 0 && (

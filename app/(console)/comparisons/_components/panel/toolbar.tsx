@@ -9,7 +9,7 @@ import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import { Popup } from "#app/_ui/popups/popup.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { kindTitle } from "#core/engine/archive/names.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { changeTitles } from "../../_lib/difference-words.ts";
 import { differing } from "../../_lib/kinds.ts";
 import {
@@ -63,7 +63,7 @@ export function Toolbar({
             className={`t3 fs12 trunc from-768 ${css.identical}`}
             title={`Identical: ${identical.map(kindTitle).join(", ")}`}
           >
-            {countOf(identical.length, "other type is", "other types are")} identical
+            {pluralize(identical.length, "other type is", "other types are")} identical
           </span>
         )}
         <div className={css.end}>

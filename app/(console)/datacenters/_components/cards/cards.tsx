@@ -9,7 +9,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { WrittenAt } from "#app/_ui/text/local-times.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { LatestSnapshots, TakeHost } from "#app/(console)/snapshots/index.ts";
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
 import { cardsQuery } from "../../queries.ts";
 import { Approvals } from "../approvals.tsx";
@@ -44,11 +44,11 @@ export function Cards({ list, demo }: { list: VerdictList; demo: string | null }
         <div className={css.cards}>
           {list.datacenters.map((row) => (
             <Card
-              key={keyOf(row)}
+              key={toScopeKey(row)}
               row={row}
-              card={cards.data?.datacenters?.find((card) => keyOf(card) === keyOf(row))}
+              card={cards.data?.datacenters?.find((card) => toScopeKey(card) === toScopeKey(row))}
               href={timelineHref(row, { key, since })}
-              lines={lines.get(keyOf(row)) ?? []}
+              lines={lines.get(toScopeKey(row)) ?? []}
             />
           ))}
         </div>

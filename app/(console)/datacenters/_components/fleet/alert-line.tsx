@@ -8,7 +8,7 @@ import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
 import { ConditionAct, SilenceButton } from "#app/(console)/alerts/index.ts";
-import { topicHref } from "#core/kernel/manual.ts";
+import { buildManualTopicHref } from "#core/kernel/manual.ts";
 import type { FleetRow } from "#core/monitoring/datacenters/contract.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 import css from "./alert-groups.module.css";
@@ -25,7 +25,8 @@ export function AlertLine({ line }: { line: Line }) {
         <b>
           <LocalTimes text={title} />
         </b>{" "}
-        <LocalTimes text={detail} /> <ManualLink href={topicHref("alert", condition)} about={title} />
+        <LocalTimes text={detail} />{" "}
+        <ManualLink href={buildManualTopicHref("alert", condition)} about={title} />
       </p>
       <div className={css.actions}>
         <span className={css.since}>

@@ -1,5 +1,5 @@
 import { groupBy } from "#core/kernel/group-by.ts";
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { AlertGroup, FleetRow, VerdictKind } from "#core/monitoring/datacenters/contract.ts";
 
@@ -18,7 +18,7 @@ const sentencesOf = (text: string): string[] => text.split(/(?<=\.) /);
 /** A datacenter's share of a cause, without the sentences and the action that the line above the table has. */
 function ownLines(group: AlertGroup): Line[] {
   const shared = sentencesOf(group.detail);
-  return [...groupBy(group.alerts, keyOf).values()].flatMap((alerts) => {
+  return [...groupBy(group.alerts, toScopeKey).values()].flatMap((alerts) => {
     const [cause] = alerts;
     if (cause === undefined || cause.datacenter === null) return [];
     const detail = sentencesOf(cause.detail)
@@ -28,11 +28,11 @@ function ownLines(group: AlertGroup): Line[] {
   });
 }
 
-/** The lines in the row of each datacenter, by `keyOf`, worst first. */
+/** The lines in the row of each datacenter, by `toScopeKey`, worst first. */
 export const linesByDatacenter = (groups: readonly AlertGroup[]): ReadonlyMap<string, Line[]> =>
   groupBy(
     groups.flatMap((group) => (isShared(group) ? ownLines(group) : [lineOf(group)])),
-    keyOf,
+    toScopeKey,
   );
 
 /** For the kind of a verdict, and for the condition of an alert. */

@@ -6,7 +6,7 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { Ago, useTicking } from "#app/_ui/text/time.tsx";
-import { ageWords } from "#core/kernel/time-words.ts";
+import { formatElapsedTime } from "#core/kernel/time-words.ts";
 import type { FleetRow } from "#core/monitoring/datacenters/contract.ts";
 import { tones } from "#core/monitoring/datacenters/names.ts";
 import { type FactName, factLabels, factNames } from "#core/monitoring/protection/names.ts";
@@ -81,7 +81,7 @@ export const fleetColumns = (
 
 /** Without seconds beside minutes, which would make hundreds of rows render every second. */
 function Age({ at }: { at: string }) {
-  const text = useTicking((now) => ageWords(now - Date.parse(at)));
+  const text = useTicking((now) => formatElapsedTime(now - Date.parse(at)));
   return <time dateTime={at}>{text}</time>;
 }
 

@@ -8,7 +8,7 @@ import { Panel } from "#app/_ui/layout/panel.tsx";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import type { AlertGroup, FleetRow } from "#core/monitoring/datacenters/contract.ts";
 import { type FactName, factLabels, factNames } from "#core/monitoring/protection/names.ts";
 import { AlertLine, VerdictLine } from "./alert-line.tsx";
@@ -60,7 +60,7 @@ export function FleetTable({
   const alertsBelow = useMemo(() => {
     const lines = linesByDatacenter(groups);
     return (row: FleetRow) => {
-      const own = lines.get(keyOf(row)) ?? [];
+      const own = lines.get(toScopeKey(row)) ?? [];
       const items = own.map((line) => <AlertLine key={line.id} line={line} />);
       if (lacksLine(row.verdict, own)) items.unshift(<VerdictLine key="verdict" row={row} />);
       return items.length === 0 ? null : <ul className={css.alerts}>{items}</ul>;
@@ -103,7 +103,7 @@ export function FleetTable({
           density="compact"
           className={css.table}
           defaultSort="-state"
-          rowKey={keyOf}
+          rowKey={toScopeKey}
           empty={<p className={css.empty}>No datacenter matches these filters.</p>}
           rows={rows}
           columns={columns}

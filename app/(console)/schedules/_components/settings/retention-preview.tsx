@@ -6,7 +6,7 @@ import { formatAge, formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import type { RetentionPreview } from "#core/backup/retention/contract.ts";
 import { ruleNames } from "#core/backup/retention/names.ts";
 import { hourMs } from "#core/kernel/durations.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import css from "../retention.module.css";
 
 type Props = { preview: RetentionPreview; isChanged: boolean };
@@ -68,7 +68,7 @@ function Year({ year: { runs, keptRuns, kept }, archiveBytes }: YearProps) {
         <div>
           <dt className="t3">Snapshots kept</dt>
           <dd>
-            <b className="med">{countOf(keptRuns, "snapshot")}</b> of {formatNumber(runs)} taken per year
+            <b className="med">{pluralize(keptRuns, "snapshot")}</b> of {formatNumber(runs)} taken per year
           </dd>
         </div>
         <div>

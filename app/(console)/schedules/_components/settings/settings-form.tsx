@@ -7,7 +7,7 @@ import { useCan } from "#app/_client/use-viewer.ts";
 import { ActionForm } from "#app/_ui/dialogs/action-form.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { TimeZoneField } from "#app/_ui/timetable/time-zone-field.tsx";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { saveSettings } from "../../_lib/save-settings.ts";
 import { fetchSavedLists, type SavedLists } from "../../_lib/saved-lists.ts";
 import {
@@ -119,7 +119,7 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
       verb="Save"
       failed="Could not save all settings."
       blocked={hasNewRules && !preview.isCurrent ? "Waiting for the retention preview" : null}
-      hint={deleted > 0 && `Retention will delete ${countOf(deleted, "snapshot")}.`}
+      hint={deleted > 0 && `Retention will delete ${pluralize(deleted, "snapshot")}.`}
     >
       <TargetFields
         dc={dc}

@@ -7,7 +7,7 @@ import { useTimes } from "#app/_ui/text/time.tsx";
 import { isDayStart } from "#app/_ui/text/time-range.ts";
 import type { Measure } from "#core/backup/snapshots/names.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
-import { utcMinute } from "#core/kernel/time-words.ts";
+import { formatUtcMinute } from "#core/kernel/time-words.ts";
 import classes from "./charts.module.css";
 import { LanePlot } from "./lane-plot.tsx";
 import { type Lane, measures } from "./lanes.ts";
@@ -89,7 +89,7 @@ export function Chart({ lanes, measure, untilMs, isExpanded }: Props) {
           <span key={atMs} style={{ left: `${(100 * x(atMs)) / width}%` }}>
             {isDayStart(atMs, times)
               ? times.date(atMs)
-              : `${utcMinute(times.zone.toLocal(atMs))} ${times.zoneName(atMs)}`}
+              : `${formatUtcMinute(times.zone.toLocal(atMs))} ${times.zoneName(atMs)}`}
           </span>
         ))}
       </div>

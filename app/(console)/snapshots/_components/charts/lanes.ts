@@ -3,7 +3,7 @@ import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import type { Trend, TrendPoint } from "#core/backup/snapshots/contract.ts";
 import { type Measure, measureNames } from "#core/backup/snapshots/names.ts";
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 
 export const measures: Record<Measure, { title: string; format: (value: number | null) => string }> = {
   size: { title: "Archive size", format: formatBytes },
@@ -54,7 +54,7 @@ export function toLane(trend: Trend, measure: Measure): Lane {
     ...trend.restores.map(restoreMark),
   ];
   return {
-    key: keyOf(trend),
+    key: toScopeKey(trend),
     name:
       trend.clusterId === null && trend.datacenter !== null
         ? `${trend.datacenter} (no cluster)`

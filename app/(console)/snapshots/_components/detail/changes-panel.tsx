@@ -17,7 +17,7 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { kindWords } from "#core/engine/archive/names.ts";
 import type { PathChange, SnapshotChange } from "#core/inspect/changes/contract.ts";
-import { changeWords } from "#core/kernel/change-words.ts";
+import { formatChangeCounts } from "#core/kernel/change-words.ts";
 import classes from "./detail.module.css";
 
 /**
@@ -123,7 +123,7 @@ function Paths({ title, keyPaths }: { title: string; keyPaths: readonly PathChan
             <span className="mono trunc" title={keyPath.text}>
               {keyPath.text === "" ? "all keys" : keyPath.text}
             </span>
-            <span className="tn nowrap t2">{changeWords(keyPath)}</span>
+            <span className="tn nowrap t2">{formatChangeCounts(keyPath)}</span>
           </li>
         ))}
       </ul>

@@ -15,7 +15,7 @@ import { sourceOf } from "#app/_ui/text/snapshot-name.ts";
 import { Ago, Time } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isTakenForLoss } from "#core/backup/snapshots/names.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { contactWords } from "../../_lib/contact-words.ts";
 import { drillMarks } from "../../_lib/drill-marks.ts";
 import { originalFileName } from "../../_lib/original-file-name.ts";
@@ -138,7 +138,7 @@ function OffHostCopies({ id }: { id: string }) {
   const copies = useQuery(snapshotCopiesQuery(id)).data?.rows.filter(({ isElsewhere }) => isElsewhere);
   if (copies === undefined) return null;
   const verified = copies.filter(({ state }) => state === "good").length;
-  if (verified > 0) return countOf(verified, "off-host copy", "off-host copies");
+  if (verified > 0) return pluralize(verified, "off-host copy", "off-host copies");
   return copies.length === 0 ? "no off-host copy" : "no verified off-host copy";
 }
 

@@ -11,7 +11,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { sourceWords } from "#app/_ui/text/snapshot-name.ts";
 import type { DatacenterSummary } from "#core/backup/snapshots/contract.ts";
 import { snapshotSources } from "#core/backup/snapshots/names.ts";
-import { keyOf } from "#core/kernel/scope.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
 import { type HistoryFilters, isFiltered, noFilters } from "../../_lib/filters.ts";
 import { parseRange, rangePresets } from "../../_lib/range.ts";
 import { filterStates } from "../../_lib/vocabulary.ts";
@@ -92,8 +92,11 @@ function DatacenterChip({
   datacenters,
   onChange,
 }: Pick<Props, "filters" | "datacenters" | "onChange">) {
-  const options: ChipOption[] = datacenters.map((dc) => ({ value: keyOf(dc), label: datacenterLabel(dc) }));
-  const exact = filters.datacenter === null ? null : keyOf(filters);
+  const options: ChipOption[] = datacenters.map((dc) => ({
+    value: toScopeKey(dc),
+    label: datacenterLabel(dc),
+  }));
+  const exact = filters.datacenter === null ? null : toScopeKey(filters);
   // A link can contain only the datacenter's name, which then matches in every cluster.
   if (filters.datacenter !== null && !options.some((option) => option.value === exact)) {
     options.push({ value: exact ?? "", label: filters.datacenter, hint: "any cluster" });
@@ -104,7 +107,7 @@ function DatacenterChip({
       value={exact}
       options={options}
       onChange={(next) => {
-        const picked = next === exact ? filters : datacenters.find((one) => keyOf(one) === next);
+        const picked = next === exact ? filters : datacenters.find((one) => toScopeKey(one) === next);
         onChange({ clusterId: picked?.clusterId ?? null, datacenter: picked?.datacenter ?? null });
       }}
     />

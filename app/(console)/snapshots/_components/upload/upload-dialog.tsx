@@ -11,7 +11,7 @@ import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { noteCharsMax } from "#core/backup/snapshots/names.ts";
 import { everywhere } from "#core/kernel/scope.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import { startUploads } from "../../_lib/upload-runner.ts";
 import {
   addFiles,
@@ -159,13 +159,13 @@ function hintWords(items: readonly UploadItem[], moving: boolean, finished: bool
   if (finished) {
     const stored = items.filter((item) => item.phase === "stored").length;
     return stored === items.length
-      ? `${countOf(stored, "archive")} stored`
+      ? `${pluralize(stored, "archive")} stored`
       : `${stored} of ${items.length} stored`;
   }
   const files = items.filter(isReady);
   if (files.length === 0) return "Archives are stored only after their checksums are verified.";
   const bytes = files.reduce((sum, item) => sum + item.file.size, 0);
-  return `${countOf(files.length, "file")}, ${formatBytes(bytes)}`;
+  return `${pluralize(files.length, "file")}, ${formatBytes(bytes)}`;
 }
 
 /** Only quarters, so that screen readers don't announce every percent. */
