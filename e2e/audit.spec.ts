@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import { evidence } from "#core/monitoring/evidence/contract.ts";
 import { exceptionKinds } from "#core/monitoring/evidence/names.ts";
-import { evidencePage } from "#core/monitoring/evidence/page.ts";
+import { renderEvidencePage } from "#core/monitoring/evidence/page.ts";
 import type { Activity, AuditFacets, AuditPage } from "#core/platform/audit/contract.ts";
 import { expectGoodLooksOnDesktop, expectGoodLooksOnPhone } from "./support/accessible.ts";
 import { chooseAction, openSnapshotTab, stored, take } from "./support/acts.ts";
@@ -258,7 +258,7 @@ test("the evidence report begins at the installation, and its summary fits one p
   const text = "1,000 restores or rollbacks failed or had an unknown result.";
   const exceptions = exceptionKinds.map((kind) => ({ kind, text, where }));
   await page.goto("about:blank");
-  await page.setContent(await evidencePage({ ...found, verdict: "exceptions", exceptions }));
+  await page.setContent(await renderEvidencePage({ ...found, verdict: "exceptions", exceptions }));
   await page.addStyleTag({ content: ".summary ~ * { display: none }" });
   const pdf = await page.pdf({ preferCSSPageSize: true });
   expect(pdf.toString("latin1").match(/\/Type \/Page\b/g)).toHaveLength(1);

@@ -13,8 +13,8 @@ import { storedReport } from "#core/inspect/changes/losses/upgrade.ts";
 import { parseKinds, toPaths } from "#core/inspect/changes/rows.ts";
 import { onUnreadable, type UnreadableValue } from "#core/kernel/stored-json.ts";
 import { readMessage } from "#core/monitoring/alerts/ended.ts";
-import { chosenAlerts } from "#core/monitoring/alerts/pending-messages.ts";
-import { latestMessagesOf } from "#core/monitoring/alerts/receipts.ts";
+import { parseChosenAlerts } from "#core/monitoring/alerts/pending-messages.ts";
+import { parseLatestMessages } from "#core/monitoring/alerts/receipts.ts";
 import { storedSilences } from "#core/monitoring/alerts/silence.ts";
 import { storedAction } from "#core/monitoring/alerts/to-message.ts";
 import { proof } from "#core/monitoring/datacenters/contract.ts";
@@ -77,14 +77,14 @@ it.each<[string, (text: string) => unknown]>([
     "Alarm.toldJson",
     (toldJson) =>
       Object.fromEntries(
-        Object.entries(latestMessagesOf({ toldJson })).map(([id, message]) => [
+        Object.entries(parseLatestMessages({ toldJson })).map(([id, message]) => [
           id,
           // Versions before 1.2 stored only the time.
           typeof JSON.parse(toldJson)[id] === "string" ? message.at : message,
         ]),
       ),
   ],
-  ["Channel.onlyJson", chosenAlerts],
+  ["Channel.onlyJson", parseChosenAlerts],
   ["Delivery.messageJson", (messageJson) => readMessage({ messageJson })],
   ["Cluster.addressesJson", parseTexts],
   ["Cluster.watchedJson", parseTexts],

@@ -1,5 +1,5 @@
 import type { AlertList, AlertView } from "#core/monitoring/alerts/contract.ts";
-import { titleWithLabel } from "#core/monitoring/alerts/names.ts";
+import { formatLabelledTitle } from "#core/monitoring/alerts/names.ts";
 import { apiQuery } from "./api-query.ts";
 import { datacenterLabel } from "./datacenter-label.ts";
 
@@ -7,4 +7,4 @@ import { datacenterLabel } from "./datacenter-label.ts";
 export const alertsQuery = apiQuery<AlertList>("alerts", "/alerts/active", { every: 15_000 });
 
 /** The title with the datacenter named as on other pages. */
-export const shortTitle = (alert: AlertView): string => titleWithLabel(alert, datacenterLabel);
+export const shortTitle = (alert: AlertView): string => formatLabelledTitle(alert, datacenterLabel);

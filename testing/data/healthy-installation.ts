@@ -47,7 +47,7 @@ export function knownWith({ facts, health, own, ask, datacenters }: Change): Con
     own: { store: { state: "ok", freeBytes: 1e12 }, recordsFault: null, unlisted: 0, ...lists, ...own },
     ask: {
       ...nobodyAsked,
-      alerts: { ...nobodyAsked.alerts, actorOf: gives("ada") },
+      alerts: { ...nobodyAsked.alerts, findLastActor: gives("ada") },
       clusters: { list: gives([{ id: "c-1" }]) },
       copies: { destinations: gives([disk]) },
       backups: gives([{ ...disk, ageMs: 0, lastAt: ago(0), fault: null }]),
@@ -73,4 +73,5 @@ export const offer = {
   isCertain: true,
   proofText: "Its index fell.",
 };
-export const aftermath = (left: object) => asked("outages", { aftermathOf: gives({ offers: [], ...left }) });
+export const aftermath = (left: object) =>
+  asked("outages", { readAftermath: gives({ offers: [], ...left }) });

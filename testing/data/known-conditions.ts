@@ -3,7 +3,11 @@ import type { ConditionContext } from "#core/monitoring/alerts/condition.ts";
 
 /** For tests that only need facts: all other sources are empty. */
 export const nobodyAsked: ConditionContext["ask"] = {
-  alerts: { openAlerts: async () => [], actorOf: async () => null, hasPendingCopies: async () => false },
+  alerts: {
+    openAlerts: async () => [],
+    findLastActor: async () => null,
+    hasPendingCopies: async () => false,
+  },
   copies: { destinations: async () => [] },
   listingTimes: { hasSucceeded: () => true },
   approvals: { list: async () => [] },
@@ -27,9 +31,14 @@ export const nobodyAsked: ConditionContext["ask"] = {
   oldDatabase: { view: async () => null },
   outages: {
     offers: async () => [],
-    aftermathOf: async () => ({ offers: [], isInDoubt: false, mayHaveDropped: false, hasClosedOffer: false }),
+    readAftermath: async () => ({
+      offers: [],
+      isInDoubt: false,
+      mayHaveDropped: false,
+      hasClosedOffer: false,
+    }),
   },
-  ownWrites: { writtenIn: () => Readable.from([]) },
+  ownWrites: { readRestoredItems: () => Readable.from([]) },
   restores: {
     find: async () => null,
     busyDatacenters: async () => [],

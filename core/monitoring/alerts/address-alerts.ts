@@ -1,52 +1,58 @@
 import { formatAndList } from "#core/kernel/words.ts";
 import { type AddressSide, type ClusterView, serversText } from "#core/platform/clusters/contract.ts";
 import type { AlertFinding, ConditionContext, OutcomeRule, Said } from "./condition.ts";
-import { inEach, link } from "./condition-words.ts";
-import { datacenterOf } from "./datacenter-outcomes.ts";
+import { createLinkAction, judgeEachDatacenter } from "./condition-words.ts";
+import { findAlertDatacenter } from "./datacenter-outcomes.ts";
 
-const sideText = (side: AddressSide): string =>
+const describeSide = (side: AddressSide): string =>
   `${side.isInUse ? "In use" : "Set aside"}: ${formatAndList(side.addresses)}, with ${serversText(side)}.`;
 
 /** It blames neither side, because Snapkeep can have set aside the one with the data. */
-const sidesText = (sides: readonly AddressSide[]): string =>
-  `${sides.map(sideText).join(" ")} Snapkeep can't tell which servers are the right ones. Check which have your data, and choose their addresses on the Clusters page.`;
+const describeSides = (sides: readonly AddressSide[]): string =>
+  `${sides.map(describeSide).join(" ")} Snapkeep can't tell which servers are the right ones. Check which have your data, and choose their addresses on the Clusters page.`;
 
 /** It doesn't name the other datacenter, which the reader's roles may hide. */
-export const movedText = (address: string): string =>
+export const describeMovedAddress = (address: string): string =>
   `All servers at ${address} have changed to those of another connected datacenter. Snapshots and restores now use these servers. Correct the address, or dismiss the alert if this is intended, as after a failover.`;
 
-const wordsOf = (name: string, detail: string): Said => ({
+const describeAddressAlert = (name: string, detail: string): Said => ({
   severity: "critical",
   title: `An address of ${name} leads to other servers.`,
   detail,
-  action: link("Check address…", "/clusters#addresses"),
+  action: createLinkAction("Check address…", "/clusters#addresses"),
 });
 
-const ofDatacenters = inEach(({ health: { misroutedAddress, movedAddress, problem } }, name) => {
+const ofDatacenters = judgeEachDatacenter(({ health: { misroutedAddress, movedAddress, problem } }, name) => {
   if (misroutedAddress !== undefined)
-    return wordsOf(name, `${problem} Until then, snapshots fail and restores are blocked.`);
-  return movedAddress === undefined ? null : wordsOf(name, movedText(movedAddress));
+    return describeAddressAlert(name, `${problem} Until then, snapshots fail and restores are blocked.`);
+  return movedAddress === undefined ? null : describeAddressAlert(name, describeMovedAddress(movedAddress));
 });
 
-export async function addressAlerts(known: ConditionContext): Promise<AlertFinding[]> {
-  const ofCluster = (cluster: ClusterView): AlertFinding[] => {
+export async function findAddressAlerts(context: ConditionContext): Promise<AlertFinding[]> {
+  const findClusterAlerts = (cluster: ClusterView): AlertFinding[] => {
     const { id: clusterId, name: clusterName, asideAddresses = [] } = cluster;
     if (asideAddresses.length > 0) {
       const title = `The addresses of ${clusterName} lead to different servers.`;
-      const said = { ...wordsOf(clusterName, sidesText(known.ask.health.sidesOf(cluster))), title };
+      const said = {
+        ...describeAddressAlert(clusterName, describeSides(context.ask.health.sidesOf(cluster))),
+        title,
+      };
       return [{ clusterId, clusterName, said }];
     }
-    return known.ask.health.hasCompared(cluster) ? [] : [{ clusterId, said: "as before" }];
+    return context.ask.health.hasCompared(cluster) ? [] : [{ clusterId, said: "as before" }];
   };
-  return [...(await known.ask.clusters.list()).flatMap(ofCluster), ...ofDatacenters(known)];
+  return [...(await context.ask.clusters.list()).flatMap(findClusterAlerts), ...ofDatacenters(context)];
 }
 
-export const afterAddress: OutcomeRule = async (alert, known) => {
+export const judgeAddressOutcome: OutcomeRule = async (alert, context) => {
   const { clusterId, datacenter, since } = alert;
   if (datacenter === null) return { why: "Snapkeep no longer sets any of the cluster's addresses aside." };
-  const who = await known.ask.alerts.actorOf(["cluster.accept_servers"], since, { clusterId, datacenter });
+  const who = await context.ask.alerts.findLastActor(["cluster.accept_servers"], since, {
+    clusterId,
+    datacenter,
+  });
   if (who !== null) return { why: `${who} dismissed the alert.` };
-  if (datacenterOf(alert, known)?.health.state !== "ok")
+  if (findAlertDatacenter(alert, context)?.health.state !== "ok")
     return { stays: { detail: "Snapkeep can't check the servers now." } };
   return { why: "Snapkeep no longer finds the servers of another connected datacenter there." };
 };

@@ -3,14 +3,14 @@ import type { SeenClock } from "#core/kernel/clock.ts";
 import type { Rights } from "#core/kernel/operation.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import type { Supervisor } from "#core/kernel/supervisor.ts";
-import { worstFirst } from "#core/monitoring/channels/names.ts";
+import { compareBySeverity } from "#core/monitoring/channels/names.ts";
 import { evaluate, touches } from "#core/platform/access/contract.ts";
 import { conditionOf } from "#core/platform/clusters/names.ts";
 import type { AlertList, AlertView } from "./contract.ts";
-import { isSeenBy, reachFor } from "./seen-by.ts";
+import { getViewerReach, isSeenBy } from "./seen-by.ts";
 import { readSentNotifications } from "./sent-notifications.ts";
-import { silenceFinder } from "./silence.ts";
-import { stalledCheck } from "./stalled-work.ts";
+import { createSilenceFinder } from "./silence.ts";
+import { findStalledAlertCheck } from "./stalled-work.ts";
 import type { AlertRecord, AlertStore } from "./store.ts";
 import type { DatacenterStatus, SystemStatus } from "./system-status.ts";
 import { toAlert } from "./view.ts";
@@ -29,7 +29,7 @@ export function createAlertList({ store, facts, supervisor, clock }: AlertListDe
   /** The saved alerts. That Snapkeep can't save any is the only one that needs no row. */
   async function openAlerts(): Promise<AlertRecord[]> {
     const saved = await store.openAlerts();
-    const stalled = stalledCheck(supervisor.states());
+    const stalled = findStalledAlertCheck(supervisor.states());
     if (stalled === null) return saved;
     const { action, ...words } = stalled;
     const unsaved = {
@@ -39,14 +39,17 @@ export function createAlertList({ store, facts, supervisor, clock }: AlertListDe
       reasons: null,
       toldJson: "{}",
     };
-    const own = saved.find(({ key }) => key === words.key) ?? unsaved;
-    return [{ ...own, ...words, actionJson: JSON.stringify(action) }, ...saved.filter((one) => one !== own)];
+    const stalledAlert = saved.find(({ key }) => key === words.key) ?? unsaved;
+    return [
+      { ...stalledAlert, ...words, actionJson: JSON.stringify(action) },
+      ...saved.filter((alert) => alert !== stalledAlert),
+    ];
   }
 
   /** The check of alerts reads the same facts. If they have stopped it, they must not stop the page that says so. */
   function readDatacenters(): Promise<DatacenterStatus[]> {
     const reading = facts().then(({ datacenters }) => datacenters);
-    if (stalledCheck(supervisor.states()) === null) return reading;
+    if (findStalledAlertCheck(supervisor.states()) === null) return reading;
     return Promise.race([reading.catch(() => []), after(factsWaitMs, [], { ref: false })]);
   }
 
@@ -57,13 +60,15 @@ export function createAlertList({ store, facts, supervisor, clock }: AlertListDe
       const datacenters = await readDatacenters();
       const records = await openAlerts();
       const isManager = viewer === null || evaluate(viewer, "alert.manage", [everywhere]).allowed;
-      const told = isManager ? await readSentNotifications(store, records) : () => [];
-      const silenceOf = silenceFinder(await store.silences(), clock);
-      const open = records.map((alert) => toAlert(alert, told(alert), silenceOf(alert))).sort(worstFirst);
+      const getNotifications = isManager ? await readSentNotifications(store, records) : () => [];
+      const silenceOf = createSilenceFinder(await store.silences(), clock);
+      const open = records
+        .map((alert) => toAlert(alert, getNotifications(alert), silenceOf(alert)))
+        .sort(compareBySeverity);
       const alerts = [...open, ...(await store.endedAlerts()).map((alert) => toAlert(alert))];
       return {
         datacenters: datacenters
-          .filter((dc) => touches(reachFor(viewer, "snapshot.read"), dc))
+          .filter((dc) => touches(getViewerReach(viewer, "snapshot.read"), dc))
           .map(({ clusterId, clusterName, datacenter, health, objectiveMinutes, removal, lastGood }) => {
             const lastGoodAt = lastGood?.takenAt ?? null;
             const now = { state: health.state, objectiveMinutes, removal };
@@ -83,9 +88,9 @@ export function createAlertList({ store, facts, supervisor, clock }: AlertListDe
     },
     /** The open alerts, worst first, without their notifications. */
     async open(viewer: Rights | null): Promise<AlertView[]> {
-      const silenceOf = silenceFinder(await store.silences(), clock);
+      const silenceOf = createSilenceFinder(await store.silences(), clock);
       const seen = (await openAlerts()).filter(isSeenBy(viewer));
-      return seen.map((alert) => toAlert(alert, [], silenceOf(alert))).sort(worstFirst);
+      return seen.map((alert) => toAlert(alert, [], silenceOf(alert))).sort(compareBySeverity);
     },
   };
 }

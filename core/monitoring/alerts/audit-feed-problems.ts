@@ -1,16 +1,19 @@
 import { minuteMs } from "#core/kernel/durations.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
-import { link, utc } from "./condition-words.ts";
+import { createLinkAction, formatUtcTimestamp } from "./condition-words.ts";
 
 /** Longer than the restart of a log collector. */
 const feedPatienceMs = 15 * minuteMs;
 
 /** Finds receivers of the audit log that have stopped accepting entries. */
-export const auditFeedProblems = ({ ask, nowMs }: ConditionContext): AlertFinding[] =>
+export const findAuditFeedProblems = ({ ask, nowMs }: ConditionContext): AlertFinding[] =>
   ask.audit.feeds.failing().map(({ name, fault }): AlertFinding => {
     const key = `audit-feed/${name}`;
     if (fault === null || nowMs - Date.parse(fault.since) < feedPatienceMs) return { key, said: "as before" };
-    const title = `Audit entries since ${utc(fault.since)} could not be sent to ${name}.`;
+    const title = `Audit entries since ${formatUtcTimestamp(fault.since)} could not be sent to ${name}.`;
     const detail = `${fault.text} Snapkeep keeps the entries and retries every minute.`;
-    return { key, said: { severity: "warning", title, detail, action: link("Audit log", "/audit") } };
+    return {
+      key,
+      said: { severity: "warning", title, detail, action: createLinkAction("Audit log", "/audit") },
+    };
   });

@@ -1,6 +1,6 @@
 import { type ChannelConfig, secretFields } from "#core/monitoring/channels/contract.ts";
 import type { ChannelRecord } from "./store.ts";
-import { channelHost } from "./view.ts";
+import { formatChannelTarget } from "./view.ts";
 
 /** The fields of a channel that the audit log shows. */
 export const auditFields = [
@@ -24,7 +24,12 @@ export function toAudited(record: ChannelRecord, config: ChannelConfig | null) {
   if (config === null) return record;
   const { kind, ...settings } = config;
   const hidden = [...secretFields[kind], ...alwaysSecret];
-  const part = (isSecret: boolean) =>
+  const pickSettings = (isSecret: boolean) =>
     Object.fromEntries(Object.entries(settings).filter(([name]) => hidden.includes(name) === isSecret));
-  return { ...record, sendsTo: channelHost(config), config: part(false), secrets: part(true) };
+  return {
+    ...record,
+    sendsTo: formatChannelTarget(config),
+    config: pickSettings(false),
+    secrets: pickSettings(true),
+  };
 }

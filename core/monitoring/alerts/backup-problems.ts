@@ -1,35 +1,35 @@
 import { minuteMs } from "#core/kernel/durations.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
-import { link, toDestinations, utc } from "./condition-words.ts";
+import { createLinkAction, formatUtcTimestamp, toDestinations } from "./condition-words.ts";
 import { withoutBackup } from "./exposures.ts";
 
 /** A backup is due every ten minutes. */
 const backupPatienceMs = 60 * minuteMs;
 
 /** Finds late backups of Snapkeep's database, and an instance key that only this host has. */
-export async function backupProblems({ ask, nowMs }: ConditionContext): Promise<AlertFinding[]> {
-  const all = await ask.backups();
-  const found = all.flatMap(({ id, name, lastAt, ageMs, fault }): AlertFinding[] => {
+export async function findBackupProblems({ ask, nowMs }: ConditionContext): Promise<AlertFinding[]> {
+  const backups = await ask.backups();
+  const findings = backups.flatMap(({ id, name, lastAt, ageMs, fault }): AlertFinding[] => {
     const key = `backup/${id}`;
     const lateMs = fault === null ? ageMs : nowMs - Date.parse(lastAt ?? "1970");
     if (lateMs === null) return [{ key, said: "as before" }];
     if (lateMs <= backupPatienceMs) return [];
-    const since = lastAt === null ? "" : ` since ${utc(lastAt)}`;
+    const since = lastAt === null ? "" : ` since ${formatUtcTimestamp(lastAt)}`;
     const title = `Snapkeep's database could not be backed up to ${name}${since}.`;
     const detail =
       fault ??
       "A backup is still running, or hasn't started. After Snapkeep's database is restored, backups resume after 15 minutes.";
     return [{ key, said: { severity: "warning", title, detail, action: toDestinations } }];
   });
-  if (all.length === 0) return withoutBackup(ask);
-  if (all.some(({ needs }) => needs !== "key")) return found;
+  if (backups.length === 0) return withoutBackup(ask);
+  if (backups.some(({ needs }) => needs !== "key")) return findings;
   const said = {
     severity: "notice",
     title: "If the Snapkeep host is lost, the stored Consul tokens can't be recovered.",
     detail:
       "Their encryption key exists only on that host. To back up the key, turn on encryption for a destination and keep its recovery kit.",
-    action: link("Encrypt…", "/destinations"),
+    action: createLinkAction("Encrypt…", "/destinations"),
     canWait: true,
   } as const;
-  return [...found, { key: "key", said }];
+  return [...findings, { key: "key", said }];
 }

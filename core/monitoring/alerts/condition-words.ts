@@ -9,28 +9,37 @@ export const patienceMs = 60_000;
 type Judge = (facts: DatacenterStatus, name: string, nowMs: number) => AlertFinding["said"] | null;
 
 /** For conditions that a datacenter has at most once. */
-export const inEach =
+export const judgeEachDatacenter =
   (judge: Judge) =>
   ({ datacenters, nowMs }: ConditionContext): AlertFinding[] =>
     datacenters.flatMap((facts) => {
       const { clusterId, clusterName, datacenter } = facts;
-      const said = judge(facts, nameOf(facts), nowMs);
+      const said = judge(facts, formatDatacenterInCluster(facts), nowMs);
       return said === null ? [] : [{ clusterId, clusterName, datacenter, said }];
     });
 
-export const nameOf = ({ datacenter, clusterName }: { datacenter: string; clusterName: string }): string =>
-  `${datacenter} in ${clusterName}`;
+export const formatDatacenterInCluster = ({
+  datacenter,
+  clusterName,
+}: {
+  datacenter: string;
+  clusterName: string;
+}): string => `${datacenter} in ${clusterName}`;
 
-export const link = (label: string, href: string): ConditionAction => ({ kind: "link", label, href });
+export const createLinkAction = (label: string, href: string): ConditionAction => ({
+  kind: "link",
+  label,
+  href,
+});
 
-export const importedText = (takenAt: string): string =>
-  `There are only imported or uploaded snapshots. The latest good one is from ${utc(takenAt)}.`;
+export const describeImportedOnly = (takenAt: string): string =>
+  `There are only imported or uploaded snapshots. The latest good one is from ${formatUtcTimestamp(takenAt)}.`;
 
 /** The action that leads to the next good snapshot, or to the problem that prevents it. */
-export function wayOut(facts: DatacenterStatus): ConditionAction {
+export function chooseSnapshotAction(facts: DatacenterStatus): ConditionAction {
   const { health, lastAttempt } = facts;
   const trouble = troubleOf(health);
-  if (trouble === "unreachable") return link("Open", datacenterHref(facts));
+  if (trouble === "unreachable") return createLinkAction("Open", datacenterHref(facts));
   if (trouble === null) return { kind: "take", label: "Take snapshot…", mode: "consistent", failedId: null };
   const failedId = lastAttempt?.failureCode === "consul_no_leader" ? lastAttempt.id : null;
   return { kind: "take", label: "Take stale snapshot…", mode: "stale", failedId };
@@ -43,8 +52,13 @@ const warningDays = 7;
  * Certificates and tokens that expire soon or have expired. A short-lived one counts only in the last tenth of its
  * life, because programs renew it before that.
  */
-export function endings(all: readonly Ending[], nowMs: number, what: string, detail: string): AlertFinding[] {
-  return all.flatMap(
+export function findExpiryAlerts(
+  expiries: readonly Ending[],
+  nowMs: number,
+  what: string,
+  detail: string,
+): AlertFinding[] {
+  return expiries.flatMap(
     ({ clusterId, clusterName, validUntil, lifetimeMs = Number.POSITIVE_INFINITY }): AlertFinding[] => {
       if (validUntil === "never") return [];
       if (validUntil === "unknown") return [{ clusterId, clusterName, said: "as before" }];
@@ -52,16 +66,17 @@ export function endings(all: readonly Ending[], nowMs: number, what: string, det
       if (leftMs > Math.min(noticeDays * dayMs, lifetimeMs / 10)) return [];
       const said = {
         severity: leftMs <= Math.min(warningDays * dayMs, lifetimeMs / 20) ? "warning" : "notice",
-        title: `The ${what} of ${clusterName} ${leftMs > 0 ? "expires" : "expired"} ${utc(validUntil)}.`,
+        title: `The ${what} of ${clusterName} ${leftMs > 0 ? "expires" : "expired"} ${formatUtcTimestamp(validUntil)}.`,
         detail,
-        action: link("Replace…", "/clusters"),
+        action: createLinkAction("Replace…", "/clusters"),
       } as const;
       return [{ clusterId, clusterName, said }];
     },
   );
 }
 
-export const utc = (at: string): string => `${new Date(at).toISOString().slice(0, 16).replace("T", " ")} UTC`;
+export const formatUtcTimestamp = (at: string): string =>
+  `${new Date(at).toISOString().slice(0, 16).replace("T", " ")} UTC`;
 
-export const toDestinations = link("Destinations", "/destinations");
-export const toRelease = link("Release…", "/schedules#kept");
+export const toDestinations = createLinkAction("Destinations", "/destinations");
+export const toRelease = createLinkAction("Release…", "/schedules#kept");

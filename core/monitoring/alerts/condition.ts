@@ -45,7 +45,7 @@ export type ConditionContext = SystemStatus & {
   ask: {
     alerts: {
       openAlerts: () => Promise<readonly { key: string; since: Date }[]>;
-      actorOf: (
+      findLastActor: (
         actions: string[],
         since: Date,
         about?: Partial<Scope> & { targetId?: string },
@@ -68,10 +68,12 @@ export type ConditionContext = SystemStatus & {
     outages: {
       offers: () => Promise<readonly AlertOffer[]>;
       /** @param since the start of the outage's alert */
-      aftermathOf: (dc: Datacenter, since: Date) => Promise<Aftermath>;
+      readAftermath: (dc: Datacenter, since: Date) => Promise<Aftermath>;
     };
     /** The keys and records that partial restores have written in a period, and that weren't undone. */
-    ownWrites: { writtenIn: (dc: Datacenter, since: Date, until: Date) => AsyncIterable<WrittenItem> };
+    ownWrites: {
+      readRestoredItems: (dc: Datacenter, since: Date, until: Date) => AsyncIterable<WrittenItem>;
+    };
     restores: Pick<RestoreStore, "busyDatacenters" | "unsettled" | "waiting" | "withOpenRepairs"> & {
       find: (id: string) => Promise<RestoreRecord | null>;
     };
@@ -151,7 +153,7 @@ export type Outcome =
     };
 export type OpenAlert = Scope &
   Pick<Said, "severity" | keyof AlertWords> & { key: string; since: Date; actionJson: string | null };
-export type OutcomeRule = (alert: OpenAlert, known: ConditionContext) => Outcome | Promise<Outcome>;
+export type OutcomeRule = (alert: OpenAlert, context: ConditionContext) => Outcome | Promise<Outcome>;
 
 export type ConditionKind = {
   /** The name in a channel's settings. */
@@ -166,5 +168,5 @@ export type ConditionKind = {
   remindsForMs?: number;
   /** Whether it has become worse than a message has said, although its severity is the same. */
   hasSpread?: (now: AlertWords, sent: AlertWords) => boolean;
-  find: (known: ConditionContext) => readonly AlertFinding[] | Promise<readonly AlertFinding[]>;
+  find: (context: ConditionContext) => readonly AlertFinding[] | Promise<readonly AlertFinding[]>;
 };

@@ -5,7 +5,7 @@ import { severities } from "#core/monitoring/channels/names.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { nobodyAsked } from "#testing/data/known-conditions.ts";
 import type { ConditionContext } from "./condition.ts";
-import { conditionNames, findConditions, kindOf } from "./find-conditions.ts";
+import { conditionNames, findConditions, getConditionKind } from "./find-conditions.ts";
 import type { DatacenterStatus, SnapkeepStatus } from "./system-status.ts";
 
 const now = Date.parse("2026-12-19T12:00:00Z");
@@ -64,7 +64,7 @@ async function found(datacenters: DatacenterStatus[], own: Partial<SnapkeepStatu
   // The *Alerts* page selects channels by the highest possible severity of each condition.
   for (const { condition, severity } of all.conditions)
     expect(severities.indexOf(severity), condition).toBeLessThanOrEqual(
-      severities.indexOf(kindOf(condition).worst ?? "warning"),
+      severities.indexOf(getConditionKind(condition).worst ?? "warning"),
     );
   return all;
 }

@@ -6,32 +6,32 @@ import { formatAndList, formatByteSize, pluralize } from "#core/kernel/words.ts"
 import { textForAll } from "#core/platform/approvals/index.ts";
 import { conditionOf, datacenterHref, troubleOf } from "#core/platform/clusters/names.ts";
 import { lackedMemory } from "#core/restore/temp-consul/index.ts";
-import { addressAlerts } from "./address-alerts.ts";
-import { auditFeedProblems } from "./audit-feed-problems.ts";
-import { backupProblems } from "./backup-problems.ts";
+import { findAddressAlerts } from "./address-alerts.ts";
+import { findAuditFeedProblems } from "./audit-feed-problems.ts";
+import { findBackupProblems } from "./backup-problems.ts";
 import type { AlertFinding, ConditionKind } from "./condition.ts";
 import {
-  endings,
-  importedText,
-  inEach,
-  link,
-  nameOf,
+  chooseSnapshotAction,
+  createLinkAction,
+  describeImportedOnly,
+  findExpiryAlerts,
+  formatDatacenterInCluster,
+  formatUtcTimestamp,
+  judgeEachDatacenter,
   patienceMs,
   toDestinations,
   toRelease,
-  utc,
-  wayOut,
 } from "./condition-words.ts";
 import { copyProblems } from "./copy-problems.ts";
-import { exposures } from "./exposures.ts";
-import { lossAlerts } from "./loss-alerts.ts";
-import { changeHref } from "./names.ts";
-import { outageAlerts, wentBackAlerts } from "./outage-alerts.ts";
-import { overdueDrills } from "./overdue-drills.ts";
-import { repairAlerts } from "./repair-alerts.ts";
-import { sizeProblems } from "./size-problems.ts";
-import { namesMoreTasks, stalledWork } from "./stalled-work.ts";
-import { tokenProblems } from "./token-problems.ts";
+import { findExposures } from "./exposures.ts";
+import { createLossCondition } from "./loss-alerts.ts";
+import { buildPendingChangeHref } from "./names.ts";
+import { findOutageAlerts, findWentBackAlerts } from "./outage-alerts.ts";
+import { findOverdueDrills } from "./overdue-drills.ts";
+import { findRepairAlerts } from "./repair-alerts.ts";
+import { findSizeProblems } from "./size-problems.ts";
+import { findStalledWork, hasMoreStalledTasks } from "./stalled-work.ts";
+import { findTokenProblems } from "./token-problems.ts";
 
 /** After this, neither a comparison nor a user can clarify the outcome of a restore or the reason for a request. */
 const restoreDays = 7;
@@ -44,7 +44,7 @@ export const conditions = {
   "no-snapshot": {
     label: "No good snapshot",
     worst: "critical",
-    find: inEach((facts, name, nowMs) => {
+    find: judgeEachDatacenter((facts, name, nowMs) => {
       const { lastGood, importedAt, lastAttempt, health, objectiveMinutes } = facts;
       if (lastGood !== null) return null;
       // A new cluster's first snapshot is probably about to be taken.
@@ -56,14 +56,17 @@ export const conditions = {
               title: `${name} has no good snapshot.`,
               detail: "For now, you can only restore from an uploaded or imported snapshot.",
             }
-          : { title: `Snapkeep hasn't taken a good snapshot of ${name}.`, detail: importedText(importedAt) };
-      return { severity: isNew ? "notice" : "critical", ...words, action: wayOut(facts) };
+          : {
+              title: `Snapkeep hasn't taken a good snapshot of ${name}.`,
+              detail: describeImportedOnly(importedAt),
+            };
+      return { severity: isNew ? "notice" : "critical", ...words, action: chooseSnapshotAction(facts) };
     }),
   },
   overdue: {
     label: "Overdue",
     worst: "critical",
-    find: inEach((facts, name, nowMs) => {
+    find: judgeEachDatacenter((facts, name, nowMs) => {
       const { lastGood, health, objectiveMinutes, removal } = facts;
       const { overdueMs } = conditionOf(
         { ...health, objectiveMinutes, removal },
@@ -73,15 +76,15 @@ export const conditions = {
       if (overdueMs === null || lastGood === null) return null;
       return {
         severity: "critical",
-        title: `${name} has had no good snapshot since ${utc(lastGood.takenAt)}.`,
+        title: `${name} has had no good snapshot since ${formatUtcTimestamp(lastGood.takenAt)}.`,
         detail: `RPO: ${formatRpo(objectiveMinutes)}.`,
-        action: wayOut(facts),
+        action: chooseSnapshotAction(facts),
       };
     }),
   },
   failing: {
     label: "Latest snapshot failed",
-    find: inEach(({ lastAttempt, health }, name, nowMs) => {
+    find: judgeEachDatacenter(({ lastAttempt, health }, name, nowMs) => {
       if (lastAttempt === null) return null;
       const { id, state, takenAt, failureCode, failureText } = lastAttempt;
       if (state !== "failed" && state !== "stale" && state !== "corrupt") return null;
@@ -98,39 +101,43 @@ export const conditions = {
           ? `The archive of the latest snapshot of ${name} is missing.`
           : `The latest snapshot of ${name} ${state === "failed" ? "failed" : `is ${state}`}.`,
         detail: failureText ?? (state === "stale" ? "Recent writes may be missing." : ""),
-        action: link("Open", `/snapshots/${id}`),
+        action: createLinkAction("Open", `/snapshots/${id}`),
       };
     }),
   },
-  "no-leader": { label: "No leader", worst: "critical", find: (known) => outageAlerts("no_leader", known) },
+  "no-leader": {
+    label: "No leader",
+    worst: "critical",
+    find: (context) => findOutageAlerts("no_leader", context),
+  },
   unreachable: {
     label: "Unreachable",
     worst: "critical",
-    find: async (known) => {
-      const { datacenters, own, nowMs, ask } = known;
+    find: async (context) => {
+      const { datacenters, own, nowMs, ask } = context;
       const never = own.unreached.map(({ clusterId, clusterName, problem, since }): AlertFinding => {
         const said = {
           severity: nowMs - Date.parse(since) < patienceMs ? "notice" : "critical",
           title: `Snapkeep has never connected to ${clusterName}.`,
           detail: `${ensureFullStop(problem)} Check the address.`,
-          action: link("Check address…", "/clusters"),
+          action: createLinkAction("Check address…", "/clusters"),
         } as const;
         return { clusterId, clusterName, said };
       });
-      const asked = new Set([...datacenters, ...own.unreached].map(({ clusterId }) => clusterId));
-      const notYet = (await ask.clusters.list()).filter(({ id }) => !asked.has(id));
+      const checkedClusterIds = new Set([...datacenters, ...own.unreached].map(({ clusterId }) => clusterId));
+      const notYet = (await ask.clusters.list()).filter(({ id }) => !checkedClusterIds.has(id));
       return [
-        ...(await outageAlerts("unreachable", known)),
+        ...(await findOutageAlerts("unreachable", context)),
         ...never,
         ...notYet.map(({ id }): AlertFinding => ({ clusterId: id, said: "as before" })),
       ];
     },
   },
-  "went-back": { label: "Went back in time", remindsForMs: 0, find: wentBackAlerts },
-  address: { label: "An address leads to other servers", worst: "critical", find: addressAlerts },
+  "went-back": { label: "Went back in time", remindsForMs: 0, find: findWentBackAlerts },
+  address: { label: "An address leads to other servers", worst: "critical", find: findAddressAlerts },
   servers: {
     label: "Unhealthy servers",
-    find: inEach(({ health, ...dc }, name, nowMs) => {
+    find: judgeEachDatacenter(({ health, ...dc }, name, nowMs) => {
       const { state, serversHealthy: healthy, serversTotal: total } = health;
       if (state === "unknown") return "as before";
       if (troubleOf(health) !== null || healthy === null || total === null || healthy >= total) return null;
@@ -141,50 +148,52 @@ export const conditions = {
         severity: down === 1 || isYoung ? "notice" : "warning",
         title: `${down} of ${total} servers of ${name} ${down === 1 ? "is" : "are"} unhealthy.`,
         detail: "Snapshots keep working as long as there is a leader.",
-        action: link("Open", datacenterHref(dc)),
+        action: createLinkAction("Open", datacenterHref(dc)),
       };
     }),
   },
-  removal: { label: "Records removed", ...lossAlerts("removal") },
-  loss: { label: "Records missing", ...lossAlerts("loss") },
-  size: { label: "Unusual size", find: sizeProblems },
+  removal: { label: "Records removed", ...createLossCondition("removal") },
+  loss: { label: "Records missing", ...createLossCondition("loss") },
+  size: { label: "Unusual size", find: findSizeProblems },
   clock: {
     label: "Snapshot dated in the future",
     worst: "notice",
-    find: inEach(
+    find: judgeEachDatacenter(
       ({ ahead }, name) =>
         ahead && {
           severity: "notice",
-          title: `A snapshot of ${name} has a timestamp in the future: ${utc(ahead.takenAt)}.`,
+          title: `A snapshot of ${name} has a timestamp in the future: ${formatUtcTimestamp(ahead.takenAt)}.`,
           detail:
             "The Snapkeep host's clock was wrong when it was taken. It doesn't count as the latest snapshot.",
-          action: link("Open", `/snapshots/${ahead.id}`),
+          action: createLinkAction("Open", `/snapshots/${ahead.id}`),
         },
     ),
   },
   drill: {
     label: "Restore drill failed",
     find: async ({ datacenters, ask }) => {
-      const all = datacenters.map(async ({ clusterId, clusterName, datacenter }): Promise<AlertFinding[]> => {
-        const last = await ask.drills.newestEnded({ clusterId, datacenter });
-        if (last === null || last.state === "passed") return [];
-        const name = nameOf({ clusterName, datacenter });
-        const failed = lackedMemory(last.outcomeText) ? "could not start for lack of memory" : "failed";
-        const said = {
-          severity: "warning",
-          title: `The latest restore drill of ${name} ${last.state === "differs" ? "found differences" : failed}.`,
-          // Only the drill's page shows Consul's own words.
-          detail: "Open the drill for details.",
-          action: link("Open", `/drills/${last.id}`),
-        } as const;
-        return [{ clusterId, clusterName, datacenter, said }];
-      });
-      return (await Promise.all(all)).flat();
+      const pendingFindings = datacenters.map(
+        async ({ clusterId, clusterName, datacenter }): Promise<AlertFinding[]> => {
+          const last = await ask.drills.newestEnded({ clusterId, datacenter });
+          if (last === null || last.state === "passed") return [];
+          const name = formatDatacenterInCluster({ clusterName, datacenter });
+          const failed = lackedMemory(last.outcomeText) ? "could not start for lack of memory" : "failed";
+          const said = {
+            severity: "warning",
+            title: `The latest restore drill of ${name} ${last.state === "differs" ? "found differences" : failed}.`,
+            // Only the drill's page shows Consul's own words.
+            detail: "Open the drill for details.",
+            action: createLinkAction("Open", `/drills/${last.id}`),
+          } as const;
+          return [{ clusterId, clusterName, datacenter, said }];
+        },
+      );
+      return (await Promise.all(pendingFindings)).flat();
     },
   },
   proof: {
     label: "Restore drill overdue",
-    find: overdueDrills,
+    find: findOverdueDrills,
   },
   restore: {
     label: "Restore outcome unknown",
@@ -193,7 +202,7 @@ export const conditions = {
     find: async ({ ask, nowMs }) =>
       (await ask.restores.unsettled(new Date(nowMs - restoreDays * dayMs))).map(
         ({ id, clusterId, clusterName, datacenter, state, returnOf }): AlertFinding => {
-          const what = `a ${returnOf === null ? "restore" : "rollback"} of ${nameOf({ clusterName, datacenter })}`;
+          const what = `a ${returnOf === null ? "restore" : "rollback"} of ${formatDatacenterInCluster({ clusterName, datacenter })}`;
           const words =
             state === "interrupted"
               ? {
@@ -201,7 +210,11 @@ export const conditions = {
                   detail: "Snapkeep is checking what data the datacenter has now.",
                 }
               : { title: `The outcome of ${what} is unknown.`, detail: "Its data may have been replaced." };
-          const said = { severity: "critical", ...words, action: link("View", `/restores/${id}`) } as const;
+          const said = {
+            severity: "critical",
+            ...words,
+            action: createLinkAction("View", `/restores/${id}`),
+          } as const;
           return { id, clusterId, clusterName, datacenter, said };
         },
       ),
@@ -210,7 +223,7 @@ export const conditions = {
     label: "Action needed after restore",
     worst: "critical",
     seenWith: "restore.read",
-    find: repairAlerts,
+    find: findRepairAlerts,
   },
   approval: {
     label: "Waiting for approval",
@@ -223,9 +236,9 @@ export const conditions = {
           ({ id, clusterId, clusterName, datacenter, byName }): AlertFinding => {
             const said = {
               severity: "notice",
-              title: `A restore of ${nameOf({ clusterName, datacenter })} is waiting for approval.`,
+              title: `A restore of ${formatDatacenterInCluster({ clusterName, datacenter })} is waiting for approval.`,
               detail: `Requested by ${byName}. Nothing is sent to Consul until someone else approves.`,
-              action: link("View", `/restores/${id}`),
+              action: createLinkAction("View", `/restores/${id}`),
             } as const;
             return { id, clusterId, clusterName, datacenter, said };
           },
@@ -235,7 +248,7 @@ export const conditions = {
             severity: "notice",
             title: "A change is waiting for approval.",
             detail: `Requested by ${byName}: ${ensureFullStop(textForAll(asked))}`,
-            action: link("View", changeHref(id)),
+            action: createLinkAction("View", buildPendingChangeHref(id)),
           } as const;
           return { id, clusterId, clusterName: names.get(clusterId) ?? "", datacenter, said };
         }),
@@ -245,7 +258,7 @@ export const conditions = {
   copies: { label: "Copy or destination problem", find: copyProblems },
   locks: {
     label: "Object Lock expiring",
-    find: inEach(({ unlocked: { count, text } }, name) => {
+    find: judgeEachDatacenter(({ unlocked: { count, text } }, name) => {
       if (count === 0) return null;
       const whose = count === 1 ? "The Object Lock of a copy" : `The Object Locks of ${count} copies`;
       return {
@@ -278,10 +291,10 @@ export const conditions = {
           "Snapshots",
         ],
       } as const;
-      const found = words[store.state];
-      if (found === null) return [];
-      const [severity, title, detail, label] = found;
-      return [{ said: { severity, title, detail, action: link(label, "/snapshots") } }];
+      const stateTexts = words[store.state];
+      if (stateTexts === null) return [];
+      const [severity, title, detail, label] = stateTexts;
+      return [{ said: { severity, title, detail, action: createLinkAction(label, "/snapshots") } }];
     },
   },
   records: {
@@ -289,60 +302,61 @@ export const conditions = {
     worst: "critical",
     isShared: true,
     find: async ({ own: { recordsFault, unlisted }, ask }) => {
-      const found: AlertFinding[] = recordsFault === null && !ask.isChecked() ? [{ said: "as before" }] : [];
+      const findings: AlertFinding[] =
+        recordsFault === null && !ask.isChecked() ? [{ said: "as before" }] : [];
       if (recordsFault !== null) {
         const title = "Snapkeep's database is damaged.";
-        const action = link("Download archives…", "/snapshots");
-        found.push({ said: { severity: "critical", title, detail: recordsFault, action } });
+        const action = createLinkAction("Download archives…", "/snapshots");
+        findings.push({ said: { severity: "critical", title, detail: recordsFault, action } });
       }
       const unreadable = ask.unreadableValues();
       if (unreadable.length > 0) {
         const title = "Snapkeep can't read some of its stored data.";
         const detail = `It can't read ${formatAndList([...unreadable])}. Save that setting again, or restore the database from a backup.`;
-        const action = link("What to do", "/manual/troubleshooting#unreadable-values");
-        found.push({ key: "unreadable", said: { severity: "warning", title, detail, action } });
+        const action = createLinkAction("What to do", "/manual/troubleshooting#unreadable-values");
+        findings.push({ key: "unreadable", said: { severity: "warning", title, detail, action } });
       }
       const old = await ask.oldDatabase.view();
       if (old !== null) {
         const title = `${pluralize(old.snapshots, "earlier snapshot is", "earlier snapshots are")} exempt from retention.`;
-        const detail = `${old.text} This database may be missing later pins or rules, so nothing from before ${utc(old.since)} is deleted automatically. Pin what you need, then release the rest, unless this is a test instance.`;
-        found.push({
+        const detail = `${old.text} This database may be missing later pins or rules, so nothing from before ${formatUtcTimestamp(old.since)} is deleted automatically. Pin what you need, then release the rest, unless this is a test instance.`;
+        findings.push({
           key: "old",
           said: { severity: "warning", title, detail, action: toRelease, canWait: true },
         });
       }
-      if (unlisted === 0) return found;
-      if (unlisted === null) return [...found, { key: "unlisted", said: "as before" }];
+      if (unlisted === 0) return findings;
+      if (unlisted === null) return [...findings, { key: "unlisted", said: "as before" }];
       const said = {
         severity: "warning",
         title: `${unlisted === 1 ? "1 archive is" : `${unlisted} archives are`} not in the history.`,
         detail:
           "They are newer than Snapkeep's database. Run `snapkeep import` on the archive folder to add them.",
-        action: link("Snapshots", "/snapshots"),
+        action: createLinkAction("Snapshots", "/snapshots"),
         canWait: true,
       } as const;
-      return [...found, { key: "unlisted", said }];
+      return [...findings, { key: "unlisted", said }];
     },
   },
   backup: {
     label: "Snapkeep database backup",
     isShared: true,
-    find: backupProblems,
+    find: findBackupProblems,
   },
   "audit-feed": {
     label: "Audit entries not sent",
     seenWith: "audit.read",
-    find: auditFeedProblems,
+    find: findAuditFeedProblems,
   },
   exposure: {
     label: "Unencrypted or misplaced backups",
     seenWith: "destination.manage",
-    find: exposures,
+    find: findExposures,
   },
   certificate: {
     label: "CA certificate expiring",
     find: ({ own, nowMs }) =>
-      endings(
+      findExpiryAlerts(
         own.certificates,
         nowMs,
         "CA certificate",
@@ -351,7 +365,7 @@ export const conditions = {
   },
   token: {
     label: "ACL token rejected or expiring",
-    find: tokenProblems,
+    find: findTokenProblems,
   },
   settings: {
     label: "Settings file",
@@ -362,7 +376,7 @@ export const conditions = {
         severity: "warning",
         title: "Part of the settings file has no effect.",
         detail: `${doubt} Fix this when you next edit the file, or Snapkeep won't start.`,
-        action: link("Schedules", "/schedules"),
+        action: createLinkAction("Schedules", "/schedules"),
         canWait: true,
       } as const;
       return doubt === null ? [] : [{ said }];
@@ -377,7 +391,7 @@ export const conditions = {
       const said = {
         severity: "notice",
         title: "No proxy is trusted.",
-        action: link("Users…", "/access"),
+        action: createLinkAction("Users…", "/access"),
       } as const;
       return detail === null ? [] : [{ said: { ...said, detail } }];
     },
@@ -385,7 +399,7 @@ export const conditions = {
   workers: {
     label: "Background work stopped",
     isShared: true,
-    hasSpread: namesMoreTasks,
-    find: ({ ask }) => stalledWork(ask.supervisor.states()),
+    hasSpread: hasMoreStalledTasks,
+    find: ({ ask }) => findStalledWork(ask.supervisor.states()),
   },
 } as const satisfies Record<string, ConditionKind>;

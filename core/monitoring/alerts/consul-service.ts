@@ -36,8 +36,8 @@ export function createConsulServices(deps: {
    */
   function isSpread(key: string, agent: string): boolean {
     const nowMs = clock.nowMs();
-    const known = [...(agents.get(key) ?? [])].filter(([, atMs]) => nowMs - atMs < agentsKeptMs);
-    const next = new Map([...known, [agent, nowMs] as const]);
+    const recentAgents = [...(agents.get(key) ?? [])].filter(([, atMs]) => nowMs - atMs < agentsKeptMs);
+    const next = new Map([...recentAgents, [agent, nowMs] as const]);
     agents.set(key, next);
     return next.size > 1;
   }
@@ -54,13 +54,13 @@ export function createConsulServices(deps: {
       fault: string | null,
     ): Promise<string | null> {
       if (config.address !== undefined) {
-        const client = clientOf({ ...config, address: config.address }, targets);
-        await reportTo(client, config.service, fault).finally(client.close);
+        const client = createAgentClient({ ...config, address: config.address }, targets);
+        await reportServiceChecks(client, config.service, fault).finally(client.close);
         return null;
       }
       let spread = false;
       for (const clusterId of clusterIds) {
-        const agent = await reportTo(await clusters.client(clusterId), config.service, fault);
+        const agent = await reportServiceChecks(await clusters.client(clusterId), config.service, fault);
         spread = isSpread(`${channelId}/${clusterId}`, agent) || spread;
       }
       return spread ? spreadText : null;
@@ -72,7 +72,7 @@ const spreadText =
   "Different Consul agents respond, and each keeps its own copy of the service. Copies that get no updates turn critical. Enter the address of one agent in the channel.";
 
 /** Uses its own token, because a cluster's token is only sent to the cluster's addresses. */
-function clientOf({ address, token, caFile }: Config & { address: string }, targets: TargetPolicy) {
+function createAgentClient({ address, token, caFile }: Config & { address: string }, targets: TargetPolicy) {
   assertTarget(parseConsulAddress(address), targets);
   const connection = {
     addresses: [address],
@@ -91,7 +91,11 @@ function clientOf({ address, token, caFile }: Config & { address: string }, targ
  * updates their status.
  * @returns the name of the agent with the registration; empty if another agent responded.
  */
-async function reportTo(client: ConsulClient, service: string, fault: string | null): Promise<string> {
+async function reportServiceChecks(
+  client: ConsulClient,
+  service: string,
+  fault: string | null,
+): Promise<string> {
   const put = (path: string, body: object) =>
     client.change(path, { method: "PUT", body: JSON.stringify(body), timeoutMs });
   const alive = { CheckID: `${service}:alive`, Name: "Consul Snapshot Agent Alive", fault: null };
@@ -123,10 +127,10 @@ async function reportTo(client: ConsulClient, service: string, fault: string | n
     if (answer.status !== 200) throw fromAnswer(answer);
   }
   const filter = encodeURIComponent(`CheckID == "${alive.CheckID}"`);
-  const kept = (await client.getJson(`/v1/agent/checks?filter=${filter}`)) as Record<
+  const registeredChecks = (await client.getJson(`/v1/agent/checks?filter=${filter}`)) as Record<
     string,
     { Node?: string }
   >;
-  return kept[alive.CheckID]?.Node ?? "";
+  return registeredChecks[alive.CheckID]?.Node ?? "";
 }
 const timeoutMs = 10_000;

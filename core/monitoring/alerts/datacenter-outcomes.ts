@@ -2,9 +2,9 @@ import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { datacenterHref, troubleOf } from "#core/platform/clusters/names.ts";
 import type { Aftermath, ConditionContext, OpenAlert, Outcome, OutcomeRule } from "./condition.ts";
-import { link, nameOf, utc } from "./condition-words.ts";
+import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from "./condition-words.ts";
 import { proofDaysMost } from "./names.ts";
-import { alertKeyOf, droppedEntries } from "./outage-alerts.ts";
+import { droppedEntries, findOfferAlertKey } from "./outage-alerts.ts";
 import type { DatacenterStatus } from "./system-status.ts";
 
 /** A live check that fails for another reason must not keep an outage open for ever. */
@@ -12,37 +12,47 @@ const liveCheckWaitMs = 30 * minuteMs;
 const closedOfferText =
   "The offer of its snapshot was dismissed or has expired. Writes may still be missing.";
 
-export const datacenterOf = ({ clusterId, datacenter }: OpenAlert, { datacenters }: ConditionContext) =>
-  datacenters.find((one) => one.clusterId === clusterId && one.datacenter === datacenter);
+export const findAlertDatacenter = (
+  { clusterId, datacenter }: OpenAlert,
+  { datacenters }: ConditionContext,
+) =>
+  datacenters.find((candidate) => candidate.clusterId === clusterId && candidate.datacenter === datacenter);
 
 /** The alerts of a whole cluster need no further proof. */
-const inDatacenter =
+const createDatacenterRule =
   (
-    rule: (facts: DatacenterStatus, alert: OpenAlert, known: ConditionContext) => Outcome | Promise<Outcome>,
+    rule: (
+      facts: DatacenterStatus,
+      alert: OpenAlert,
+      context: ConditionContext,
+    ) => Outcome | Promise<Outcome>,
   ): OutcomeRule =>
-  (alert, known) => {
-    const facts = datacenterOf(alert, known);
-    return facts === undefined ? "works" : rule(facts, alert, known);
+  (alert, context) => {
+    const facts = findAlertDatacenter(alert, context);
+    return facts === undefined ? "works" : rule(facts, alert, context);
   };
 
 /** Resolves an alert once this is seen. @param detail what the alert says until then. */
-export const once = (isSeen: (facts: DatacenterStatus) => boolean, detail: string): OutcomeRule =>
-  inDatacenter((facts) => (isSeen(facts) ? "works" : { stays: { detail } }));
+export const resolveOnceSeen = (isSeen: (facts: DatacenterStatus) => boolean, detail: string): OutcomeRule =>
+  createDatacenterRule((facts) => (isSeen(facts) ? "works" : { stays: { detail } }));
 
 /** An outage is over when the datacenter has a leader and its data. Empty new servers have a leader, too. */
-export const afterOutage = (past: string): OutcomeRule =>
-  inDatacenter(async (facts, { key, severity, since }, { ask, nowMs }) => {
+export const createOutageRule = (past: string): OutcomeRule =>
+  createDatacenterRule(async (facts, { key, severity, since }, { ask, nowMs }) => {
     const { health, removal } = facts;
     // The remedy for the outage, such as a stale snapshot, no longer fits.
-    const actionJson = JSON.stringify(link("Open", datacenterHref(facts)));
-    const stays = (detail: string) => ({ stays: { title: `${nameOf(facts)} ${past}.`, detail, actionJson } });
+    const actionJson = JSON.stringify(createLinkAction("Open", datacenterHref(facts)));
+    const keepOpen = (detail: string) => ({
+      stays: { title: `${formatDatacenterInCluster(facts)} ${past}.`, detail, actionJson },
+    });
     // Otherwise, a flapping network could leave one open notice after the other.
     if (troubleOf(health) !== null && severity === "notice")
       return { why: "Another outage has begun, which has its own alert." };
-    if (health.state === "unreachable") return stays("None of its servers is responding now.");
-    if (health.state === "no_leader") return stays("Its servers are responding again, but have no leader.");
+    if (health.state === "unreachable") return keepOpen("None of its servers is responding now.");
+    if (health.state === "no_leader")
+      return keepOpen("Its servers are responding again, but have no leader.");
     if (health.tokenProblem !== undefined)
-      return stays("It has a leader again, but rejects Snapkeep's ACL token. Its data may be gone.");
+      return keepOpen("It has a leader again, but rejects Snapkeep's ACL token. Its data may be gone.");
     const backMs = Date.parse(health.since ?? "");
     const { check, losses, large, isRead, hasSnapshot } = await readSince(facts, backMs, ask);
     const lossTimes = [
@@ -51,30 +61,33 @@ export const afterOutage = (past: string): OutcomeRule =>
     ];
     const isLargeLossNew = large !== null && large.id !== removal?.id;
     if (isLargeLossNew || lossTimes.some((at) => at !== undefined && new Date(at) >= since))
-      return stays("It has a leader again, but records are missing.");
-    const { offers, isInDoubt, ...left } = await ask.outages.aftermathOf(facts, since);
+      return keepOpen("It has a leader again, but records are missing.");
+    const { offers, isInDoubt, ...left } = await ask.outages.readAftermath(facts, since);
     const open = await ask.alerts.openAlerts();
-    const offer = offers.find((candidate) => (alertKeyOf(candidate, open) ?? key) === key);
+    const offer = offers.find((candidate) => (findOfferAlertKey(candidate, open) ?? key) === key);
     if (offer !== undefined) {
-      const detail = `It has a leader again, but may be missing writes that the snapshot from ${utc(offer.takenAt)} has.`;
-      const outcome = stays(`${detail} ${offer.proofText ?? ""}`.trim());
+      const detail = `It has a leader again, but may be missing writes that the snapshot from ${formatUtcTimestamp(offer.takenAt)} has.`;
+      const outcome = keepOpen(`${detail} ${offer.proofText ?? ""}`.trim());
       // Nobody was told about an outage of less than a minute, and only a proof has an alert of its own.
       const isNews = offer.isCertain && offer.proofText === null && severity !== "critical";
       return isNews ? { stays: { ...outcome.stays, severity: "warning" }, isNews } : outcome;
     }
-    if (isInDoubt) return stays("It has a leader again. Snapkeep is checking its raft index.");
-    const over = endOfOutage(left);
+    if (isInDoubt) return keepOpen("It has a leader again. Snapkeep is checking its raft index.");
+    const over = describeOutageEnd(left);
     // A live check only reads names, and new servers may have got theirs from an older file.
     if (hasNewServers(health, since) ? hasSnapshot : isRead) return over;
-    const doubt = doubtAfterOutage(health, since);
-    if (doubt !== null) return stays(doubt);
+    const doubt = describeDoubtAfterOutage(health, since);
+    if (doubt !== null) return keepOpen(doubt);
     const isCheckDue = check.checkedAt !== null && Math.abs(nowMs - backMs) < liveCheckWaitMs;
     return severity !== "notice" && isCheckDue
-      ? stays("It has a leader again. Snapkeep hasn't checked its records yet.")
+      ? keepOpen("It has a leader again. Snapkeep hasn't checked its records yet.")
       : over;
   });
 
-function endOfOutage({ hasClosedOffer, mayHaveDropped }: Omit<Aftermath, "offers" | "isInDoubt">): Outcome {
+function describeOutageEnd({
+  hasClosedOffer,
+  mayHaveDropped,
+}: Omit<Aftermath, "offers" | "isInDoubt">): Outcome {
   if (hasClosedOffer) return { why: `It has a leader again. ${closedOfferText}` };
   if (!mayHaveDropped) return "works";
   return {
@@ -87,7 +100,7 @@ const hasNewServers = ({ newServersSince }: DatacenterStatus["health"], since: D
   newServersSince !== undefined && new Date(newServersSince) >= since;
 
 /** Why a leader doesn't show that the outage of this time is over, or null. */
-export function doubtAfterOutage(health: DatacenterStatus["health"], since: Date): string | null {
+export function describeDoubtAfterOutage(health: DatacenterStatus["health"], since: Date): string | null {
   const proof = "The next good snapshot will show whether its data is intact.";
   if (health.unclearAnswer !== undefined)
     return `It has a leader again, but a request failed: ${ensureFullStop(health.unclearAnswer)} ${proof}`;
@@ -104,7 +117,7 @@ async function readSince(facts: DatacenterStatus, sinceMs: number, { losses }: C
 }
 
 /** A response that Snapkeep doesn't understand can be another way to reject the token. */
-export const afterRejection = inDatacenter(async (facts, { since }, { ask }) => {
+export const afterRejection = createDatacenterRule(async (facts, { since }, { ask }) => {
   const { state, unclearAnswer } = facts.health;
   const isAccepted =
     state === "ok" && (unclearAnswer === undefined || (await readSince(facts, since.getTime(), ask)).isRead);
@@ -112,7 +125,7 @@ export const afterRejection = inDatacenter(async (facts, { since }, { ask }) => 
 });
 
 /** Deleting a failed snapshot makes an older one the latest, which proves nothing. */
-export const afterFailure = inDatacenter(({ lastGood }, { since, actionJson }, { nowMs }) => {
+export const afterFailure = createDatacenterRule(({ lastGood }, { since, actionJson }, { nowMs }) => {
   const stays = { stays: { detail: "No snapshot has succeeded since then." } };
   if (lastGood === null) return stays;
   // The alert links to its snapshot.
@@ -122,7 +135,7 @@ export const afterFailure = inDatacenter(({ lastGood }, { since, actionJson }, {
   return isLater || isRepaired || isClockSetBack ? "works" : stays;
 });
 
-export const afterDrills = inDatacenter(({ lastProven }, _, { nowMs }) =>
+export const afterDrills = createDatacenterRule(({ lastProven }, _, { nowMs }) =>
   lastProven !== null && nowMs - Date.parse(lastProven.at) <= proofDaysMost * dayMs
     ? "works"
     : { stays: { severity: "notice" } },

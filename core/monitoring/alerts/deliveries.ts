@@ -29,7 +29,7 @@ export type Deliveries = ReturnType<typeof createDeliveries>;
 export const configContext = encryptedColumns.Channel.sealedConfig;
 
 /** null: the settings are damaged, or were encrypted with a lost key. */
-export function knownChannelConfig(
+export function tryDecryptChannelConfig(
   box: SecretBox,
   { id, sealedConfig }: ChannelRecord,
 ): ChannelConfig | null {
@@ -50,7 +50,7 @@ export function createDeliveries(deps: {
   const { store, box, targets, clock, log } = deps;
   const lanes = createOneJobPerKey();
   const stopping = new AbortController();
-  const now = () => new Date(clock.nowMs());
+  const getNow = () => new Date(clock.nowMs());
 
   const configOf = ({ id, sealedConfig }: ChannelRecord): ChannelConfig =>
     deps.managed.withRenewed(id, storedConfig.read(box.decrypt(sealedConfig, configContext(id))));
@@ -111,13 +111,16 @@ export function createDeliveries(deps: {
     outcome: { text: string | null; attempts?: number; messageJson?: string },
     tx?: Tx,
   ): Promise<void> =>
-    void (await store.updateDelivery(id, { ...outcome, state, finishedAt: now(), nextTryAt: null }, tx));
+    void (await store.updateDelivery(id, { ...outcome, state, finishedAt: getNow(), nextTryAt: null }, tx));
 
   /** Withdraws messages that are no longer needed. */
   const settle = (channelId: string): Promise<void> =>
     store.transaction(async (tx) => {
       const waiting = await store.waiting(channelId, tx);
-      const shorten = async ({ id, message }: { id: string; message: StoredMessage }, why: string) => {
+      const shortenDelivery = async (
+        { id, message }: { id: string; message: StoredMessage },
+        why: string,
+      ) => {
         if (message.alarms.length > 0)
           return store.updateDelivery(id, { messageJson: JSON.stringify(message) }, tx);
         if (message.kind === "resolved") return store.removeDelivery(id, tx);
@@ -125,14 +128,15 @@ export function createDeliveries(deps: {
         const fault = waiting.find((row) => row.id === id)?.text ?? "";
         return finish({ id }, "failed", { text: `${why} ${fault}`.trim() }, tx);
       };
-      for (const one of settleReplaced(waiting)) await shorten(one, "Replaced by a later notification.");
+      for (const delivery of settleReplaced(waiting))
+        await shortenDelivery(delivery, "Replaced by a later notification.");
       const ended = waiting
         .filter(({ kind }) => kind === "resolved")
         .flatMap((row) => readMessage(row)?.alarms ?? []);
       if (ended.length === 0) return;
       const since = new Date(Math.min(...ended.map((alert) => Date.parse(alert.since))));
-      for (const one of settleEnded(await store.deliveriesSince(channelId, since, tx)))
-        await shorten(one, "The alert was resolved before it could be sent.");
+      for (const delivery of settleEnded(await store.deliveriesSince(channelId, since, tx)))
+        await shortenDelivery(delivery, "The alert was resolved before it could be sent.");
     });
 
   /** Sends one message after the other, because the end of an alert depends on whether its start arrived. */
@@ -140,7 +144,7 @@ export function createDeliveries(deps: {
     while (!stopping.signal.aborted) {
       await settle(channelId);
       const next = (await store.waiting(channelId)).find(
-        ({ id, nextTryAt }) => !lanes.isBusy(id) && hasCome(nextTryAt, now(), Math.max(...waitsMs)),
+        ({ id, nextTryAt }) => !lanes.isBusy(id) && hasCome(nextTryAt, getNow(), Math.max(...waitsMs)),
       );
       if (next === undefined) return;
       await sendOne(next);
@@ -181,7 +185,7 @@ export function createDeliveries(deps: {
      * @returns the result. If there is no response yet, sending continues.
      */
     async sendNow(channel: ChannelRecord, message: Message): Promise<DeliveryRecord | null> {
-      const sending = begin(message.id, async () => sendOne(await write(channel, message, now())));
+      const sending = begin(message.id, async () => sendOne(await write(channel, message, getNow())));
       await Promise.race([sending, after(testWaitMs, undefined, { ref: false })]);
       return store.findDelivery(message.id);
     },

@@ -3,7 +3,7 @@ import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { type AlertFixture, createAlertFixture } from "#testing/fixtures/alert-fixture.ts";
 import { inTurn, prepareDeletionFixtures, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import type { SaveChannelInput } from "./contract.ts";
-import { latestMessagesOf } from "./receipts.ts";
+import { parseLatestMessages } from "./receipts.ts";
 
 type Event = Step<AlertFixture>;
 const newFixture = prepareDeletionFixtures();
@@ -35,7 +35,7 @@ const silence: Event = ({ store, db, clock }) => {
 /** Leaves what 1.1.0 stored. */
 const upgrade = checked(async ({ store, db, channel: { id } }) => {
   for (const alert of await store.openAlerts()) {
-    const toldJson = JSON.stringify({ [id]: latestMessagesOf(alert)[id]?.at });
+    const toldJson = JSON.stringify({ [id]: parseLatestMessages(alert)[id]?.at });
     await store.updateAlert(alert.id, { toldJson }, db.prisma);
   }
 });

@@ -5,28 +5,28 @@ import type { ConditionContext, OpenAlert, Outcome, OutcomeRule } from "./condit
 export const releaseActions = ["retention.release", "retention.release_kept"];
 const changeActions = ["destination.set", "destination.choose_database", "destination.remove"];
 
-const worksIf = (isSeen: boolean): Outcome => (isSeen ? "works" : { stays: {} });
+const resolveIf = (isSeen: boolean): Outcome => (isSeen ? "works" : { stays: {} });
 
 /** The key of a destination's alert is a topic and the destination's ID. */
-async function subjectOf({ key, since }: OpenAlert, { ask }: ConditionContext) {
+async function loadAlertSubject({ key, since }: OpenAlert, { ask }: ConditionContext) {
   const [topic, targetId = ""] = key.split("/");
   return {
     topic,
     destination: (await ask.copies.destinations()).find(({ id }) => id === targetId),
     async endedBy(act: string): Promise<Outcome> {
-      const who = await ask.alerts.actorOf(changeActions, since, { targetId });
+      const who = await ask.alerts.findLastActor(changeActions, since, { targetId });
       return { why: `${who ?? "A settings change"} ${act}.` };
     },
   };
 }
 
-export const afterCopies: OutcomeRule = async (alert, known) => {
-  if (alert.datacenter !== null) return afterBadCopies(alert, known);
-  const { alerts, listingTimes } = known.ask;
-  const { topic, destination, endedBy } = await subjectOf(alert, known);
+export const judgeCopiesOutcome: OutcomeRule = async (alert, context) => {
+  if (alert.datacenter !== null) return judgeBadCopiesOutcome(alert, context);
+  const { alerts, listingTimes } = context.ask;
+  const { topic, destination, endedBy } = await loadAlertSubject(alert, context);
   if (destination === undefined) return endedBy("removed the destination");
   if (topic === "unaccepted") {
-    const who = await alerts.actorOf(["destination.accept", "retention.release_kept"], alert.since);
+    const who = await alerts.findLastActor(["destination.accept", "retention.release_kept"], alert.since);
     return { why: who === null ? "They were released or deleted." : `${who} released the snapshots.` };
   }
   if (topic === "disabled")
@@ -34,12 +34,12 @@ export const afterCopies: OutcomeRule = async (alert, known) => {
       ? endedBy("enabled the destination")
       : { why: "The destination no longer has the only copy of any archive." };
   if (!destination.enabled) return endedBy("disabled the destination");
-  if (topic === "listing") return worksIf(isRight(destination) && listingTimes.hasSucceeded(destination));
+  if (topic === "listing") return resolveIf(isRight(destination) && listingTimes.hasSucceeded(destination));
   const isBehind = await alerts.hasPendingCopies(
     { destinationId: destination.id, copiedAt: null },
     alert.since,
   );
-  return worksIf(isRight(destination) && destination.failingSince === null && !isBehind);
+  return resolveIf(isRight(destination) && destination.failingSince === null && !isBehind);
 };
 
 const isRight = ({ heldFor }: DestinationRecord): boolean => heldFor === null;
@@ -55,38 +55,38 @@ async function arePending(
   return false;
 }
 
-async function afterBadCopies(alert: OpenAlert, known: ConditionContext): Promise<Outcome> {
-  if (await arePending(alert, known)) return { stays: {} };
-  const who = await known.ask.alerts.actorOf(["destination.remove"], alert.since);
+async function judgeBadCopiesOutcome(alert: OpenAlert, context: ConditionContext): Promise<Outcome> {
+  if (await arePending(alert, context)) return { stays: {} };
+  const who = await context.ask.alerts.findLastActor(["destination.remove"], alert.since);
   const removal = who === null ? "" : ` ${who} removed a destination.`;
   return { why: `Each of these copies is good again, or is no longer kept.${removal}` };
 }
 
-export const afterLocks: OutcomeRule = async (alert, known) => {
-  if (await arePending(alert, known)) return { stays: {} };
-  const who = await known.ask.alerts.actorOf(changeActions, alert.since);
+export const judgeLocksOutcome: OutcomeRule = async (alert, context) => {
+  if (await arePending(alert, context)) return { stays: {} };
+  const who = await context.ask.alerts.findLastActor(changeActions, alert.since);
   const change = who === null ? "" : ` ${who} changed or removed a destination.`;
   return { why: `Each of these locks was extended, or is no longer needed.${change}` };
 };
 
-export const afterBackups: OutcomeRule = async (alert, known) => {
-  const backups = await known.ask.backups();
-  const { topic, destination, endedBy } = await subjectOf(alert, known);
+export const judgeBackupsOutcome: OutcomeRule = async (alert, context) => {
+  const backups = await context.ask.backups();
+  const { topic, destination, endedBy } = await loadAlertSubject(alert, context);
   if (topic !== "backup") {
-    if ((await known.ask.copies.destinations()).length > 0) return worksIf(backups.length > 0);
-    const who = await known.ask.alerts.actorOf(["destination.remove"], alert.since);
+    if ((await context.ask.copies.destinations()).length > 0) return resolveIf(backups.length > 0);
+    const who = await context.ask.alerts.findLastActor(["destination.remove"], alert.since);
     return { why: `${who ?? "A settings change"} removed the last destination.` };
   }
   if (destination === undefined) return endedBy("removed the destination");
   if (!destination.enabled || !getsDatabase(destination))
     return endedBy("stopped the backups to the destination");
-  return worksIf(
+  return resolveIf(
     backups.some(({ id, lastAt, fault }) => id === destination.id && lastAt !== null && fault === null),
   );
 };
 
-export const afterExposure: OutcomeRule = async (alert, known) => {
-  const { topic, destination, endedBy } = await subjectOf(alert, known);
+export const judgeExposureOutcome: OutcomeRule = async (alert, context) => {
+  const { topic, destination, endedBy } = await loadAlertSubject(alert, context);
   if (destination === undefined) return endedBy("removed the destination. Its files can still be read");
   return topic === "database" && getsDatabase(destination)
     ? endedBy("decided that it gets the database")

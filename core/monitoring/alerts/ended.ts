@@ -54,29 +54,33 @@ export const readMessage = ({ messageJson }: Pick<Row, "messageJson">): StoredMe
  * @returns the changed messages with their remaining alerts.
  */
 export function settleEnded(rows: readonly Row[]): { id: string; message: StoredMessage }[] {
-  const all = rows.flatMap((row): Read[] => {
+  const deliveries = rows.flatMap((row): Read[] => {
     const message = readMessage(row);
     return message === null ? [] : [{ ...row, message }];
   });
-  const ends = all.filter(({ kind, state }) => kind === "resolved" && state === "waiting");
-  const beginnings = all.filter(({ kind }) => kind === "raised" || kind === "repeated");
-  const heard = new Set(beginnings.flatMap(heardOf).map(nameOf));
-  const ended = new Set(ends.flatMap(({ message }) => message.alarms).map(nameOf));
+  const ends = deliveries.filter(({ kind, state }) => kind === "resolved" && state === "waiting");
+  const beginnings = deliveries.filter(({ kind }) => kind === "raised" || kind === "repeated");
+  const heard = new Set(beginnings.flatMap(listHeardAlerts).map(toOccurrenceKey));
+  const ended = new Set(ends.flatMap(({ message }) => message.alarms).map(toOccurrenceKey));
   const begun = beginnings.flatMap(({ message }) => message.alarms);
-  const nextOf = ({ key, since }: AlertText) => begun.find((one) => one.key === key && one.since > since);
+  const findRecurrence = ({ key, since }: AlertText) =>
+    begun.find((candidate) => candidate.key === key && candidate.since > since);
 
   const reopened = new Set<string>();
   const settled = ends.map(({ id, message }) => {
-    const known = message.alarms.filter((alert) => message.isSettled === true || heard.has(nameOf(alert)));
-    for (const next of known.map(nextOf)) if (next !== undefined) reopened.add(nameOf(next));
-    const alerts = known.filter((alert) => nextOf(alert) === undefined);
+    const heardAlerts = message.alarms.filter(
+      (alert) => message.isSettled === true || heard.has(toOccurrenceKey(alert)),
+    );
+    for (const next of heardAlerts.map(findRecurrence))
+      if (next !== undefined) reopened.add(toOccurrenceKey(next));
+    const alerts = heardAlerts.filter((alert) => findRecurrence(alert) === undefined);
     return { id, before: message, message: { ...message, alarms: alerts, isSettled: true } };
   });
   const overtaken = beginnings
     .filter(({ state }) => state === "waiting")
     .map(({ id, message }) => {
-      const stillOpen = message.alarms.filter((alert) => reopened.has(nameOf(alert)));
-      const alerts = message.alarms.filter((alert) => !ended.has(nameOf(alert)));
+      const stillOpen = message.alarms.filter((alert) => reopened.has(toOccurrenceKey(alert)));
+      const alerts = message.alarms.filter((alert) => !ended.has(toOccurrenceKey(alert)));
       return {
         id,
         before: message,
@@ -88,11 +92,12 @@ export function settleEnded(rows: readonly Row[]): { id: string; message: Stored
     .map(({ id, message }) => ({ id, message }));
 }
 
-const heardOf = ({ state, message }: Read): readonly AlertText[] => [
+const listHeardAlerts = ({ state, message }: Read): readonly AlertText[] => [
   ...(message.arrived ?? []),
   ...(message.stillOpen ?? []),
   ...(state === "sent" || message.mayHaveArrived === true ? message.alarms : []),
 ];
 
 /** Includes the time, because the same condition can occur again. */
-export const nameOf = ({ key, since }: Pick<AlertText, "key" | "since">): string => `${since} ${key}`;
+export const toOccurrenceKey = ({ key, since }: Pick<AlertText, "key" | "since">): string =>
+  `${since} ${key}`;

@@ -1,14 +1,14 @@
 import { pluralize } from "#core/kernel/words.ts";
 import type { AlertFinding, ConditionContext, Said } from "./condition.ts";
-import { link, toDestinations } from "./condition-words.ts";
+import { createLinkAction, toDestinations } from "./condition-words.ts";
 
 type Use = Awaited<ReturnType<ConditionContext["ask"]["databaseUses"]>>[number];
 
-const decide = link("Decide…", "/destinations");
+const decide = createLinkAction("Decide…", "/destinations");
 const contents =
   "The database has the addresses and encrypted tokens of all clusters, hashed passwords and the audit log.";
 
-function databaseSaid({ name, use, isRefused, fault }: Use): Said | null {
+function describeDatabaseExposure({ name, use, isRefused, fault }: Use): Said | null {
   if (use === "inherited")
     return {
       severity: "warning",
@@ -27,7 +27,10 @@ function databaseSaid({ name, use, isRefused, fault }: Use): Said | null {
   return { severity: fault === null ? "notice" : "warning", title, detail, action: toDestinations };
 }
 
-function unencryptedSaid({ name, unencrypted }: ConditionContext["own"]["listings"][number]): Said | null {
+function describeUnencryptedFiles({
+  name,
+  unencrypted,
+}: ConditionContext["own"]["listings"][number]): Said | null {
   if (unencrypted === null) return null;
   const { copies, backupFiles, example, haveStayed } = unencrypted;
   const what = [
@@ -47,18 +50,25 @@ function unencryptedSaid({ name, unencrypted }: ConditionContext["own"]["listing
 }
 
 /** Finds destinations in which more can be read than their settings suggest. */
-export async function exposures({ own, ask }: ConditionContext): Promise<AlertFinding[]> {
-  const all = [
-    ...(await ask.databaseUses()).map((one) => ({ key: `database/${one.id}`, said: databaseSaid(one) })),
-    ...own.listings.map((one) => ({ key: `unencrypted/${one.id}`, said: unencryptedSaid(one) })),
+export async function findExposures({ own, ask }: ConditionContext): Promise<AlertFinding[]> {
+  const candidates = [
+    ...(await ask.databaseUses()).map((databaseUse) => ({
+      key: `database/${databaseUse.id}`,
+      said: describeDatabaseExposure(databaseUse),
+    })),
+    ...own.listings.map((listing) => ({
+      key: `unencrypted/${listing.id}`,
+      said: describeUnencryptedFiles(listing),
+    })),
   ];
-  return all.flatMap(({ key, said }) => (said === null ? [] : [{ key, said }]));
+  return candidates.flatMap(({ key, said }) => (said === null ? [] : [{ key, said }]));
 }
 
 /** The notice that destinations exist, but the loss of this host would take the database with it. */
 export async function withoutBackup(ask: ConditionContext["ask"]): Promise<AlertFinding[]> {
-  const all = await ask.databaseUses();
-  if (all.length === 0 || all.some(({ use }) => use !== "none" && use !== "left")) return [];
+  const databaseUses = await ask.databaseUses();
+  if (databaseUses.length === 0 || databaseUses.some(({ use }) => use !== "none" && use !== "left"))
+    return [];
   const said = {
     severity: "notice",
     title: "No destination gets Snapkeep's database.",

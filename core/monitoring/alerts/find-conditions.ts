@@ -4,7 +4,7 @@ import { conditions } from "./conditions.ts";
 
 export type ConditionName = keyof typeof conditions;
 export const conditionNames = Object.keys(conditions) as [ConditionName, ...ConditionName[]];
-export const kindOf = (name: ConditionName): ConditionKind => conditions[name];
+export const getConditionKind = (name: ConditionName): ConditionKind => conditions[name];
 
 /** A problem that currently exists. */
 export type Condition = {
@@ -32,15 +32,19 @@ export type FoundConditions = {
  * @param onFailure called if a condition can't be checked. All others are still returned.
  */
 export async function findConditions(
-  known: ConditionContext,
+  context: ConditionContext,
   onFailure: (condition: ConditionName, error: unknown) => void,
 ): Promise<FoundConditions> {
   const unjudged = new Set<string>();
-  const found = await Promise.all(
+  const findingsByCondition = await Promise.all(
     conditionNames.map(async (condition) => {
       try {
-        const its = await kindOf(condition).find(known);
-        return its.map((one) => ({ ...one, condition, key: keyOf(condition, one) }));
+        const conditionFindings = await getConditionKind(condition).find(context);
+        return conditionFindings.map((finding) => ({
+          ...finding,
+          condition,
+          key: buildAlertKey(condition, finding),
+        }));
       } catch (error) {
         unjudged.add(condition);
         onFailure(condition, error);
@@ -48,11 +52,11 @@ export async function findConditions(
       }
     }),
   );
-  const all = found.flat();
-  const asBefore = new Set(all.flatMap(({ said, key }) => (said === "as before" ? [key] : [])));
+  const findings = findingsByCondition.flat();
+  const asBefore = new Set(findings.flatMap(({ said, key }) => (said === "as before" ? [key] : [])));
   return {
     isAsBefore: ({ key, condition }) => asBefore.has(key) || unjudged.has(condition),
-    conditions: all.flatMap(({ said, key, condition, clusterId, clusterName, datacenter }) => {
+    conditions: findings.flatMap(({ said, key, condition, clusterId, clusterName, datacenter }) => {
       if (said === "as before") return [];
       const scope = {
         clusterId: clusterId ?? null,
@@ -64,5 +68,5 @@ export async function findConditions(
   };
 }
 
-const keyOf = (condition: ConditionName, { key, clusterId, datacenter, id }: Where): string =>
+const buildAlertKey = (condition: ConditionName, { key, clusterId, datacenter, id }: Where): string =>
   key ?? [clusterId, datacenter, condition, id].filter((part) => part != null).join("/");

@@ -37,9 +37,9 @@ export function createHeartbeats(deps: {
   const services = createConsulServices(deps);
 
   /** @returns a warning about a successful ping, or null. @throws the reason if nothing was sent. */
-  async function ping(
+  async function sendPing(
     channel: ChannelRecord,
-    its: readonly DatacenterStatus[],
+    datacenters: readonly DatacenterStatus[],
     labelOf: LabelOf,
   ): Promise<string | null> {
     // The pings of a copy would hide that production is dead.
@@ -49,13 +49,13 @@ export function createHeartbeats(deps: {
       throw createConflictError(
         `Ping not sent: Another instance with a copy of this database is using ${yielded}.`,
       );
-    if (its.length === 0)
+    if (datacenters.length === 0)
       throw createConflictError("Ping not sent: This channel doesn't monitor any datacenter.");
-    const why = faultOf(its, labelOf, clock.nowMs());
+    const why = describeHeartbeatFault(datacenters, labelOf, clock.nowMs());
     const config = deliveries.configOf(channel);
     if (config.kind === "consul") {
       // The service's two checks distinguish a dead Snapkeep from one without good snapshots.
-      const clusterIds = new Set(its.map(({ clusterId }) => clusterId));
+      const clusterIds = new Set(datacenters.map(({ clusterId }) => clusterId));
       const notice = await services.report(channel.id, config, clusterIds, why);
       return (
         [why === null ? "" : `Reported as critical. ${why}`, notice ?? ""].filter(Boolean).join(" ") || null
@@ -71,12 +71,16 @@ export function createHeartbeats(deps: {
     channel: ChannelRecord,
     datacenters: readonly DatacenterStatus[],
   ): Promise<Ping | null> {
-    const its = datacenters.filter(
+    const monitoredDatacenters = datacenters.filter(
       ({ clusterId, datacenter }) =>
         (channel.clusterId ?? clusterId) === clusterId && (channel.datacenter ?? datacenter) === datacenter,
     );
     await lanes.startUnlessBusy(channel.id, async () => {
-      const outcome = await ping(channel, its, createDatacenterLabeler(datacenters)).then(
+      const outcome = await sendPing(
+        channel,
+        monitoredDatacenters,
+        createDatacenterLabeler(datacenters),
+      ).then(
         (text) => ({ state: "sent" as const, text }),
         (error: unknown) => ({ state: "failed" as const, text: formatFullMessage(toAppError(error)) }),
       );
@@ -101,8 +105,12 @@ export function createHeartbeats(deps: {
 export const isHeartbeat = (kind: ChannelKind): boolean => kind === "heartbeat" || kind === "consul";
 
 /** Why a datacenter doesn't meet its objective, with or without a leader, or null. */
-function faultOf(its: readonly DatacenterStatus[], labelOf: LabelOf, nowMs: number): string | null {
-  const late = its.filter(({ health, objectiveMinutes, removal, lastGood }) => {
+function describeHeartbeatFault(
+  datacenters: readonly DatacenterStatus[],
+  labelOf: LabelOf,
+  nowMs: number,
+): string | null {
+  const late = datacenters.filter(({ health, objectiveMinutes, removal, lastGood }) => {
     const now = { state: health.state, objectiveMinutes, removal };
     const { ageMs, overdueMs } = conditionOf(now, lastGood?.takenAt ?? null, nowMs);
     return ageMs === null || overdueMs !== null;
@@ -110,10 +118,10 @@ function faultOf(its: readonly DatacenterStatus[], labelOf: LabelOf, nowMs: numb
   const said = late.length === 0 ? [] : [`RPO missed: ${late.map(labelOf).join(", ")}.`];
   // A large loss can stay open for weeks. It must hide neither the other datacenters nor a dead Snapkeep.
   if (
-    its.every(
+    datacenters.every(
       ({ removal }) => removal !== null && Math.abs(nowMs - Date.parse(removal.before)) < lossUrgentMs,
     )
   )
-    said.push(...its.map((dc) => `${labelOf(dc)} has lost ${dc.removal?.lost}.`));
+    said.push(...datacenters.map((dc) => `${labelOf(dc)} has lost ${dc.removal?.lost}.`));
   return said.length === 0 ? null : said.join(" ");
 }

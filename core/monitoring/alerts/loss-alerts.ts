@@ -12,8 +12,8 @@ import { dayMs } from "#core/kernel/durations.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 import type { AlertFinding, ConditionContext, ConditionKind, OutcomeRule } from "./condition.ts";
-import { link, nameOf, utc } from "./condition-words.ts";
-import { datacenterOf } from "./datacenter-outcomes.ts";
+import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from "./condition-words.ts";
+import { findAlertDatacenter } from "./datacenter-outcomes.ts";
 import { wasRestored } from "./restored-loss.ts";
 
 /** After this time, an open loss was probably intended. Heartbeats resume, and only a critical one gets reminders. */
@@ -23,14 +23,14 @@ export const lossUrgentMs = dayMs;
 const lists = new WeakMap<ConditionContext, ReturnType<ConditionContext["ask"]["losses"]["alerting"]>>();
 
 /** One alert for each loss: `removal` if it is large, otherwise `loss`. It never names keys, because channels get it. */
-export const lossAlerts = (condition: "removal" | "loss"): Omit<ConditionKind, "label"> => ({
+export const createLossCondition = (condition: "removal" | "loss"): Omit<ConditionKind, "label"> => ({
   worst: "critical",
   remindsForMs: lossUrgentMs,
 
-  async find(known) {
-    const list = lists.get(known) ?? known.ask.losses.alerting();
-    lists.set(known, list);
-    const datacenters = new Map(known.datacenters.map((one) => [toScopeKey(one), one]));
+  async find(context) {
+    const list = lists.get(context) ?? context.ask.losses.alerting();
+    lists.set(context, list);
+    const datacenters = new Map(context.datacenters.map((status) => [toScopeKey(status), status]));
     return (await list).flatMap((loss): AlertFinding[] => {
       const dc = datacenters.get(toScopeKey(loss));
       if (dc === undefined || isLarge(loss) !== (condition === "removal")) return [];
@@ -39,60 +39,60 @@ export const lossAlerts = (condition: "removal" | "loss"): Omit<ConditionKind, "
       const key = loss.alertKey ?? `${clusterId}/${datacenter}/loss/${loss.id}`;
       if (!loss.isSeenTwice) return [{ key, said: "as before" }];
       // An incident closes when its loss leaves the headline. A notice that was never worse has opened none.
-      const isHeadline = !isNotice(loss.currentLevel) && isNews(loss, known.nowMs);
+      const isHeadline = !isNotice(loss.currentLevel) && isNews(loss, context.nowMs);
       if (loss.currentLevel === "small" || (loss.alertedAt !== null && !isHeadline)) return [];
       const said = {
         severity: loss.currentLevel,
-        title: `${nameOf(dc)} ${isLarge(loss) ? "has lost" : "is missing"} ${missingWords(loss)}.`,
-        detail: detailOf(loss),
-        action: link("Open", datacenterHref(dc)),
+        title: `${formatDatacenterInCluster(dc)} ${isLarge(loss) ? "has lost" : "is missing"} ${missingWords(loss)}.`,
+        detail: describeDeletion(loss),
+        action: createLinkAction("Open", datacenterHref(dc)),
       };
       return [{ key, clusterId, clusterName, datacenter, said }];
     });
   },
 });
 
-export const afterLoss: OutcomeRule = async (alert, known) => {
-  const loss = await known.ask.losses.ofAlert(alert.key);
+export const judgeLossOutcome: OutcomeRule = async (alert, context) => {
+  const loss = await context.ask.losses.ofAlert(alert.key);
   // It was forgotten after 30 days, and its records may still be missing.
   if (loss === null) return { why: null };
   // The severity falls as records come back, but a receiver that routes by it has to close the incident that it opened.
   const severity = loss.level === "critical" ? "critical" : alert.severity;
   if (loss.markedBy !== null) return { why: `${loss.markedBy} marked the loss as intended.`, severity };
   // The title has shrunk with each record that came back. The resolution and the evidence are about all of them.
-  const [dc, original] = [datacenterOf(alert, known), originalPartsOf(loss)];
+  const [dc, original] = [findAlertDatacenter(alert, context), originalPartsOf(loss)];
   const hasShrunk = dc !== undefined && original !== loss.parts;
   return {
-    why: loss.endedAt === null ? lastingWords(loss) : await endWords(loss, known),
+    why: loss.endedAt === null ? describeLastingLoss(loss) : await describeLossEnd(loss, context),
     severity,
-    ...(hasShrunk && { title: `${nameOf(dc)} has lost ${lossWords(original)}.` }),
+    ...(hasShrunk && { title: `${formatDatacenterInCluster(dc)} has lost ${lossWords(original)}.` }),
   };
 };
 
 const noSnapshotText = "The last snapshot with these records was deleted or is damaged.";
 
-async function endWords(loss: ShownLoss, known: ConditionContext): Promise<string> {
+async function describeLossEnd(loss: ShownLoss, context: ConditionContext): Promise<string> {
   // An unreadable plan must not keep the alert open.
-  if (await wasRestored(loss, known).catch(() => false)) return "The records are back.";
+  if (await wasRestored(loss, context).catch(() => false)) return "The records are back.";
   const { snapshotAt, isRestorable, parts } = loss;
   const oldValues =
     snapshotAt === null || !isRestorable
       ? noSnapshotText
-      : `The ${utc(snapshotAt.toISOString())} snapshot has the old values.`;
+      : `The ${formatUtcTimestamp(snapshotAt.toISOString())} snapshot has the old values.`;
   // Without parts, only counts have shown the loss and its end.
   return parts.length === 0
     ? `There are about as many records as before, but their names and values weren't compared. ${oldValues}`
     : `The names exist again, but their values weren't compared. ${oldValues}`;
 }
 
-function lastingWords(loss: ShownLoss): string {
+function describeLastingLoss(loss: ShownLoss): string {
   const why = isNotice(loss.currentLevel)
     ? "The remaining loss doesn't need an alert"
     : "This alert closes after three days";
-  return `${why}, but the datacenter is still missing ${missingWords(loss)}. ${holdWords(loss)}`;
+  return `${why}, but the datacenter is still missing ${missingWords(loss)}. ${describeKeptSnapshot(loss)}`;
 }
 
-function holdWords({
+function describeKeptSnapshot({
   snapshotAt,
   isRestorable,
   earlierSnapshot,
@@ -101,22 +101,22 @@ function holdWords({
   missingInAt,
 }: ShownLoss): string {
   if (earlierSnapshot !== undefined)
-    return `${noSnapshotText} The earlier ${utc(earlierSnapshot.takenAt)} snapshot has some or all of them, but its values may be older.`;
+    return `${noSnapshotText} The earlier ${formatUtcTimestamp(earlierSnapshot.takenAt)} snapshot has some or all of them, but its values may be older.`;
   if (snapshotAt === null || !isRestorable) return noSnapshotText;
   const until =
     level === "critical"
       ? "the records are back or you mark the loss as intended"
-      : utc(new Date(grewAt.getTime() + lossKeptMs).toISOString());
+      : formatUtcTimestamp(new Date(grewAt.getTime() + lossKeptMs).toISOString());
   // If a restore has reopened the loss, its safety snapshot has the records, too.
   const which =
     missingInAt !== null && grewAt > missingInAt ? "from before the deletion" : "with these records";
-  return `The ${utc(snapshotAt.toISOString())} snapshot is the last one ${which}. Snapkeep keeps it until ${until}.`;
+  return `The ${formatUtcTimestamp(snapshotAt.toISOString())} snapshot is the last one ${which}. Snapkeep keeps it until ${until}.`;
 }
 
-function detailOf(loss: ShownLoss): string {
-  const seen = utc(loss.startedAt.toISOString());
-  const saved = loss.snapshotAt && utc(loss.snapshotAt.toISOString());
+function describeDeletion(loss: ShownLoss): string {
+  const seen = formatUtcTimestamp(loss.startedAt.toISOString());
+  const saved = loss.snapshotAt && formatUtcTimestamp(loss.snapshotAt.toISOString());
   const when =
     saved === null ? `before ${seen}` : saved === seen ? `at ${seen}` : `between ${saved} and ${seen}`;
-  return `The deletion happened ${when}. ${holdWords(loss)}`;
+  return `The deletion happened ${when}. ${describeKeptSnapshot(loss)}`;
 }

@@ -3,10 +3,10 @@
 import { compareNames } from "#core/kernel/compare-names.ts";
 import { type LabelOf, withLabel } from "#core/kernel/datacenter-label.ts";
 import { everywhere, type Scope } from "#core/kernel/scope.ts";
-import { type Severity, worstFirst } from "#core/monitoring/channels/names.ts";
+import { compareBySeverity, type Severity } from "#core/monitoring/channels/names.ts";
 
 /** The page of a change that waits for approval. */
-export const changeHref = (id: string): string => `/schedules#${id}`;
+export const buildPendingChangeHref = (id: string): string => `/schedules#${id}`;
 
 /** How long a drill or a restore proves that a datacenter can be restored. */
 export const proofDaysMost = 35;
@@ -22,17 +22,20 @@ export const isChosen = (only: readonly string[], condition: string): boolean =>
 export const silenceLimits = { days: 30, daysAhead: 90, alerts: 2_000, atOnce: 1_000 } as const;
 
 /** The datacenter or the cluster that contains all these scopes, otherwise the installation. */
-export function commonScope([first, ...others]: readonly Scope[]): Scope {
-  if (first === undefined || others.some((one) => one.clusterId !== first.clusterId)) return everywhere;
+export function findCommonScope([first, ...others]: readonly Scope[]): Scope {
+  if (first === undefined || others.some((scope) => scope.clusterId !== first.clusterId)) return everywhere;
   const { clusterId, datacenter } = first;
-  return { clusterId, datacenter: others.some((one) => one.datacenter !== datacenter) ? null : datacenter };
+  return {
+    clusterId,
+    datacenter: others.some((scope) => scope.datacenter !== datacenter) ? null : datacenter,
+  };
 }
 
 /** The same for all alerts with one cause. A destination that doesn't work fails copies, listings and backups. */
-export const causeOf = (key: string): string => key.replace(/^(listing|backup)\//, "destination/");
+export const toCauseKey = (key: string): string => key.replace(/^(listing|backup)\//, "destination/");
 
 /** A stored title says `dc1 in production`, so that it stays clear when clusters are added or removed. */
-export function titleWithLabel(
+export function formatLabelledTitle(
   alert: Scope & { clusterName: string; title: string },
   labelOf: LabelOf,
 ): string {
@@ -44,13 +47,15 @@ type Worded = { severity: Severity; title: string; detail: string };
 
 /** Words the alerts of one cause as one: the worst, followed by what else fails. */
 export function asOne<Alert extends Worded>(alerts: readonly Alert[]): Alert | undefined {
-  const [first, ...others] = alerts.toSorted((a, b) => worstFirst(a, b) || compareNames(a.title, b.title));
+  const [first, ...others] = alerts.toSorted(
+    (a, b) => compareBySeverity(a, b) || compareNames(a.title, b.title),
+  );
   const titles = others.filter(({ severity }) => severity !== "notice").map(({ title }) => title);
   return first && { ...first, detail: [first.detail, ...titles].join(" ") };
 }
 
 /** Open alerts as pages show them. */
-export function onePerCause<Alert extends Worded & { cause?: string | undefined }>(
+export function mergeAlertsByCause<Alert extends Worded & { cause?: string | undefined }>(
   alerts: readonly Alert[],
 ): Alert[] {
   const groups = new Map<string | Alert, Alert[]>();
@@ -58,5 +63,5 @@ export function onePerCause<Alert extends Worded & { cause?: string | undefined 
     const cause = alert.cause ?? alert;
     groups.set(cause, [...(groups.get(cause) ?? []), alert]);
   }
-  return [...groups.values()].flatMap((its) => asOne(its) ?? []);
+  return [...groups.values()].flatMap((group) => asOne(group) ?? []);
 }

@@ -4,8 +4,8 @@ import { newAlertId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { ConditionContext, Outcome } from "./condition.ts";
 import type { Condition, FoundConditions } from "./find-conditions.ts";
-import { causeOf } from "./names.ts";
-import { outcomeOf } from "./outcomes.ts";
+import { toCauseKey } from "./names.ts";
+import { judgeAlertOutcome } from "./outcomes.ts";
 import type { Alerts, Sendable } from "./pending-messages.ts";
 import type { AlertRecord, AlertStore } from "./store.ts";
 
@@ -24,25 +24,25 @@ const waitsForOthers: Outcome = {
 export async function judgeOpenAlerts(
   { store, log }: Deps,
   { conditions, isAsBefore }: FoundConditions,
-  known: ConditionContext,
+  context: ConditionContext,
 ): Promise<Map<string, Outcome>> {
-  const found = new Set(conditions.map(({ key }) => key));
+  const foundKeys = new Set(conditions.map(({ key }) => key));
   const outcomes = new Map<string, Outcome>();
   const open = await store.openAlerts();
   for (const alert of open) {
-    if (found.has(alert.key) || isAsBefore(alert)) continue;
+    if (foundKeys.has(alert.key) || isAsBefore(alert)) continue;
     try {
-      outcomes.set(alert.key, await outcomeOf(alert, known));
+      outcomes.set(alert.key, await judgeAlertOutcome(alert, context));
     } catch (error) {
       log.warn({ err: error, alarm: alert.key }, "end of an alert could not be checked");
     }
   }
   const isOver = (key: string, outcome = outcomes.get(key)): boolean =>
     outcome !== undefined && (outcome === "works" || "why" in outcome);
-  const keys = [...found, ...open.map(({ key }) => key)];
-  const lasting = new Set(keys.filter((key) => !isOver(key)).map(causeOf));
+  const keys = [...foundKeys, ...open.map(({ key }) => key)];
+  const lasting = new Set(keys.filter((key) => !isOver(key)).map(toCauseKey));
   for (const key of outcomes.keys())
-    if (isOver(key) && lasting.has(causeOf(key))) outcomes.set(key, waitsForOthers);
+    if (isOver(key) && lasting.has(toCauseKey(key))) outcomes.set(key, waitsForOthers);
   return outcomes;
 }
 
@@ -61,18 +61,18 @@ export async function noteAlerts(
   const before = new Map((await store.openAlerts(tx)).map((alert) => [alert.key, alert]));
   const open: Sendable[] = [];
   for (const { action, canWait, ...condition } of conditions) {
-    const known = before.get(condition.key);
+    const existingAlert = before.get(condition.key);
     before.delete(condition.key);
     const row = { ...condition, actionJson: JSON.stringify(action) };
-    if (known === undefined) {
+    if (existingAlert === undefined) {
       log[row.severity === "notice" ? "info" : "warn"]({ alarm: row.key, detail: row.detail }, row.title);
       open.push(await store.createAlert({ ...row, id: newAlertId(), since: now }, tx));
     } else if (canWait) {
-      const isOld = now.getTime() - known.since.getTime() >= dayMs;
-      const saved = await update(known, isOld ? { ...row, severity: "notice" } : row);
+      const isOld = now.getTime() - existingAlert.since.getTime() >= dayMs;
+      const saved = await update(existingAlert, isOld ? { ...row, severity: "notice" } : row);
       // A channel that has missed it, as during a silence, still gets it with its first severity.
       open.push({ ...saved, severity: row.severity, sends: "once" });
-    } else open.push(await update(known, row));
+    } else open.push(await update(existingAlert, row));
   }
   const ended: AlertRecord[] = [];
   for (const alert of before.values()) {

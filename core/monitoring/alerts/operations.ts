@@ -14,12 +14,12 @@ import {
 import { type AlertService, assertSmtpHost } from "./service.ts";
 
 /** Channels contain addresses of users and secrets of services, and report about every cluster. */
-const own = { kind: "channel", id: null, label: "channels", scopes: [everywhere] };
+const channelsTarget = { kind: "channel", id: null, label: "channels", scopes: [everywhere] };
 
 export function createAlertOperations({ alerts }: { alerts: AlertService }) {
-  const targetOf = async (id: string) => {
+  const loadChannelTarget = async (id: string) => {
     const { name } = await alerts.find(id);
-    return { ...own, id, label: name };
+    return { ...channelsTarget, id, label: name };
   };
   return {
     "alerts.channels": operation({
@@ -28,7 +28,7 @@ export function createAlertOperations({ alerts }: { alerts: AlertService }) {
       permission: "alert.manage",
       audit: "none",
       auditAction: "channel.list",
-      target: () => own,
+      target: () => channelsTarget,
       run: async () => ({
         channels: await alerts.channels(),
         conditions: await alerts.conditions(),
@@ -41,7 +41,7 @@ export function createAlertOperations({ alerts }: { alerts: AlertService }) {
       permission: "alert.manage",
       audit: "none",
       auditAction: "channel.deliveries",
-      target: () => own,
+      target: () => channelsTarget,
       run: (_, input) => alerts.deliveries(input),
     }),
     "alerts.saveChannel": operation({
@@ -53,7 +53,8 @@ export function createAlertOperations({ alerts }: { alerts: AlertService }) {
       audit: "change",
       auditAction: "channel.set",
       auditFields,
-      target: (_, { id, name }) => (id === undefined ? { ...own, label: name } : targetOf(id)),
+      target: (_, { id, name }) =>
+        id === undefined ? { ...channelsTarget, label: name } : loadChannelTarget(id),
       run: async (context, input) => {
         // The settings file must not keep Snapkeep from starting. There, each delivery names the cause.
         if (context.caller.kind !== "system") assertSmtpHost(input.config);
@@ -71,7 +72,7 @@ export function createAlertOperations({ alerts }: { alerts: AlertService }) {
       audit: "change",
       auditAction: "channel.remove",
       auditFields,
-      target: (_, { id }) => targetOf(id),
+      target: (_, { id }) => loadChannelTarget(id),
       run: async (context, { id }) => {
         context.changed(alerts.toAudited(await alerts.remove(id, context.tx)), null);
         return { id };
@@ -85,7 +86,7 @@ export function createAlertOperations({ alerts }: { alerts: AlertService }) {
       permission: "alert.manage",
       audit: "act",
       auditAction: "channel.test",
-      target: (_, { name, config }) => ({ ...own, label: name || config.kind }),
+      target: (_, { name, config }) => ({ ...channelsTarget, label: name || config.kind }),
       run: async (context, input) => {
         await alerts.tryOut(input, context.caller.name);
         return {};
@@ -99,7 +100,7 @@ export function createAlertOperations({ alerts }: { alerts: AlertService }) {
       permission: "alert.manage",
       audit: "act",
       auditAction: "channel.test",
-      target: (_, { id }) => targetOf(id),
+      target: (_, { id }) => loadChannelTarget(id),
       run: async (context, { id }) => {
         await alerts.test(id, context.caller.name);
         return { id };

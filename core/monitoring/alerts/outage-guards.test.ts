@@ -11,7 +11,7 @@ import {
 } from "#testing/data/healthy-installation.ts";
 import type { OpenAlert } from "./condition.ts";
 import { findConditions } from "./find-conditions.ts";
-import { outcomeOf } from "./outcomes.ts";
+import { judgeAlertOutcome } from "./outcomes.ts";
 
 const [usualKey, otherFormKey, offerKey] = [
   "c-1/dc1/unreachable",
@@ -34,7 +34,10 @@ const find = (open: Open, change: Change) => findConditions(beside(open, change)
 function endOf(alert: Pick<OpenAlert, "key" | "severity">, open: Open, change: Change) {
   const since = new Date(ago(open[alert.key] ?? 1));
   const words = { title: "", detail: "", actionJson: null };
-  return outcomeOf({ ...dc, ...words, ...alert, since, condition: "unreachable" }, beside(open, change));
+  return judgeAlertOutcome(
+    { ...dc, ...words, ...alert, since, condition: "unreachable" },
+    beside(open, change),
+  );
 }
 
 const down = { health: { state: "unreachable", since: ago(0.5), recoveredAt: ago(0.6) } };

@@ -15,7 +15,7 @@ import {
   offer,
 } from "#testing/data/healthy-installation.ts";
 import { type ConditionName, conditionNames, findConditions } from "./find-conditions.ts";
-import { outcomeOf } from "./outcomes.ts";
+import { judgeAlertOutcome } from "./outcomes.ts";
 import { toMessage } from "./to-message.ts";
 
 const workers = (states: Record<string, string>) =>
@@ -126,7 +126,7 @@ function endedLoss(written: object[], change: object = {}): Change {
     isRestorable: true,
     ...change,
   };
-  const ownWrites = { writtenIn: () => Readable.from(written) };
+  const ownWrites = { readRestoredItems: () => Readable.from(written) };
   return { ask: { ...asked("losses", { ofAlert: gives(loss) }).ask, ownWrites } };
 }
 const settled = (change: object) => asked("restores", { find: gives({ ...restore[0], ...change }) });
@@ -396,7 +396,7 @@ async function raise(name: ConditionName, fault: Change) {
 async function endOf(alert: Awaited<ReturnType<typeof raise>>, later: Change): Promise<string> {
   const { conditions, isAsBefore } = await find(later);
   if (isAsBefore(alert) || conditions.some(({ key }) => key === alert.key)) return "stays";
-  const outcome = await outcomeOf(alert, knownWith(later));
+  const outcome = await judgeAlertOutcome(alert, knownWith(later));
   if (outcome === "works") return outcome;
   return "stays" in outcome ? "stays" : (outcome.why ?? "no message");
 }
@@ -421,7 +421,7 @@ describe.each(conditionNames.flatMap((name) => table[name].map((row) => ({ name,
 );
 
 it("an outage that stays open after the leader is back no longer suggests a stale snapshot", async () => {
-  const outcome = await outcomeOf(await raise("no-leader", leaderless), knownWith(rejected));
+  const outcome = await judgeAlertOutcome(await raise("no-leader", leaderless), knownWith(rejected));
   expect(outcome).toMatchObject({ stays: { actionJson: expect.stringContaining('"label":"Open"') } });
 });
 

@@ -1,62 +1,62 @@
 import type { RestoreRecord } from "#core/restore/full/index.ts";
-import { afterAddress } from "./address-alerts.ts";
+import { judgeAddressOutcome } from "./address-alerts.ts";
 import type { ConditionContext, OpenAlert, Outcome, OutcomeRule } from "./condition.ts";
 import {
   afterDrills,
   afterFailure,
-  afterOutage,
   afterRejection,
-  datacenterOf,
-  once,
+  createOutageRule,
+  findAlertDatacenter,
+  resolveOnceSeen,
 } from "./datacenter-outcomes.ts";
 import {
-  afterBackups,
-  afterCopies,
-  afterExposure,
-  afterLocks,
+  judgeBackupsOutcome,
+  judgeCopiesOutcome,
+  judgeExposureOutcome,
+  judgeLocksOutcome,
   releaseActions,
 } from "./destination-outcomes.ts";
 import type { ConditionName } from "./find-conditions.ts";
-import { afterLoss } from "./loss-alerts.ts";
-import { afterWentBack } from "./outage-alerts.ts";
-import { afterStall } from "./stalled-work.ts";
+import { judgeLossOutcome } from "./loss-alerts.ts";
+import { judgeWentBackOutcome } from "./outage-alerts.ts";
+import { judgeStallOutcome } from "./stalled-work.ts";
 
-const lastPart = ({ key }: OpenAlert): string => key.slice(key.lastIndexOf("/") + 1);
+const getLastKeySegment = ({ key }: OpenAlert): string => key.slice(key.lastIndexOf("/") + 1);
 /** For conditions whose every check sees the subject itself, or keeps the alert as before. */
-const seen: OutcomeRule = () => "works";
-const hasGoodSnapshot = once(({ lastGood }) => lastGood !== null, "No good snapshot is left.");
+const resolveAlways: OutcomeRule = () => "works";
+const hasGoodSnapshot = resolveOnceSeen(({ lastGood }) => lastGood !== null, "No good snapshot is left.");
 
 const rules: Record<ConditionName, OutcomeRule> = {
-  "no-snapshot": seen,
+  "no-snapshot": resolveAlways,
   overdue: hasGoodSnapshot,
   failing: afterFailure,
-  "no-leader": afterOutage("had no leader"),
-  unreachable: afterOutage("was unreachable"),
-  "went-back": afterWentBack,
-  address: afterAddress,
-  servers: once(
+  "no-leader": createOutageRule("had no leader"),
+  unreachable: createOutageRule("was unreachable"),
+  "went-back": judgeWentBackOutcome,
+  address: judgeAddressOutcome,
+  servers: resolveOnceSeen(
     ({ health }) => health.serversHealthy !== null && health.state === "ok",
     "Snapkeep can't check the servers now.",
   ),
-  removal: afterLoss,
-  loss: afterLoss,
-  async size(alert, known) {
-    const outcome = await hasGoodSnapshot(alert, known);
+  removal: judgeLossOutcome,
+  loss: judgeLossOutcome,
+  async size(alert, context) {
+    const outcome = await hasGoodSnapshot(alert, context);
     return outcome === "works" ? { why: "The size is in line with recent snapshots now." } : outcome;
   },
   clock: () => ({ why: "No snapshot has a timestamp in the future any more." }),
-  drill: seen,
+  drill: resolveAlways,
   proof: afterDrills,
   async restore(alert, { ask }) {
-    const id = lastPart(alert);
+    const id = getLastKeySegment(alert);
     if ((await ask.restores.unsettled(new Date(0))).some((restore) => restore.id === id))
       return { why: null };
     const restore = await ask.restores.find(id);
-    return { why: restore && settledWords(restore) };
+    return { why: restore && describeSettledRestore(restore) };
   },
   async repairs(alert, { ask }) {
-    const who = await ask.alerts.actorOf(["restore.dismiss_repairs"], alert.since, {
-      targetId: lastPart(alert),
+    const who = await ask.alerts.findLastActor(["restore.dismiss_repairs"], alert.since, {
+      targetId: getLastKeySegment(alert),
     });
     return who === null ? "works" : { why: `${who} dismissed the repairs.` };
   },
@@ -67,35 +67,37 @@ const rules: Record<ConditionName, OutcomeRule> = {
       cancelled: ["restore.cancel"],
     };
     for (const [verb, actions] of Object.entries(decisions)) {
-      const who = await ask.alerts.actorOf(actions, alert.since, { targetId: lastPart(alert) });
+      const who = await ask.alerts.findLastActor(actions, alert.since, {
+        targetId: getLastKeySegment(alert),
+      });
       if (who !== null) return { why: `${who} ${verb} the request.` };
     }
     return { why: "The request is no longer pending. The audit log has its outcome." };
   },
-  copies: afterCopies,
-  locks: afterLocks,
-  store: seen,
+  copies: judgeCopiesOutcome,
+  locks: judgeLocksOutcome,
+  store: resolveAlways,
   async records({ key, since }, { ask }) {
     if (key === "unreadable")
       return { why: "Snapkeep has found no unreadable value in the last day, or since it started." };
     if (key !== "old") return "works";
-    const who = await ask.alerts.actorOf(releaseActions, since);
+    const who = await ask.alerts.findLastActor(releaseActions, since);
     return { why: who === null ? "They were released or deleted." : `${who} released the snapshots.` };
   },
-  backup: afterBackups,
+  backup: judgeBackupsOutcome,
   "audit-feed": ({ key }, { ask }) =>
     ask.audit.feeds.has(key.slice("audit-feed/".length))
       ? "works"
       : { why: "The receiver was removed from Snapkeep's settings." },
-  exposure: afterExposure,
-  certificate: seen,
+  exposure: judgeExposureOutcome,
+  certificate: resolveAlways,
   token: afterRejection,
-  settings: seen,
-  workers: afterStall,
+  settings: resolveAlways,
+  workers: judgeStallOutcome,
   proxy: () => ({ why: "A proxy is trusted now, or no request has come through one for a day." }),
 };
 
-function settledWords({ state, verdict, returnOf }: RestoreRecord): string {
+function describeSettledRestore({ state, verdict, returnOf }: RestoreRecord): string {
   const what = returnOf === null ? "restore" : "rollback";
   if (state === "succeeded") return `The ${what} succeeded: the datacenter has the restored data.`;
   if (state !== "unknown" && state !== "interrupted")
@@ -106,27 +108,27 @@ function settledWords({ state, verdict, returnOf }: RestoreRecord): string {
 }
 
 /** Decides what becomes of an open alert whose problem is no longer found. */
-export async function outcomeOf(
+export async function judgeAlertOutcome(
   alert: OpenAlert & { condition: ConditionName },
-  known: ConditionContext,
+  context: ConditionContext,
 ): Promise<Outcome> {
-  return (await afterRemoval(alert, known)) ?? rules[alert.condition](alert, known);
+  return (await judgeRemovedScope(alert, context)) ?? rules[alert.condition](alert, context);
 }
 
 /** null: Snapkeep still monitors the alert's cluster and datacenter. */
-async function afterRemoval(alert: OpenAlert, known: ConditionContext): Promise<Outcome | null> {
+async function judgeRemovedScope(alert: OpenAlert, context: ConditionContext): Promise<Outcome | null> {
   const { clusterId, datacenter, since } = alert;
-  if (clusterId === null || datacenterOf(alert, known) !== undefined) return null;
-  const { alerts, clusters } = known.ask;
+  if (clusterId === null || findAlertDatacenter(alert, context) !== undefined) return null;
+  const { alerts, clusters } = context.ask;
   const rest = "from Snapkeep. The problem may still exist.";
   if (!(await clusters.list()).some(({ id }) => id === clusterId)) {
-    const who = await alerts.actorOf(["cluster.remove"], since, { targetId: clusterId });
+    const who = await alerts.findLastActor(["cluster.remove"], since, { targetId: clusterId });
     return { why: `${who ?? "A settings change"} removed the cluster ${rest}` };
   }
   if (datacenter === null) return null;
-  const who = await alerts.actorOf(["cluster.remove_datacenter"], since, { clusterId, datacenter });
+  const who = await alerts.findLastActor(["cluster.remove_datacenter"], since, { clusterId, datacenter });
   if (who !== null) return { why: `${who} removed the datacenter ${rest}` };
   // After a start, the list of datacenters can be late.
-  if (!known.datacenters.some((one) => one.clusterId === clusterId)) return { stays: {} };
+  if (!context.datacenters.some((status) => status.clusterId === clusterId)) return { stays: {} };
   return { why: "Consul no longer lists the datacenter." };
 }

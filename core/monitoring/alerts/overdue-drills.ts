@@ -1,12 +1,16 @@
 import { dayMs } from "#core/kernel/durations.ts";
 import { lackedMemory } from "#core/restore/temp-consul/index.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
-import { link, nameOf, utc } from "./condition-words.ts";
+import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from "./condition-words.ts";
 import { proofDaysMost } from "./names.ts";
 
 /** Finds drill schedules that prove nothing. Without a schedule, an old proof is only a gap of the datacenter. */
-export async function overdueDrills({ datacenters, nowMs, ask }: ConditionContext): Promise<AlertFinding[]> {
-  const found: AlertFinding[] = [];
+export async function findOverdueDrills({
+  datacenters,
+  nowMs,
+  ask,
+}: ConditionContext): Promise<AlertFinding[]> {
+  const findings: AlertFinding[] = [];
   for (const { clusterId, clusterName, datacenter, lastProven } of datacenters) {
     if (lastProven === null || nowMs - Date.parse(lastProven.at) <= proofDaysMost * dayMs) continue;
     const dc = { clusterId, clusterName, datacenter };
@@ -15,11 +19,11 @@ export async function overdueDrills({ datacenters, nowMs, ask }: ConditionContex
     if (lackedMemory((await ask.drills.newestEnded(dc))?.outcomeText ?? null)) continue;
     const said = {
       severity: "warning",
-      title: `No restore or drill of ${nameOf(dc)} has succeeded since ${utc(lastProven.at)}.`,
+      title: `No restore or drill of ${formatDatacenterInCluster(dc)} has succeeded since ${formatUtcTimestamp(lastProven.at)}.`,
       detail: `Run a drill of the latest snapshot at least every ${proofDaysMost} days.`,
-      action: link("Restore drills", "/drills"),
+      action: createLinkAction("Restore drills", "/drills"),
     } as const;
-    found.push({ ...dc, said });
+    findings.push({ ...dc, said });
   }
-  return found;
+  return findings;
 }

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { pendingMessages } from "./pending-messages.ts";
+import { selectPendingMessages } from "./pending-messages.ts";
 import type { AlertRecord, ChannelRecord } from "./store.ts";
 
 const channel = { id: "n-1", clusterId: null, datacenter: null, leastSeverity: "warning", onlyJson: "[]" };
@@ -25,7 +25,7 @@ it.each([
 ])(
   "an alert that was sent on 1 March at 12:00 is repeated after a day, also by a clock that was set back: %s",
   (now, kinds) => {
-    const due = pendingMessages(
+    const due = selectPendingMessages(
       every24h,
       { open: [told("2027-03-01T12:00:00Z")], ended: [] },
       allArrived,
@@ -42,7 +42,7 @@ it.each([
   ["critical", "warning", []],
 ] as const)("a channel for %s hears of a %s: %j", (leastSeverity, severity, kinds) => {
   const alert = { key: "a", severity, condition: "approval", toldJson: "{}" } as AlertRecord;
-  const due = pendingMessages(
+  const due = selectPendingMessages(
     { ...every24h, leastSeverity },
     { open: [alert], ended: [] },
     allArrived,
@@ -67,7 +67,7 @@ it.each([
       { ...common, key: "listing/d-1" },
       { ...common, key: "backup/d-1", condition: "backup", toldJson },
     ] as AlertRecord[];
-    const due = pendingMessages({ ...every24h, onlyJson }, { open, ended: [] }, allArrived, now);
+    const due = selectPendingMessages({ ...every24h, onlyJson }, { open, ended: [] }, allArrived, now);
     expect(due.flatMap(({ kind, alarms }) => alarms.map(({ key }) => `${kind} ${key}`)).join()).toBe(sent);
   },
 );
@@ -78,7 +78,12 @@ it.each([
   ["nothing", "{}", []],
 ] as const)("an alert that sends %s, and was sent at %s, has no reminders", (sends, toldJson, kinds) => {
   const open = [{ ...told("2027-03-01T12:00:00Z"), sends, toldJson }];
-  const due = pendingMessages(every24h, { open, ended: [] }, allArrived, new Date("2027-03-09T12:00:00Z"));
+  const due = selectPendingMessages(
+    every24h,
+    { open, ended: [] },
+    allArrived,
+    new Date("2027-03-09T12:00:00Z"),
+  );
   expect(due.map(({ kind }) => kind)).toEqual(kinds);
 });
 
@@ -89,6 +94,11 @@ it.each([
   ["loss", "warning", []],
 ] as const)("after a day, an open %s that is %s sends %j", (condition, severity, kinds) => {
   const open = [{ ...told("2027-03-01T12:00:00Z"), condition, severity }];
-  const due = pendingMessages(every24h, { open, ended: [] }, allArrived, new Date("2027-03-02T13:00:00Z"));
+  const due = selectPendingMessages(
+    every24h,
+    { open, ended: [] },
+    allArrived,
+    new Date("2027-03-02T13:00:00Z"),
+  );
   expect(due.map(({ kind }) => kind)).toEqual(kinds);
 });

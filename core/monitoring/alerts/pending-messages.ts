@@ -4,10 +4,10 @@ import { groupBy } from "#core/kernel/group-by.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { Message } from "#core/monitoring/channels/index.ts";
 import { isWorse, severities } from "#core/monitoring/channels/names.ts";
-import { conditionNames, kindOf } from "./find-conditions.ts";
+import { conditionNames, getConditionKind } from "./find-conditions.ts";
 import { isHeartbeat } from "./heartbeats.ts";
-import { asOne, causeOf, isChosen } from "./names.ts";
-import { latestMessagesOf, type Receipt } from "./receipts.ts";
+import { asOne, isChosen, toCauseKey } from "./names.ts";
+import { parseLatestMessages, type Receipt } from "./receipts.ts";
 import type { AlertRecord, ChannelRecord } from "./store.ts";
 
 /** An open alert. Unless `sends` says otherwise, channels get it and its reminders. */
@@ -18,14 +18,14 @@ type Kind = Exclude<Message["kind"], "test">;
 const storedChoice = defineStoredJson("the alerts that a channel gets", z.array(z.enum(conditionNames)));
 
 /** A channel whose choice can't be read gets all alerts. */
-export const chosenAlerts = (onlyJson: string) => storedChoice.readOr(onlyJson, []);
+export const parseChosenAlerts = (onlyJson: string) => storedChoice.readOr(onlyJson, []);
 
 /** Whether a channel's settings include an alert. */
-export function concerns(
+export function isSubscribedTo(
   { clusterId, datacenter, leastSeverity, onlyJson }: ChannelRecord,
   alert: Pick<AlertRecord, "clusterId" | "condition" | "datacenter" | "severity">,
 ): boolean {
-  const only = chosenAlerts(onlyJson);
+  const only = parseChosenAlerts(onlyJson);
   // The notices of losses used to be warnings, and a channel that names losses has asked for them.
   const isNamedLoss = alert.condition === "loss" && only.includes("loss") && leastSeverity === "warning";
   if (!isNamedLoss && isWorse(leastSeverity, alert.severity)) return false;
@@ -35,14 +35,14 @@ export function concerns(
 }
 
 /** Every condition that a channel gets within its scope, with each of its severities: `overdue critical`. */
-export function alertsOf(channel: ChannelRecord): ReadonlySet<string> {
+export function listSubscribedAlerts(channel: ChannelRecord): ReadonlySet<string> {
   if (isHeartbeat(channel.kind)) return new Set();
   const possible = conditionNames.flatMap((condition) =>
     severities
-      .slice(0, severities.indexOf(kindOf(condition).worst ?? "warning") + 1)
+      .slice(0, severities.indexOf(getConditionKind(condition).worst ?? "warning") + 1)
       .map((severity) => ({ ...channel, condition, severity })),
   );
-  const wanted = possible.filter((alert) => concerns(channel, alert));
+  const wanted = possible.filter((alert) => isSubscribedTo(channel, alert));
   return new Set(wanted.map(({ condition, severity }) => `${condition} ${severity}`));
 }
 
@@ -51,13 +51,14 @@ export function alertsOf(channel: ChannelRecord): ReadonlySet<string> {
  * alerts that are due for a reminder, and the end of alerts that it may have received. The alerts of one cause are sent
  * as one, under the key that the channel got first.
  */
-export function pendingMessages(
+export function selectPendingMessages(
   channel: ChannelRecord,
   { open, ended }: Alerts,
   receiptOf: (alert: AlertRecord) => Receipt,
   now: Date,
 ): { kind: Kind; alarms: AlertRecord[] }[] {
-  const toldAt = (alert: AlertRecord): string | undefined => latestMessagesOf(alert)[channel.id]?.at;
+  const getLastSentTime = (alert: AlertRecord): string | undefined =>
+    parseLatestMessages(alert)[channel.id]?.at;
   const isDue = (at: string | undefined): boolean =>
     at !== undefined &&
     channel.repeatHours > 0 &&
@@ -66,30 +67,30 @@ export function pendingMessages(
   const isUrgent = ({ condition, since, sends, severity }: Sendable): boolean => {
     if (sends === "once") return false;
     if (severity === "critical") return true;
-    const { remindsForMs } = kindOf(condition);
+    const { remindsForMs } = getConditionKind(condition);
     return remindsForMs === undefined || Math.abs(now.getTime() - since.getTime()) < remindsForMs;
   };
-  const wanted = [...groupBy(open, ({ key }) => causeOf(key)).values()].flatMap((its): Sendable[] => {
-    const current = its.filter(({ sends }) => sends !== "nothing");
-    const subscribed = current.find((alert) => concerns(channel, alert));
+  const wanted = [...groupBy(open, ({ key }) => toCauseKey(key)).values()].flatMap((group): Sendable[] => {
+    const current = group.filter(({ sends }) => sends !== "nothing");
+    const subscribed = current.find((alert) => isSubscribedTo(channel, alert));
     const words = asOne(current);
     if (subscribed === undefined || words === undefined) return [];
     const { id, key, condition, since, toldJson } =
-      its.find((alert) => toldAt(alert) !== undefined) ?? subscribed;
+      group.find((alert) => getLastSentTime(alert) !== undefined) ?? subscribed;
     return [{ ...words, id, key, condition, since, toldJson }];
   });
   const byKind = groupBy(wanted, (alert) => {
     const { received, awaited } = receiptOf(alert);
-    const needsReminder = isDue(toldAt(alert)) && isUrgent(alert);
+    const needsReminder = isDue(getLastSentTime(alert)) && isUrgent(alert);
     if (!isWorse(alert.severity, received)) return needsReminder ? "repeated" : "none";
     // What never arrived is tried again even if it needs no reminders.
-    const needsRetry = isDue(toldAt(alert)) && alert.sends !== "once";
+    const needsRetry = isDue(getLastSentTime(alert)) && alert.sends !== "once";
     return needsRetry || isWorse(alert.severity, awaited) ? "raised" : "none";
   });
   const groups = [
     { kind: "raised" as const, alarms: byKind.get("raised") ?? [] },
     { kind: "repeated" as const, alarms: byKind.get("repeated") ?? [] },
-    { kind: "resolved" as const, alarms: ended.filter((alert) => toldAt(alert) !== undefined) },
+    { kind: "resolved" as const, alarms: ended.filter((alert) => getLastSentTime(alert) !== undefined) },
   ];
   return groups.filter(({ alarms: alerts }) => alerts.length > 0);
 }

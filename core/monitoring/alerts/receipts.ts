@@ -2,9 +2,9 @@ import { z } from "zod";
 import type { Tx } from "#core/engine/db/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { type Severity, severities, worstOf } from "#core/monitoring/channels/names.ts";
-import { nameOf, readMessage } from "./ended.ts";
-import { kindOf } from "./find-conditions.ts";
+import { findWorstSeverity, type Severity, severities } from "#core/monitoring/channels/names.ts";
+import { readMessage, toOccurrenceKey } from "./ended.ts";
+import { getConditionKind } from "./find-conditions.ts";
 import type { AlertRecord, AlertStore, ChannelRecord, DeliveryRecord } from "./store.ts";
 
 /** The latest message about an alert for one channel. Its delivery has the same time, and says what became of it. */
@@ -23,11 +23,11 @@ const storedMessages = defineStoredJson(
 );
 
 /** By the ID of the channel. */
-export const latestMessagesOf = ({ toldJson }: Pick<AlertRecord, "toldJson">) =>
+export const parseLatestMessages = ({ toldJson }: Pick<AlertRecord, "toldJson">) =>
   storedMessages.readOr(toldJson, {});
 
 export const withLatestMessage = (alert: AlertRecord, channelId: string, latest: LatestMessage): string =>
-  JSON.stringify({ ...latestMessagesOf(alert), [channelId]: latest });
+  JSON.stringify({ ...parseLatestMessages(alert), [channelId]: latest });
 
 /** The highest severities of an alert that a channel has received, and that it is waiting for. */
 export type Receipt = { received: Severity | null; awaited: Severity | null };
@@ -37,38 +37,45 @@ export type Receipt = { received: Severity | null; awaited: Severity | null };
  * until the channel is saved or works again, because another one would fail in the same way.
  */
 export async function readReceipts(
-  store: Pick<AlertStore, "lastSentAt" | "messagesAt">,
+  store: Pick<AlertStore, "findLastSentTime" | "listChannelMessagesByTimes">,
   { channel, open, now }: { channel: ChannelRecord; open: readonly AlertRecord[]; now: Date },
   tx: Tx,
 ): Promise<(alert: AlertRecord) => Receipt> {
-  const times = [...new Set(open.flatMap((alert) => latestMessagesOf(alert)[channel.id]?.at ?? []))];
-  const rows = times.length === 0 ? [] : await store.messagesAt(channel.id, times, tx);
-  const sentAt = rows.some(({ state }) => state === "failed") ? await store.lastSentAt(channel.id, tx) : null;
+  const times = [...new Set(open.flatMap((alert) => parseLatestMessages(alert)[channel.id]?.at ?? []))];
+  const rows = times.length === 0 ? [] : await store.listChannelMessagesByTimes(channel.id, times, tx);
+  const sentAt = rows.some(({ state }) => state === "failed")
+    ? await store.findLastSentTime(channel.id, tx)
+    : null;
   const repairedMs = Math.max(channel.updatedAt.getTime(), sentAt?.getTime() ?? 0);
   // After the clock was set back, a failure in the future would outlast every repair.
   const isAwaited = ({ finishedAt }: DeliveryRecord): boolean =>
     finishedAt === null || (finishedAt.getTime() > repairedMs && finishedAt <= now);
-  const mentions = groupBy(rows.flatMap(mentionsIn), nameOf);
+  const mentions = groupBy(rows.flatMap(listMentions), toOccurrenceKey);
 
   return (alert) => {
-    const latest = latestMessagesOf(alert)[channel.id];
+    const latest = parseLatestMessages(alert)[channel.id];
     if (latest === undefined) return { received: null, awaited: null };
-    const its = mentions.get(nameOf({ key: alert.key, since: alert.since.toISOString() }));
+    const alertMentions = mentions.get(toOccurrenceKey({ key: alert.key, since: alert.since.toISOString() }));
     // An alert can outlast the history of notifications.
-    if (its === undefined)
-      return { received: worstOf([latest.received, latest.severity ?? alert.severity]), awaited: null };
-    const current = its.filter((sent) => !kindOf(alert.condition).hasSpread?.(alert, sent));
+    if (alertMentions === undefined)
+      return {
+        received: findWorstSeverity([latest.received, latest.severity ?? alert.severity]),
+        awaited: null,
+      };
+    const current = alertMentions.filter(
+      (sent) => !getConditionKind(alert.condition).hasSpread?.(alert, sent),
+    );
     if (current.length === 0) return { received: null, awaited: null };
     // Only what a channel has received gets a reminder.
     const received = current.filter(({ hasArrived, row }) => hasArrived || row.kind === "repeated");
     return {
-      received: worstOf([latest.received, ...received.map(({ severity }) => severity)]),
-      awaited: worstOf(current.filter(({ row }) => isAwaited(row)).map(({ severity }) => severity)),
+      received: findWorstSeverity([latest.received, ...received.map(({ severity }) => severity)]),
+      awaited: findWorstSeverity(current.filter(({ row }) => isAwaited(row)).map(({ severity }) => severity)),
     };
   };
 }
 
-function mentionsIn(row: DeliveryRecord) {
+function listMentions(row: DeliveryRecord) {
   const { alarms: alerts = [], arrived = [] } = readMessage(row) ?? {};
   return [
     ...arrived.map((alert) => ({ ...alert, row, hasArrived: true })),

@@ -2,18 +2,18 @@ import { openRepairsOf, type RestoreRecord } from "#core/restore/full/index.ts";
 import { uncheckedRepairsText } from "#core/restore/full/names.ts";
 import { leadingNodeTrouble } from "#core/restore/new-servers/names.ts";
 import type { AlertFinding, ConditionContext, Said } from "./condition.ts";
-import { link, nameOf } from "./condition-words.ts";
+import { createLinkAction, formatDatacenterInCluster } from "./condition-words.ts";
 
-function wordsOf(row: RestoreRecord): Said {
+function describeRepairAlert(row: RestoreRecord): Said {
   const open = openRepairsOf(row);
-  const name = nameOf(row);
+  const name = formatDatacenterInCluster(row);
   const href = `/restores/${row.id}`;
   if (open?.hasOtherServers)
     return {
       severity: "notice",
       title: `Snapkeep can't check the repairs after the restore of ${name}.`,
       detail: uncheckedRepairsText,
-      action: link("View", href),
+      action: createLinkAction("View", href),
     };
   const nodes = open && leadingNodeTrouble(open);
   const words =
@@ -26,12 +26,16 @@ function wordsOf(row: RestoreRecord): Said {
   const severity = nodes?.isCritical || open?.isTokenRejected ? "critical" : "warning";
   // The token comes first, because the repair of nodes needs one.
   const repair = open?.staleNodes ? "Repair nodes…" : "View";
-  return { severity, ...words, action: link(open?.isTokenRejected ? "Replace token…" : repair, href) };
+  return {
+    severity,
+    ...words,
+    action: createLinkAction(open?.isTokenRejected ? "Replace token…" : repair, href),
+  };
 }
 
-export async function repairAlerts({ ask }: ConditionContext): Promise<AlertFinding[]> {
+export async function findRepairAlerts({ ask }: ConditionContext): Promise<AlertFinding[]> {
   return (await ask.restores.withOpenRepairs()).map((row) => {
     const { id, clusterId, clusterName, datacenter } = row;
-    return { id, clusterId, clusterName, datacenter, said: wordsOf(row) };
+    return { id, clusterId, clusterName, datacenter, said: describeRepairAlert(row) };
   });
 }

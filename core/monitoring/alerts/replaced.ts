@@ -1,7 +1,7 @@
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { AlertText } from "#core/monitoring/channels/index.ts";
 import { isWorse } from "#core/monitoring/channels/names.ts";
-import { nameOf, readMessage, type StoredMessage } from "./ended.ts";
+import { readMessage, type StoredMessage, toOccurrenceKey } from "./ended.ts";
 import type { DeliveryRecord } from "./store.ts";
 
 /**
@@ -10,19 +10,19 @@ import type { DeliveryRecord } from "./store.ts";
  * @returns the changed messages with their remaining alerts.
  */
 export function settleReplaced(waiting: readonly DeliveryRecord[]): { id: string; message: StoredMessage }[] {
-  const all = waiting.flatMap((row) => {
+  const deliveries = waiting.flatMap((row) => {
     const message = row.kind === "raised" || row.kind === "repeated" ? readMessage(row) : null;
     return message === null ? [] : [{ ...row, message }];
   });
   const mentions = groupBy(
-    all.flatMap(({ at, message }) => message.alarms.map((alert) => ({ ...alert, at }))),
-    nameOf,
+    deliveries.flatMap(({ at, message }) => message.alarms.map((alert) => ({ ...alert, at }))),
+    toOccurrenceKey,
   );
-  return all.flatMap(({ id, at, message }) => {
+  return deliveries.flatMap(({ id, at, message }) => {
     // After the clock was set back, the worse message can look like the earlier one.
     const isReplaced = (alert: AlertText): boolean =>
-      (mentions.get(nameOf(alert)) ?? []).some(
-        (one) => one.at > at && !isWorse(alert.severity, one.severity),
+      (mentions.get(toOccurrenceKey(alert)) ?? []).some(
+        (mention) => mention.at > at && !isWorse(alert.severity, mention.severity),
       );
     const replaced = message.alarms.filter(isReplaced);
     if (replaced.length === 0) return [];

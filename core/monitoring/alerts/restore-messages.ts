@@ -8,7 +8,7 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { RestoreNews } from "#core/restore/full/index.ts";
 import { removedUnknownText } from "#core/restore/full/names.ts";
 import type { Deliveries } from "./deliveries.ts";
-import { chosenAlerts } from "./pending-messages.ts";
+import { parseChosenAlerts } from "./pending-messages.ts";
 import type { AlertStore, ChannelRecord } from "./store.ts";
 
 /** The others open an incident that nothing would close, or are read by programs that only know alerts. */
@@ -19,7 +19,7 @@ const isFor = ({ clusterId, datacenter }: RestoreNews, channel: ChannelRecord): 
   channel.enabled &&
   chatAndMail.includes(channel.kind) &&
   channel.leastSeverity !== "critical" &&
-  chosenAlerts(channel.onlyJson).length === 0 &&
+  parseChosenAlerts(channel.onlyJson).length === 0 &&
   (channel.clusterId ?? clusterId) === clusterId &&
   (channel.datacenter ?? datacenter) === datacenter;
 
@@ -42,7 +42,7 @@ export function createRestoreMessages(deps: {
       key: restore.id,
       severity: "notice",
       since: now.toISOString(),
-      ...wordsOf(restore, labelOf(restore), now),
+      ...describeRestore(restore, labelOf(restore), now),
     } as const;
     const link = `${deps.link}/restores/${restore.id}`;
     const channels = (await store.channels()).filter((channel) => isFor(restore, channel));
@@ -52,7 +52,7 @@ export function createRestoreMessages(deps: {
   };
 }
 
-function wordsOf(restore: RestoreNews, label: string, now: Date): { title: string; detail: string } {
+function describeRestore(restore: RestoreNews, label: string, now: Date): { title: string; detail: string } {
   const { byName, approvedByName, snapshotTakenAt, returnOf, removed, reason } = restore;
   const to =
     snapshotTakenAt === null ? "" : ` to the ${formatUtcShort(snapshotTakenAt, now.getTime())} UTC snapshot`;

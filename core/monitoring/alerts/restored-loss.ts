@@ -26,7 +26,7 @@ export async function wasRestored(loss: StoredLoss, { ask, nowMs }: ConditionCon
     needed: entryKinds.includes(kind) ? 1 : parts.reduce((sum, { count }) => sum + count, 0),
     writtenIds: new Set<string>(),
   }));
-  for await (const item of ask.ownWrites.writtenIn(loss, loss.startedAt, new Date(nowMs)))
+  for await (const item of ask.ownWrites.readRestoredItems(loss, loss.startedAt, new Date(nowMs)))
     for (const { parts, writtenIds } of kinds)
       if (parts.some((part) => includes(part, item))) writtenIds.add(item.id);
   return kinds.length > 0 && kinds.every(({ needed, writtenIds }) => writtenIds.size >= needed);

@@ -1,7 +1,7 @@
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { AlertView } from "./contract.ts";
-import { causeOf } from "./names.ts";
-import { latestMessagesOf } from "./receipts.ts";
+import { toCauseKey } from "./names.ts";
+import { parseLatestMessages } from "./receipts.ts";
 import type { AlertRecord, AlertStore } from "./store.ts";
 
 /**
@@ -9,20 +9,27 @@ import type { AlertRecord, AlertStore } from "./store.ts";
  * its alerts.
  */
 export async function readSentNotifications(
-  store: Pick<AlertStore, "deliveriesAt">,
+  store: Pick<AlertStore, "listDeliveriesByTimes">,
   alerts: readonly AlertRecord[],
 ): Promise<(alert: AlertRecord) => AlertView["told"]> {
   const times = new Set(
-    alerts.flatMap((alert) => Object.values(latestMessagesOf(alert)).map(({ at }) => at)),
+    alerts.flatMap((alert) => Object.values(parseLatestMessages(alert)).map(({ at }) => at)),
   );
-  const sent = times.size === 0 ? [] : await store.deliveriesAt([...times].map((time) => new Date(time)));
-  const ofCause = groupBy(alerts, ({ key }) => causeOf(key));
-  const timesOf = ({ key }: AlertRecord) =>
-    new Map(ofCause.get(causeOf(key))?.flatMap((one) => Object.entries(latestMessagesOf(one))));
+  const sent =
+    times.size === 0 ? [] : await store.listDeliveriesByTimes([...times].map((time) => new Date(time)));
+  const ofCause = groupBy(alerts, ({ key }) => toCauseKey(key));
+  const collectLatestMessages = ({ key }: AlertRecord) =>
+    new Map(
+      ofCause
+        .get(toCauseKey(key))
+        ?.flatMap((relatedAlert) => Object.entries(parseLatestMessages(relatedAlert))),
+    );
   return (alert) =>
-    [...timesOf(alert)].flatMap(([channelId, { at: time }]) => {
-      const its = sent.find((one) => one.channelId === channelId && one.at.toISOString() === time);
-      if (its === undefined) return [];
-      return [{ channelName: its.channelName, at: time, state: its.state }];
+    [...collectLatestMessages(alert)].flatMap(([channelId, { at: time }]) => {
+      const delivery = sent.find(
+        (candidate) => candidate.channelId === channelId && candidate.at.toISOString() === time,
+      );
+      if (delivery === undefined) return [];
+      return [{ channelName: delivery.channelName, at: time, state: delivery.state }];
     });
 }

@@ -8,7 +8,7 @@ import type { SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import type { ChannelConfig } from "#core/monitoring/channels/contract.ts";
-import { type Message, send, smtpHostFault } from "#core/monitoring/channels/index.ts";
+import { describeSmtpHostFault, type Message, send } from "#core/monitoring/channels/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { type AlertListDeps, createAlertList } from "./alert-list.ts";
 import { toAudited } from "./audited.ts";
@@ -20,8 +20,8 @@ import type {
   saveChannelInput,
   tryChannelInput,
 } from "./contract.ts";
-import { configContext, type Deliveries, knownChannelConfig } from "./deliveries.ts";
-import { conditionNames, kindOf } from "./find-conditions.ts";
+import { configContext, type Deliveries, tryDecryptChannelConfig } from "./deliveries.ts";
+import { conditionNames, getConditionKind } from "./find-conditions.ts";
 import { type Heartbeats, isHeartbeat } from "./heartbeats.ts";
 import type { ChannelRecord } from "./store.ts";
 import { toChannel, toDelivery, toLast, toLatest } from "./view.ts";
@@ -48,16 +48,16 @@ export function createAlertService(deps: Deps) {
 
   async function toView(channel: ChannelRecord): Promise<ChannelView> {
     return toChannel(channel, {
-      config: knownChannelConfig(box, channel),
+      config: tryDecryptChannelConfig(box, channel),
       fixed: managed.why(channel.id),
       last: deps.heartbeats.lastPing(channel.id) ?? toLast(await store.lastDelivery(channel.id)),
     });
   }
 
   async function find(id: string): Promise<ChannelRecord> {
-    const found = await store.findChannel(id);
-    if (found === null) throw createNotFoundError("channel");
-    return found;
+    const channel = await store.findChannel(id);
+    if (channel === null) throw createNotFoundError("channel");
+    return channel;
   }
 
   /** If the objective isn't met, a test doesn't ping the service either, because it would count as a sign of life. */
@@ -67,7 +67,7 @@ export function createAlertService(deps: Deps) {
     if (ping?.state !== "sent") throw createConflictError(ping?.text ?? "Could not send to the channel.");
   }
 
-  const testMessage = (name: string, byName: string): Message => ({
+  const createTestMessage = (name: string, byName: string): Message => ({
     id: newDeliveryId(),
     kind: "test",
     link: deps.link,
@@ -83,7 +83,7 @@ export function createAlertService(deps: Deps) {
   });
 
   /** An unsaved channel as a row, for code that expects one. */
-  function draftOf({ config, ...rest }: z.output<typeof tryChannelInput>): ChannelRecord {
+  function toDraftChannel({ config, ...rest }: z.output<typeof tryChannelInput>): ChannelRecord {
     const id = newChannelId();
     const now = new Date(clock.nowMs());
     return {
@@ -107,14 +107,14 @@ export function createAlertService(deps: Deps) {
     async conditions(): Promise<ChannelList["conditions"]> {
       const latest = await store.latestAlerts();
       return conditionNames.map((name) => {
-        const { label, worst = "warning" } = kindOf(name);
+        const { label, worst = "warning" } = getConditionKind(name);
         const last = latest.find(({ condition }) => condition === name);
         return { name, label, severity: worst, last: last === undefined ? null : toLatest(last) };
       });
     },
     channels: async (): Promise<ChannelView[]> => Promise.all((await store.channels()).map(toView)),
     find,
-    toAudited: (record: ChannelRecord) => toAudited(record, knownChannelConfig(box, record)),
+    toAudited: (record: ChannelRecord) => toAudited(record, tryDecryptChannelConfig(box, record)),
 
     async save(input: z.output<typeof saveChannelInput>, byName: string, tx: Tx) {
       const before = input.id === undefined ? null : await store.findChannel(input.id, tx);
@@ -157,7 +157,7 @@ export function createAlertService(deps: Deps) {
     async test(id: string, byName: string): Promise<void> {
       const channel = await find(id);
       if (isHeartbeat(channel.kind)) return tryBeat(channel);
-      const message = testMessage(channel.name, byName);
+      const message = createTestMessage(channel.name, byName);
       const sent = await deliveries.sendNow(channel, message);
       if (sent?.state === "waiting")
         throw createConflictError(
@@ -174,9 +174,9 @@ export function createAlertService(deps: Deps) {
       const { config, name } = input;
       if (config.kind === "consul")
         throw createConflictError("Save the channel first. A test registers its service in Consul.");
-      if (config.kind === "heartbeat") return tryBeat(draftOf(input));
+      if (config.kind === "heartbeat") return tryBeat(toDraftChannel(input));
       const signal = AbortSignal.timeout(trialMs);
-      const missed = await send(config, testMessage(name || "a new channel", byName), deps.targets, {
+      const missed = await send(config, createTestMessage(name || "a new channel", byName), deps.targets, {
         arrived: () => undefined,
         signal,
       });
@@ -184,8 +184,8 @@ export function createAlertService(deps: Deps) {
     },
 
     async deliveries({ cursor, limit }: z.output<typeof deliveryListInput>): Promise<DeliveryPage> {
-      const found = await store.deliveries(readTimeCursor(cursor), limit);
-      const { rows, nextCursor } = toTimePage(found, limit, ({ at }) => at);
+      const deliveryRecords = await store.deliveries(readTimeCursor(cursor), limit);
+      const { rows, nextCursor } = toTimePage(deliveryRecords, limit, ({ at }) => at);
       return { rows: rows.map(toDelivery), nextCursor };
     },
   };
@@ -193,7 +193,7 @@ export function createAlertService(deps: Deps) {
 
 /** Not part of the schema, which also reads stored channels. @throws AppError `invalid_input` */
 export function assertSmtpHost(config: ChannelConfig | undefined): void {
-  const userMessage = config?.kind === "email" ? smtpHostFault(config.host) : null;
+  const userMessage = config?.kind === "email" ? describeSmtpHostFault(config.host) : null;
   if (userMessage !== null) throw new AppError({ code: "invalid_input", field: "config.host", userMessage });
 }
 

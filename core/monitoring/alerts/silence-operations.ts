@@ -9,10 +9,10 @@ import { evaluate } from "#core/platform/access/contract.ts";
 import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { utc } from "./condition-words.ts";
-import { type SilenceScope, scopeWords } from "./silence.ts";
+import { formatUtcTimestamp } from "./condition-words.ts";
+import { describeSilenceScopes, type SilenceScope } from "./silence.ts";
 import { type CreateSilenceInput, createSilenceInput, silenceList, silenceRef } from "./silence-contract.ts";
-import { type Silences, timesOf } from "./silences.ts";
+import { type Silences, toSilenceTimes } from "./silences.ts";
 
 type Deps = {
   silences: Silences;
@@ -22,16 +22,16 @@ type Deps = {
   onChanged: () => void;
 };
 
-const viewerOf = (caller: Caller): Rights | null => (caller.kind === "system" ? null : caller);
+const toViewer = (caller: Caller): Rights | null => (caller.kind === "system" ? null : caller);
 
-function targetOf(id: string | null, scopes: readonly SilenceScope[]) {
+function toSilenceTarget(id: string | null, scopes: readonly SilenceScope[]) {
   const byKey = new Map(
     scopes.map(({ clusterId, datacenter }) => [
       toScopeKey({ clusterId, datacenter }),
       { clusterId, datacenter },
     ]),
   );
-  return { kind: "silence", id, label: scopeWords(scopes), scopes: [...byKey.values()] };
+  return { kind: "silence", id, label: describeSilenceScopes(scopes), scopes: [...byKey.values()] };
 }
 
 /** A silence of everything includes alerts that only administrators see, such as those about the audit log. */
@@ -46,12 +46,17 @@ function assertAllowed(caller: Caller, { clusterId }: CreateSilenceInput): void 
  * so it waits for approval where that does.
  * @returns the ID of the request; null: the silence can be created.
  */
-async function hold({ approvals, clusters }: Deps, context: ActContext, input: CreateSilenceInput) {
+async function holdForApproval(
+  { approvals, clusters }: Deps,
+  context: ActContext,
+  input: CreateSilenceInput,
+) {
   if (input.alerts !== undefined) return null;
   const covered = (await clusters.list()).filter(({ id }) => id === (input.clusterId ?? id));
   const guarded = covered.find(({ restoreApproval }) => restoreApproval === "second-person");
   if (guarded === undefined) return null;
-  const from = input.startsAt === undefined ? "" : ` from ${utc(new Date(input.startsAt).toISOString())}`;
+  const from =
+    input.startsAt === undefined ? "" : ` from ${formatUtcTimestamp(new Date(input.startsAt).toISOString())}`;
   return approvals.hold(context, {
     operation: "silences.create",
     input,
@@ -78,7 +83,7 @@ export function createSilenceOperations(deps: Deps) {
       audit: "none",
       auditAction: "silence.list",
       target: () => ({ kind: "silence", id: null, label: "silences" }),
-      run: async ({ caller }) => ({ silences: await silences.list(viewerOf(caller)) }),
+      run: async ({ caller }) => ({ silences: await silences.list(toViewer(caller)) }),
     }),
     "silences.create": operation({
       api: [
@@ -92,7 +97,7 @@ export function createSilenceOperations(deps: Deps) {
       reason: ({ reason }) => reason,
       seenWith: "snapshot.read",
       target: async ({ caller }, input) => {
-        const { scopes, ...target } = targetOf(null, await silences.scopesOf(input, viewerOf(caller)));
+        const { scopes, ...target } = toSilenceTarget(null, await silences.scopesOf(input, toViewer(caller)));
         if (input.clusterId === null) return target;
         return { ...target, scopes, kind: input.alerts === undefined ? "cluster" : "open alert" };
       },
@@ -100,12 +105,12 @@ export function createSilenceOperations(deps: Deps) {
       run: async (context, input) => {
         const { caller, subject, tx } = context;
         assertAllowed(caller, input);
-        const silence = silences.draft(input, await silences.scopesOf(input, viewerOf(caller)), caller.name);
-        const requestId = await hold(deps, context, input);
+        const silence = silences.draft(input, await silences.scopesOf(input, toViewer(caller)), caller.name);
+        const requestId = await holdForApproval(deps, context, input);
         if (requestId !== null) return waitingRef(requestId);
         await silences.add(silence, tx);
-        subject.target = targetOf(silence.id, silence.scopes);
-        context.changed(null, timesOf(silence));
+        subject.target = toSilenceTarget(silence.id, silence.scopes);
+        context.changed(null, toSilenceTimes(silence));
         context.afterCommit(onChanged);
         return { id: silence.id };
       },
@@ -117,9 +122,9 @@ export function createSilenceOperations(deps: Deps) {
       output: silenceRef,
       auditAction: "silence.end",
       seenWith: "snapshot.read",
-      target: async (_, { id }) => targetOf(id, (await silences.find(id)).scopes),
+      target: async (_, { id }) => toSilenceTarget(id, (await silences.find(id)).scopes),
       run: async (context, { id }) => {
-        context.changed(timesOf(await silences.end(id, context.tx)), null);
+        context.changed(toSilenceTimes(await silences.end(id, context.tx)), null);
         context.afterCommit(onChanged);
         return { id };
       },

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { everywhere } from "#core/kernel/scope.ts";
-import { type Silence, type SilenceScope, silenceFinder, stateOf } from "./silence.ts";
+import { createSilenceFinder, getSilenceState, type Silence, type SilenceScope } from "./silence.ts";
 
 const dc1 = { clusterId: "c-1", datacenter: "dc1" };
 const alert = { ...dc1, key: "c-1/dc1/copies", condition: "copies", severity: "warning" } as const;
@@ -22,8 +22,8 @@ it.each([
   ["in its middle, with a clock that was set back", at(5, 150), "active"],
   ["at its end, with a clock that was set back into it", at(1_150, 200), "ended"],
 ])("a silence has the right state %s", (_, clock, state) => {
-  expect(stateOf(silence(dc1), clock)).toBe(state);
-  expect(silenceFinder([silence(dc1)], clock)(alert) !== undefined).toBe(state === "active");
+  expect(getSilenceState(silence(dc1), clock)).toBe(state);
+  expect(createSilenceFinder([silence(dc1)], clock)(alert) !== undefined).toBe(state === "active");
 });
 
 it.each([
@@ -53,5 +53,5 @@ it.each([
     false,
   ],
 ] as const)("a silence of %s", (_, scope, found, isSilenced) => {
-  expect(silenceFinder([silence(scope)], at(1_150, 150))(found) !== undefined).toBe(isSilenced);
+  expect(createSilenceFinder([silence(scope)], at(1_150, 150))(found) !== undefined).toBe(isSilenced);
 });

@@ -9,15 +9,15 @@ import { pluralize } from "#core/kernel/words.ts";
 import { touches } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { silenceLimits } from "./names.ts";
-import { isSeenBy, reachFor } from "./seen-by.ts";
-import { type Silence, type SilenceScope, scopeWords, stateOf } from "./silence.ts";
+import { getViewerReach, isSeenBy } from "./seen-by.ts";
+import { describeSilenceScopes, getSilenceState, type Silence, type SilenceScope } from "./silence.ts";
 import type { CreateSilenceInput, SilenceView } from "./silence-contract.ts";
 import type { AlertStore } from "./store.ts";
 import type { SystemStatus } from "./system-status.ts";
 
 export type Silences = ReturnType<typeof createSilences>;
 
-const badStart = (userMessage: string) =>
+const createInvalidStartError = (userMessage: string) =>
   new AppError({ code: "invalid_input", field: "startsAt", userMessage });
 
 /** The active and planned silences. After its end, a silence is only in the audit log. */
@@ -28,17 +28,17 @@ export function createSilences(deps: {
   clock: SeenClock;
 }) {
   const { store, clock } = deps;
-  const current = async (tx?: Tx): Promise<Silence[]> =>
-    (await store.silences(tx)).filter((one) => stateOf(one, clock) !== "ended");
+  const listCurrentSilences = async (tx?: Tx): Promise<Silence[]> =>
+    (await store.silences(tx)).filter((silence) => getSilenceState(silence, clock) !== "ended");
 
   async function find(id: string, tx?: Tx): Promise<Silence> {
-    const found = (await current(tx)).find((one) => one.id === id);
-    if (found === undefined) throw createNotFoundError("silence");
-    return found;
+    const silence = (await listCurrentSilences(tx)).find((candidate) => candidate.id === id);
+    if (silence === undefined) throw createNotFoundError("silence");
+    return silence;
   }
 
   /** Leaves out alerts that were resolved a moment ago, so that the rest of their group is silenced. */
-  async function ofAlerts(ids: ReadonlySet<string>, viewer: Rights | null): Promise<SilenceScope[]> {
+  async function readAlertScopes(ids: ReadonlySet<string>, viewer: Rights | null): Promise<SilenceScope[]> {
     const open = (await store.openAlerts()).filter(({ id }) => ids.has(id)).filter(isSeenBy(viewer));
     if (open.length === 0) throw createNotFoundError("open alert");
     return open.map(({ clusterId, clusterName, datacenter, key, condition, severity }) => ({
@@ -53,27 +53,27 @@ export function createSilences(deps: {
     find,
 
     async list(viewer: Rights | null): Promise<SilenceView[]> {
-      const reach = reachFor(viewer, "snapshot.read");
+      const reach = getViewerReach(viewer, "snapshot.read");
       const isSeen = ({ alert, ...scope }: SilenceScope): boolean =>
         alert === undefined
           ? scope.clusterId === null || touches(reach, scope)
           : isSeenBy(viewer)({ ...scope, ...alert });
-      return (await current())
-        .map((one) => ({ ...one, scopes: one.scopes.filter(isSeen) }))
+      return (await listCurrentSilences())
+        .map((silence) => ({ ...silence, scopes: silence.scopes.filter(isSeen) }))
         .filter(({ scopes }) => scopes.length > 0)
         .sort((a, b) => a.startsMs - b.startsMs)
-        .map((one) => ({
-          ...one,
-          ...timesOf(one),
-          state: stateOf(one, clock) === "planned" ? "planned" : "active",
-          scope: scopeWords(one.scopes),
-          places: one.scopes.map((scope) => ({ ...scope, condition: scope.alert?.condition ?? null })),
+        .map((silence) => ({
+          ...silence,
+          ...toSilenceTimes(silence),
+          state: getSilenceState(silence, clock) === "planned" ? "planned" : "active",
+          scope: describeSilenceScopes(silence.scopes),
+          places: silence.scopes.map((scope) => ({ ...scope, condition: scope.alert?.condition ?? null })),
         }));
     },
 
     async scopesOf(input: CreateSilenceInput, viewer: Rights | null): Promise<SilenceScope[]> {
       const { alerts, clusterId = null, datacenter } = input;
-      if (alerts !== undefined) return ofAlerts(new Set(alerts), viewer);
+      if (alerts !== undefined) return readAlertScopes(new Set(alerts), viewer);
       if (clusterId === null) return [{ ...everywhere, clusterName: "" }];
       return [{ clusterId, clusterName: (await deps.clusters.get(clusterId)).name, datacenter }];
     },
@@ -82,7 +82,11 @@ export function createSilences(deps: {
     async assertKnown({ clusterId, datacenter }: CreateSilenceInput): Promise<void> {
       if (datacenter === null) return;
       const { datacenters } = await deps.facts();
-      if (!datacenters.some((one) => one.clusterId === clusterId && one.datacenter === datacenter))
+      if (
+        !datacenters.some(
+          (candidate) => candidate.clusterId === clusterId && candidate.datacenter === datacenter,
+        )
+      )
         throw createNotFoundError("datacenter");
     },
 
@@ -95,15 +99,18 @@ export function createSilences(deps: {
       const nowMs = clock.nowMs();
       const startsMs = startsAt === undefined ? nowMs : Date.parse(startsAt);
       const endsMs = startsMs + minutes * minuteMs;
-      if (endsMs <= nowMs) throw badStart("This silence would already be over. Enter a later start.");
+      if (endsMs <= nowMs)
+        throw createInvalidStartError("This silence would already be over. Enter a later start.");
       if (startsMs > nowMs + silenceLimits.daysAhead * dayMs)
-        throw badStart(`A silence can start at most ${silenceLimits.daysAhead} days from now.`);
+        throw createInvalidStartError(
+          `A silence can start at most ${silenceLimits.daysAhead} days from now.`,
+        );
       const times = { startsMs: Math.max(startsMs, nowMs), endsMs, clockOffsetMs: nowMs - clock.seenMs() };
       return { id: newSilenceId(), scopes, reason, byName, ...times };
     },
 
     async add(silence: Silence, tx: Tx): Promise<void> {
-      const others = await current(tx);
+      const others = await listCurrentSilences(tx);
       if (others.length >= silenceLimits.atOnce)
         throw createConflictError(
           `At most ${pluralize(silenceLimits.atOnce, "silence")} can be active or planned. End one first.`,
@@ -113,14 +120,14 @@ export function createSilences(deps: {
 
     async end(id: string, tx: Tx): Promise<Silence> {
       const ended = await find(id, tx);
-      const others = (await current(tx)).filter((one) => one.id !== id);
+      const others = (await listCurrentSilences(tx)).filter((other) => other.id !== id);
       await store.putSilences(others, tx);
       return ended;
     },
   };
 }
 
-export const timesOf = ({ startsMs, endsMs }: Silence) => ({
+export const toSilenceTimes = ({ startsMs, endsMs }: Silence) => ({
   startsAt: new Date(startsMs).toISOString(),
   endsAt: new Date(endsMs).toISOString(),
 });

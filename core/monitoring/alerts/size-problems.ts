@@ -2,14 +2,14 @@ import { kindWords } from "#core/engine/archive/names.ts";
 import { jumpOf, type SizeChange } from "#core/inspect/changes/index.ts";
 import { formatByteSize, formatCount } from "#core/kernel/words.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
-import { link, nameOf, utc } from "./condition-words.ts";
+import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from "./condition-words.ts";
 
 /** Finds archives that jumped in size or grow steadily. `removal` covers those that shrink. */
-export async function sizeProblems({
+export async function findSizeProblems({
   datacenters,
   ask: { growth },
 }: ConditionContext): Promise<AlertFinding[]> {
-  const found: AlertFinding[] = [];
+  const findings: AlertFinding[] = [];
   for (const { clusterId, clusterName, datacenter, lastGood, sizes } of datacenters) {
     if (lastGood === null) continue;
     const latest = { clusterId, datacenter, ...lastGood };
@@ -23,24 +23,27 @@ export async function sizeProblems({
     const folder = largest?.folder ?? null;
     const said = {
       severity: "warning",
-      title: titleOf(change, nameOf({ clusterName, datacenter })),
+      title: describeSizeChange(change, formatDatacenterInCluster({ clusterName, datacenter })),
       detail: `${cause}Check whether an application is writing too much.`,
       // Only pages show the action, so only it can name a folder.
       action:
         folder === null
-          ? link("Open", `/snapshots/${latest.id}`)
-          : link(`Open ${shortened(folder.text)}`, `/snapshots/${latest.id}?prefix=${folder.keyId}`),
+          ? createLinkAction("Open", `/snapshots/${latest.id}`)
+          : createLinkAction(
+              `Open ${truncate(folder.text)}`,
+              `/snapshots/${latest.id}?prefix=${folder.keyId}`,
+            ),
     } as const;
-    found.push({ clusterId, clusterName, datacenter, said });
+    findings.push({ clusterId, clusterName, datacenter, said });
   }
-  return found;
+  return findings;
 }
 
-function titleOf({ bytes, earlierBytes, sinceMs }: SizeChange, name: string): string {
+function describeSizeChange({ bytes, earlierBytes, sinceMs }: SizeChange, name: string): string {
   const [now, earlier] = [formatByteSize(bytes), formatByteSize(earlierBytes)];
   return sinceMs === null
     ? `The latest snapshot of ${name} is ${now} instead of the usual ${earlier}.`
-    : `The snapshots of ${name} have grown from ${earlier} to ${now} since ${utc(new Date(sinceMs).toISOString())}.`;
+    : `The snapshots of ${name} have grown from ${earlier} to ${now} since ${formatUtcTimestamp(new Date(sinceMs).toISOString())}.`;
 }
 
-const shortened = (text: string): string => (text.length > 40 ? `${text.slice(0, 39)}…` : text);
+const truncate = (text: string): string => (text.length > 40 ? `${text.slice(0, 39)}…` : text);

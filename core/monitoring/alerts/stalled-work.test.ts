@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { namesMoreTasks } from "./stalled-work.ts";
+import { hasMoreStalledTasks } from "./stalled-work.ts";
 
 const reworded = (reasons: string) => ({ title: "Other words.", detail: "", reasons });
 const released = {
@@ -13,5 +13,5 @@ it.each([
   ["another worker", "copies,schedules", true],
 ])("judges a reworded alert about %s, also after a message of 1.4", (_, reasons, isSentAgain) => {
   for (const sent of [reworded("retention,copies"), released])
-    expect(namesMoreTasks(reworded(reasons), sent)).toBe(isSentAgain);
+    expect(hasMoreStalledTasks(reworded(reasons), sent)).toBe(isSentAgain);
 });

@@ -1,7 +1,7 @@
 import { stalledAfterMinutes, type WorkerState } from "#core/kernel/supervisor.ts";
 import type { WorkerName } from "#core/kernel/worker-names.ts";
 import type { AlertWords, OutcomeRule, Said } from "./condition.ts";
-import { link } from "./condition-words.ts";
+import { createLinkAction } from "./condition-words.ts";
 import { releasedTasks } from "./released-tasks.ts";
 
 /** Each completes "Snapkeep can't …". The most urgent one comes first, because it becomes the title. */
@@ -36,7 +36,7 @@ const anyOf = new Intl.ListFormat("en-GB", { type: "disjunction" });
 
 const isStalled = ({ state }: WorkerState): boolean => state === "hangs" || state === "fails";
 
-function workersIn({ reasons, title, detail }: AlertWords): string[] {
+function extractWorkerNames({ reasons, title, detail }: AlertWords): string[] {
   if (reasons) return reasons.split(",");
   return Object.entries(releasedTasks).flatMap(([name, task]) =>
     `${title} ${detail}`.includes(task) ? [name] : [],
@@ -44,10 +44,10 @@ function workersIn({ reasons, title, detail }: AlertWords): string[] {
 }
 
 /** A warning about a cleanup that can wait must not hide that snapshots have stopped, too. */
-export const namesMoreTasks = (now: AlertWords, sent: AlertWords): boolean =>
-  workersIn(now).some((name) => !workersIn(sent).includes(name));
+export const hasMoreStalledTasks = (now: AlertWords, sent: AlertWords): boolean =>
+  extractWorkerNames(now).some((name) => !extractWorkerNames(sent).includes(name));
 
-function wordsOf(workers: readonly WorkerState[], ending: string): AlertWords {
+function describeStalledWorkers(workers: readonly WorkerState[], ending: string): AlertWords {
   const theirs = new Set(workers.map(({ name }) => tasks[name]));
   const [first, ...others] = Object.values(tasks).filter((task) => theirs.has(task));
   const detail = others.length === 0 ? ending : `It also can't ${anyOf.format(others)}. ${ending}`;
@@ -55,30 +55,34 @@ function wordsOf(workers: readonly WorkerState[], ending: string): AlertWords {
 }
 
 /** One alert for all workers that hang or keep failing, because one fault often stops many. */
-export function stalledWork(workers: readonly WorkerState[]): { said: Said }[] {
+export function findStalledWork(workers: readonly WorkerState[]): { said: Said }[] {
   const stalled = workers.filter(isStalled);
   if (stalled.length === 0) return [];
   const ending = stalled.some(({ state }) => state === "hangs")
     ? `This work has made no progress for at least ${stalledAfterMinutes} minutes. Restart Snapkeep.`
     : `This work has failed for at least ${stalledAfterMinutes} minutes. Snapkeep keeps trying, and its log has the cause.`;
-  const action = link("What to do", "/manual/troubleshooting#background-work");
-  return [{ said: { severity: "warning", ...wordsOf(stalled, ending), action } }];
+  const action = createLinkAction("What to do", "/manual/troubleshooting#background-work");
+  return [{ said: { severity: "warning", ...describeStalledWorkers(stalled, ending), action } }];
 }
 
 /** The same alert as the check of alerts would find, if that check is among what has stopped. */
-export function stalledCheck(workers: readonly WorkerState[]) {
-  const [found] = workers.some((one) => one.name === "alerts" && isStalled(one)) ? stalledWork(workers) : [];
+export function findStalledAlertCheck(workers: readonly WorkerState[]) {
+  const [finding] = workers.some((worker) => worker.name === "alerts" && isStalled(worker))
+    ? findStalledWork(workers)
+    : [];
   const scope = { clusterId: null, clusterName: "", datacenter: null };
-  return found === undefined
+  return finding === undefined
     ? null
-    : ({ key: "workers", condition: "workers", ...scope, ...found.said } as const);
+    : ({ key: "workers", condition: "workers", ...scope, ...finding.said } as const);
 }
 
 /** A restart forgets which workers had stopped, but the alert still names their tasks. */
-export const afterStall: OutcomeRule = (alert, { ask }) => {
+export const judgeStallOutcome: OutcomeRule = (alert, { ask }) => {
   const unproven = ask.supervisor
     .states()
-    .filter(({ name, state }) => state !== "works" && workersIn(alert).includes(name));
+    .filter(({ name, state }) => state !== "works" && extractWorkerNames(alert).includes(name));
   if (unproven.length === 0) return "works";
-  return { stays: wordsOf(unproven, "The alert ends when Snapkeep has seen this work succeed again.") };
+  return {
+    stays: describeStalledWorkers(unproven, "The alert ends when Snapkeep has seen this work succeed again."),
+  };
 };

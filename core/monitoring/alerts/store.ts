@@ -23,12 +23,12 @@ export function createAlertStore({ prisma, transaction }: Database) {
     if (stored.length === 0) return stored;
     const clusters = await tx.cluster.findMany({ select: { id: true } });
     const alerts = await tx.alarm.groupBy({ by: ["clusterId"], where: { endedAt: null } });
-    const known = new Set([null, ...clusters.map(({ id }) => id)]);
+    const clusterIds = new Set([null, ...clusters.map(({ id }) => id)]);
     const alerting = new Set(alerts.map(({ clusterId }) => clusterId));
-    const applies = ({ clusterId, alert }: SilenceScope): boolean =>
-      known.has(clusterId) || (alert !== undefined && alerting.has(clusterId));
+    const isApplicable = ({ clusterId, alert }: SilenceScope): boolean =>
+      clusterIds.has(clusterId) || (alert !== undefined && alerting.has(clusterId));
     return stored
-      .map((one) => ({ ...one, scopes: one.scopes.filter(applies) }))
+      .map((silence) => ({ ...silence, scopes: silence.scopes.filter(isApplicable) }))
       .filter(({ scopes }) => scopes.length > 0);
   }
 
@@ -57,7 +57,7 @@ export function createAlertStore({ prisma, transaction }: Database) {
     removeAlertsBefore: (time: Date) => prisma.alarm.deleteMany({ where: { endedAt: { lt: time } } }),
 
     /** Who last did one of these actions since a time, by the audit log. */
-    async actorOf(actions: string[], since: Date, about: About = {}): Promise<string | null> {
+    async findLastActor(actions: string[], since: Date, about: About = {}): Promise<string | null> {
       const where = { ...about, action: { in: actions }, outcome: "ok", at: { gte: since } } as const;
       return (await prisma.auditEntry.findFirst({ where, orderBy: { at: "desc" } }))?.actorName ?? null;
     },
@@ -74,10 +74,11 @@ export function createAlertStore({ prisma, transaction }: Database) {
     },
 
     silences,
-    putSilences: (all: readonly Silence[], tx: Tx) => writeSetting(tx, silencesKey, JSON.stringify(all)),
+    putSilences: (silences: readonly Silence[], tx: Tx) =>
+      writeSetting(tx, silencesKey, JSON.stringify(silences)),
     /** The same, if they differ from what is stored. */
-    async keepSilences(all: readonly Silence[], tx: Tx): Promise<void> {
-      const text = JSON.stringify(all);
+    async keepSilences(silences: readonly Silence[], tx: Tx): Promise<void> {
+      const text = JSON.stringify(silences);
       if (text !== JSON.stringify(await readSilences(tx))) await writeSetting(tx, silencesKey, text);
     },
 
@@ -102,15 +103,15 @@ export function createAlertStore({ prisma, transaction }: Database) {
       tx.delivery.findMany({ where: { channelId, at: { gte: since } } }),
     findDelivery: (id: string) => prisma.delivery.findUnique({ where: { id } }),
     /** The messages sent at these times. */
-    deliveriesAt: (times: readonly Date[]) =>
+    listDeliveriesByTimes: (times: readonly Date[]) =>
       prisma.delivery.findMany({
         where: { at: { in: [...times] } },
         select: { channelId: true, channelName: true, at: true, state: true },
       }),
     /** A channel's messages that were written at these times. */
-    messagesAt: (channelId: string, times: readonly string[], tx: Tx) =>
+    listChannelMessagesByTimes: (channelId: string, times: readonly string[], tx: Tx) =>
       tx.delivery.findMany({ where: { channelId, at: { in: times.map((time) => new Date(time)) } } }),
-    async lastSentAt(channelId: string, tx: Tx): Promise<Date | null> {
+    async findLastSentTime(channelId: string, tx: Tx): Promise<Date | null> {
       const where = { channelId, state: "sent" } as const;
       return (await tx.delivery.aggregate({ where, _max: { finishedAt: true } }))._max.finishedAt;
     },

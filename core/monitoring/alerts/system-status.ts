@@ -116,9 +116,9 @@ export function createStatusReader(deps: {
    * When a cluster's own token expires in Consul, requested once an hour. If Consul can't respond, the last result is
    * used.
    */
-  async function tokenEnd({ id, updatedAt }: ClusterView): Promise<Validity> {
-    const known = tokens.get(id);
-    const before = known?.changedAt === updatedAt ? known : undefined;
+  async function fetchTokenValidity({ id, updatedAt }: ClusterView): Promise<Validity> {
+    const cachedEntry = tokens.get(id);
+    const before = cachedEntry?.changedAt === updatedAt ? cachedEntry : undefined;
     // A short-lived token in a file may have been renewed.
     const keptMs = Math.min(hourMs, (before?.ends.lifetimeMs ?? Number.POSITIVE_INFINITY) / 50);
     if (before !== undefined && clock.monotonicMs() - before.askedMs < keptMs) return before.ends;
@@ -126,7 +126,7 @@ export function createStatusReader(deps: {
       .client(id)
       .then((client) => readTokenSelf(client))
       .then(
-        (self) => validityOf(self?.createdAt, self?.expiresAt),
+        (self) => toValidity(self?.createdAt, self?.expiresAt),
         () => before?.ends ?? { validUntil: "unknown" },
       );
     tokens.set(id, { askedMs: clock.monotonicMs(), changedAt: updatedAt, ends });
@@ -134,22 +134,23 @@ export function createStatusReader(deps: {
   }
 
   /** Destinations on hold, folders that hang, and those that stored nothing for a day although copies were waiting. */
-  async function troubledDestinations(yesterday: Date): Promise<SystemStatus["own"]["destinations"]> {
-    const found = (await copies.destinations()).filter(({ enabled }) => enabled);
-    const troubled = found.map(async (destination) => {
+  async function listTroubledDestinations(yesterday: Date): Promise<SystemStatus["own"]["destinations"]> {
+    const enabledDestinations = (await copies.destinations()).filter(({ enabled }) => enabled);
+    const troubled = enabledDestinations.map(async (destination) => {
       const { id, name, heldFor, heldText, failingSince } = destination;
       if (heldFor !== null && heldFor !== "confirmed" && heldFor !== "unreachable")
         return [{ id, name, held: heldText ?? "", failingSince: null, text: null }];
-      const known = deps.drivers.noResponseText(destination) ?? (heldFor === "unreachable" ? heldText : null);
-      if (failingSince === null || (failingSince > yesterday && known === null)) return [];
-      const text = known ?? (await copies.newestFault(id))?.text ?? null;
+      const unreachableText =
+        deps.drivers.noResponseText(destination) ?? (heldFor === "unreachable" ? heldText : null);
+      if (failingSince === null || (failingSince > yesterday && unreachableText === null)) return [];
+      const text = unreachableText ?? (await copies.newestFault(id))?.text ?? null;
       return [{ id, name, held: null, failingSince: failingSince.toISOString(), text }];
     });
     return (await Promise.all(troubled)).flat();
   }
 
-  async function listings(): Promise<SystemStatus["own"]["listings"]> {
-    const found = (await copies.destinations()).map(async (destination) => {
+  async function readListingStatuses(): Promise<SystemStatus["own"]["listings"]> {
+    const pendingStatuses = (await copies.destinations()).map(async (destination) => {
       const { id, name, enabled, heldFor } = destination;
       const isInUse = enabled && heldFor === null && deps.drivers.noResponseText(destination) === null;
       const fault = isInUse ? deps.listingTimes.faultOf(destination) : null;
@@ -157,14 +158,14 @@ export function createStatusReader(deps: {
       const unencrypted = await copies.unencrypted(id);
       return { id, name, unaccepted: await copies.unaccepted(id), fault, unchecked, unencrypted };
     });
-    return Promise.all(found);
+    return Promise.all(pendingStatuses);
   }
 
   async function gather(): Promise<SystemStatus> {
     const yesterday = new Date(clock.nowMs() - 24 * hourMs);
     const tomorrow = new Date(clock.nowMs() + 24 * hourMs);
-    const destinations = await troubledDestinations(yesterday);
-    const [seen, latest, proven, all, late, unlocked] = await Promise.all([
+    const destinations = await listTroubledDestinations(yesterday);
+    const [seen, latest, proven, clusterViews, late, unlocked] = await Promise.all([
       health.datacenters(),
       snapshots.latest(sizesCompared),
       snapshots.lastProven(),
@@ -172,8 +173,8 @@ export function createStatusReader(deps: {
       copies.late(yesterday),
       copies.unlocked(tomorrow),
     ]);
-    const datacenters = seen.datacenters.map(async (one): Promise<DatacenterStatus> => {
-      const { clusterId, clusterName, datacenter, objectiveMinutes, removal } = one;
+    const datacenters = seen.datacenters.map(async (datacenterHealth): Promise<DatacenterStatus> => {
+      const { clusterId, clusterName, datacenter, objectiveMinutes, removal } = datacenterHealth;
       const {
         state,
         since,
@@ -187,12 +188,12 @@ export function createStatusReader(deps: {
         unhealthySince,
         misroutedAddress,
         movedAddress,
-      } = one;
+      } = datacenterHealth;
       const dc = { clusterId, datacenter };
       const key = toScopeKey(dc);
       const good = latest.good.get(key) ?? null;
       const isIts = (copy: CopyFault) => copy.clusterId === clusterId && copy.datacenter === datacenter;
-      const its = late.filter(
+      const lateCopies = late.filter(
         (copy) =>
           isIts(copy) &&
           // The destination's alert already explains why they are waiting.
@@ -223,11 +224,11 @@ export function createStatusReader(deps: {
         ahead: latest.ahead.get(key) ?? null,
         lastAttempt: latest.attempts.get(key) ?? null,
         sizes: latest.sizes.get(key) ?? [],
-        copies: { bad: its.length, text: textOf(its) },
-        awaitedDestinations: its.every(({ state }) => state === "waiting" || state === "copying")
-          ? [...new Set(its.map(({ destinationId }) => destinationId))]
+        copies: { bad: lateCopies.length, text: findFirstFaultText(lateCopies) },
+        awaitedDestinations: lateCopies.every(({ state }) => state === "waiting" || state === "copying")
+          ? [...new Set(lateCopies.map(({ destinationId }) => destinationId))]
           : undefined,
-        unlocked: { count: itsUnlocked.length, text: textOf(itsUnlocked) },
+        unlocked: { count: itsUnlocked.length, text: findFirstFaultText(itsUnlocked) },
         lastProven: proven.get(key) ?? null,
       };
     });
@@ -237,54 +238,54 @@ export function createStatusReader(deps: {
         store: latest.store,
         recordsFault: latest.recordsFault,
         destinations,
-        listings: await listings(),
+        listings: await readListingStatuses(),
         unlisted: await snapshots.unlisted(),
         unreached: seen.unreached,
         tokens: await Promise.all(
-          all
+          clusterViews
             .filter(({ hasToken }) => hasToken)
             .map(async (cluster) => ({
               clusterId: cluster.id,
               clusterName: cluster.name,
-              ...(await tokenEnd(cluster)),
+              ...(await fetchTokenValidity(cluster)),
             })),
         ),
-        certificates: all.map(({ id, name, caPem, caValidUntil }) => ({
+        certificates: clusterViews.map(({ id, name, caPem, caValidUntil }) => ({
           clusterId: id,
           clusterName: name,
-          ...validityOf(readCertificate(caPem)?.validFrom, caValidUntil),
+          ...toValidity(readCertificate(caPem)?.validFrom, caValidUntil),
         })),
       },
     };
   }
 
   let changes = 0;
-  let known: SystemStatus | null = null;
+  let cachedStatus: SystemStatus | null = null;
   /** Reads all data again. */
   async function fresh(): Promise<SystemStatus> {
     const before = changes;
     const facts = await gather();
-    if (changes === before) known = facts;
+    if (changes === before) cachedStatus = facts;
     return facts;
   }
   return {
     fresh,
     /** Returns the last result if nothing has changed since. With a hundred datacenters, reading takes a second. */
-    recent: async (): Promise<SystemStatus> => known ?? fresh(),
+    recent: async (): Promise<SystemStatus> => cachedStatus ?? fresh(),
     /** Call it when the underlying data has changed. */
     changed(): void {
       changes += 1;
-      known = null;
+      cachedStatus = null;
     },
   };
 }
 
 type CopyFault = { clusterId: string | null; datacenter: string | null; text: string | null };
 
-const textOf = (faults: readonly CopyFault[]): string | null =>
+const findFirstFaultText = (faults: readonly CopyFault[]): string | null =>
   faults.find(({ text }) => text !== null)?.text ?? null;
 
-const validityOf = (from: string | null | undefined, until: string | null | undefined): Validity => ({
+const toValidity = (from: string | null | undefined, until: string | null | undefined): Validity => ({
   validUntil: until ?? "never",
   ...(from && until ? { lifetimeMs: Date.parse(until) - Date.parse(from) } : {}),
 });

@@ -5,7 +5,7 @@ import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { Message } from "#core/monitoring/channels/index.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 import { alertAction } from "./contract.ts";
-import { commonScope, titleWithLabel } from "./names.ts";
+import { findCommonScope, formatLabelledTitle } from "./names.ts";
 import type { AlertRecord } from "./store.ts";
 
 export const storedAction = defineStoredJson("the action of an alert", alertAction);
@@ -20,16 +20,16 @@ export function toMessage(
   return {
     id: newDeliveryId(),
     kind,
-    link: linkOf(alerts, alertsUrl),
+    link: buildMessageLink(alerts, alertsUrl),
     alarms: alerts.map((alert) => ({
       key: alert.key,
       condition: alert.condition,
       severity: alert.severity,
-      title: titleWithLabel(alert, labelOf),
+      title: formatLabelledTitle(alert, labelOf),
       detail: alert.detail,
       ...(alert.reasons ? { reasons: alert.reasons } : {}),
       since: alert.since.toISOString(),
-      link: linkOf([alert], alertsUrl),
+      link: buildMessageLink([alert], alertsUrl),
       ...(kind === "resolved"
         ? {}
         : { manual: new URL(buildManualTopicHref("alert", alert.condition), alertsUrl).href }),
@@ -38,9 +38,9 @@ export function toMessage(
 }
 
 /** The page that helps with all these alerts: that of their action, otherwise that of their datacenter. */
-function linkOf(alerts: readonly AlertRecord[], alertsUrl: string): string {
-  const [href = null, ...others] = new Set(alerts.map(hrefOf));
-  const { clusterId, datacenter } = commonScope(alerts);
+function buildMessageLink(alerts: readonly AlertRecord[], alertsUrl: string): string {
+  const [href = null, ...others] = new Set(alerts.map(parseActionHref));
+  const { clusterId, datacenter } = findCommonScope(alerts);
   const page =
     clusterId === null || datacenter === null ? alertsUrl : datacenterHref({ clusterId, datacenter });
   const url = new URL(href === null || others.length > 0 ? page : href, alertsUrl);
@@ -49,7 +49,7 @@ function linkOf(alerts: readonly AlertRecord[], alertsUrl: string): string {
   return url.href;
 }
 
-function hrefOf({ actionJson }: AlertRecord): string | null {
+function parseActionHref({ actionJson }: AlertRecord): string | null {
   const action = storedAction.readOr(actionJson, null);
   return action?.kind === "link" ? action.href : null;
 }

@@ -3,14 +3,14 @@ import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 import { openRepairsOf } from "#core/restore/full/index.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
-import { endings, inEach, link } from "./condition-words.ts";
+import { createLinkAction, findExpiryAlerts, judgeEachDatacenter } from "./condition-words.ts";
 
 /** Two more health checks. A single one can fall between the end of a token and the reading of its renewed file. */
 const renewalMs = 30_000;
 
 /** Finds the datacenters that reject their cluster's ACL token, and the tokens that expire. */
-export async function tokenProblems(known: ConditionContext): Promise<AlertFinding[]> {
-  const { ask, own, nowMs } = known;
+export async function findTokenProblems(context: ConditionContext): Promise<AlertFinding[]> {
+  const { ask, own, nowMs } = context;
   // A restore replaces all tokens, and has its own alert if it leaves Snapkeep without one.
   const restored = new Set([
     ...(await ask.restores.busyDatacenters()),
@@ -19,7 +19,7 @@ export async function tokenProblems(known: ConditionContext): Promise<AlertFindi
       .map(toScopeKey),
   ]);
   const open = new Map((await ask.alerts.openAlerts()).map(({ key, since }) => [key, since.getTime()]));
-  const rejected = inEach(({ health: { tokenProblem }, ...dc }, name) => {
+  const rejected = judgeEachDatacenter(({ health: { tokenProblem }, ...dc }, name) => {
     if (tokenProblem === undefined) return null;
     if (restored.has(toScopeKey(dc))) return "as before";
     const sinceMs = open.get(`${dc.clusterId}/${dc.datacenter}/token`) ?? nowMs;
@@ -27,11 +27,11 @@ export async function tokenProblems(known: ConditionContext): Promise<AlertFindi
       severity: Math.abs(nowMs - sinceMs) < renewalMs ? "notice" : "warning",
       title: `${name} rejects Snapkeep's ACL token.`,
       detail: `${ensureFullStop(tokenProblem)} No snapshots can be taken. If the servers were rebuilt, restore a snapshot. Otherwise, replace the token.`,
-      action: link("Open", datacenterHref(dc)),
+      action: createLinkAction("Open", datacenterHref(dc)),
     };
   });
   return [
-    ...rejected(known),
-    ...endings(own.tokens, nowMs, "ACL token", "Snapshots can't be taken without a valid token."),
+    ...rejected(context),
+    ...findExpiryAlerts(own.tokens, nowMs, "ACL token", "Snapshots can't be taken without a valid token."),
   ];
 }

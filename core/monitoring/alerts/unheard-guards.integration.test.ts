@@ -3,8 +3,8 @@ import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { type AlertFixture, createAlertFixture } from "#testing/fixtures/alert-fixture.ts";
 import { inTurn, prepareDeletionFixtures, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import type { SaveChannelInput } from "./contract.ts";
-import { pendingMessages } from "./pending-messages.ts";
-import { unheardLosses } from "./unheard.ts";
+import { selectPendingMessages } from "./pending-messages.ts";
+import { listUndeliveredLossAlerts } from "./unheard.ts";
 
 type Event = Step<AlertFixture>;
 const newFixture = prepareDeletionFixtures();
@@ -43,7 +43,7 @@ it.each<[string, Event[], number]>([
 ])("decides whether a loss's alert stays open as undelivered if %s", async (_, events, count) => {
   const fixture = await createAlertFixture(await newFixture());
   await inTurn(...events)(fixture);
-  expect(await unheardLosses(fixture.store, new Date(fixture.clock.nowMs()))).toHaveLength(count);
+  expect(await listUndeliveredLossAlerts(fixture.store, new Date(fixture.clock.nowMs()))).toHaveLength(count);
 });
 
 it.each([
@@ -58,7 +58,7 @@ it.each([
     const [channel = expect.unreachable()] = await fixture.store.channels();
     const alerts = { open: await fixture.store.openAlerts(), ended: [] };
     const now = new Date(fixture.clock.nowMs() + afterMs);
-    const messages = pendingMessages(channel, alerts, () => ({ received, awaited: "warning" }), now);
+    const messages = selectPendingMessages(channel, alerts, () => ({ received, awaited: "warning" }), now);
     expect(messages.map(({ kind }) => kind)).toEqual(kinds);
   },
 );

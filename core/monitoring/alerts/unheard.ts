@@ -1,11 +1,11 @@
 import { isWorse } from "#core/monitoring/channels/names.ts";
 import { isHeartbeat } from "./heartbeats.ts";
-import { concerns } from "./pending-messages.ts";
+import { isSubscribedTo } from "./pending-messages.ts";
 import { readReceipts } from "./receipts.ts";
 import type { AlertRecord, AlertStore } from "./store.ts";
 
 /** The open alerts about losses that a channel subscribes to, and that none has received with their severity. */
-export async function unheardLosses(store: AlertStore, now: Date): Promise<AlertRecord[]> {
+export async function listUndeliveredLossAlerts(store: AlertStore, now: Date): Promise<AlertRecord[]> {
   const open = (await store.openAlerts()).filter(
     ({ condition, severity }) => (condition === "loss" || condition === "removal") && severity !== "notice",
   );
@@ -13,7 +13,7 @@ export async function unheardLosses(store: AlertStore, now: Date): Promise<Alert
   return store.transaction(async (tx) => {
     const channels = (await store.channels(tx)).filter(({ kind }) => !isHeartbeat(kind));
     let unheard = open.filter((alert) =>
-      channels.some((channel) => channel.enabled && concerns(channel, alert)),
+      channels.some((channel) => channel.enabled && isSubscribedTo(channel, alert)),
     );
     for (const channel of channels) {
       const receiptOf = await readReceipts(store, { channel, open: unheard, now }, tx);

@@ -1,11 +1,11 @@
 import { toJson } from "#core/engine/db/index.ts";
 import { extractBasicAuthHeader } from "#core/kernel/basic-auth.ts";
 import { type ChannelConfig, secretFields } from "#core/monitoring/channels/contract.ts";
-import { titleOf } from "#core/monitoring/channels/index.ts";
+import { formatAlertsTitle } from "#core/monitoring/channels/index.ts";
 import { type AlertView, type ChannelView, type DeliveryPage, delivery } from "./contract.ts";
 import { readMessage } from "./ended.ts";
-import { causeOf } from "./names.ts";
-import { chosenAlerts } from "./pending-messages.ts";
+import { toCauseKey } from "./names.ts";
+import { parseChosenAlerts } from "./pending-messages.ts";
 import type { Silence } from "./silence.ts";
 import type { AlertRecord, ChannelRecord, DeliveryRecord } from "./store.ts";
 import { storedAction } from "./to-message.ts";
@@ -28,33 +28,33 @@ export function toChannel(
 ): ChannelView {
   return {
     ...rest,
-    only: chosenAlerts(onlyJson),
+    only: parseChosenAlerts(onlyJson),
     fixed,
-    host: config === null ? lostText : channelHost(config),
-    ...settingsOf(config),
+    host: config === null ? lostText : formatChannelTarget(config),
+    ...toVisibleSettings(config),
     updatedAt: rest.updatedAt.toISOString(),
     last,
   };
 }
 
-export function channelHost(config: ChannelConfig): string {
+export function formatChannelTarget(config: ChannelConfig): string {
   if (config.kind === "email") return config.to;
   if (config.kind !== "consul") return new URL(config.url).host;
   return config.address === undefined ? config.service : `${config.service} at ${config.address}`;
 }
 
 /** The settings that the form can show, and the names of the secret ones. */
-function settingsOf(config: ChannelConfig | null): Pick<ChannelView, "secrets" | "settings"> {
+function toVisibleSettings(config: ChannelConfig | null): Pick<ChannelView, "secrets" | "settings"> {
   if (config === null) return { settings: {}, secrets: [] };
   const { kind, ...fields } = config;
   const hasLoginInUrl = "url" in config && extractBasicAuthHeader(new URL(config.url)) !== null;
   const hidden: readonly string[] = [...secretFields[kind], ...(hasLoginInUrl ? ["url"] : [])];
-  const given = Object.entries(fields).filter(([, value]) => value !== undefined && value !== "");
+  const filledFields = Object.entries(fields).filter(([, value]) => value !== undefined && value !== "");
   return {
     settings: Object.fromEntries(
-      given.filter(([name]) => !hidden.includes(name)).map(([name, value]) => [name, String(value)]),
+      filledFields.filter(([name]) => !hidden.includes(name)).map(([name, value]) => [name, String(value)]),
     ),
-    secrets: given.filter(([name]) => hidden.includes(name)).map(([name]) => name),
+    secrets: filledFields.filter(([name]) => hidden.includes(name)).map(([name]) => name),
   };
 }
 
@@ -76,22 +76,22 @@ export function toDelivery(row: DeliveryRecord): DeliveryPage["rows"][number] {
   const { alarms: alerts = [], arrived = [] } = readMessage(row) ?? {};
   return toJson(delivery, {
     ...row,
-    title: titleOf([...arrived, ...alerts]),
+    title: formatAlertsTitle([...arrived, ...alerts]),
   });
 }
 
 export function toAlert(
   { key, toldJson: _, reasons: _reasons, actionJson, ...alert }: AlertRecord,
-  told: AlertView["told"] = [],
+  notifications: AlertView["told"] = [],
   silence?: Silence,
 ): AlertView {
   return {
     ...alert,
-    cause: causeOf(key),
+    cause: toCauseKey(key),
     action: alert.endedAt === null ? storedAction.readOr(actionJson, null) : null,
     since: alert.since.toISOString(),
     endedAt: alert.endedAt?.toISOString() ?? null,
-    told,
+    told: notifications,
     silence:
       silence === undefined
         ? null

@@ -9,14 +9,14 @@ import type { Deliveries } from "./deliveries.ts";
 import { findConditions } from "./find-conditions.ts";
 import { type Heartbeats, isHeartbeat } from "./heartbeats.ts";
 import { judgeOpenAlerts, noteAlerts } from "./note-alerts.ts";
-import { type Alerts, pendingMessages, type Sendable } from "./pending-messages.ts";
+import { type Alerts, type Sendable, selectPendingMessages } from "./pending-messages.ts";
 import { readReceipts, withLatestMessage } from "./receipts.ts";
-import { silenceFinder, stateOf } from "./silence.ts";
-import { stalledCheck } from "./stalled-work.ts";
+import { createSilenceFinder, getSilenceState } from "./silence.ts";
+import { findStalledAlertCheck } from "./stalled-work.ts";
 import type { AlertStore, ChannelRecord } from "./store.ts";
 import type { SystemStatus } from "./system-status.ts";
 import { toMessage } from "./to-message.ts";
-import { unheardLosses } from "./unheard.ts";
+import { listUndeliveredLossAlerts } from "./unheard.ts";
 
 const checkEveryMs = 60_000;
 /** Changes come in groups. During the backups of a hundred datacenters, the checks may only use a tenth of the time. */
@@ -64,17 +64,18 @@ export function createWatch(deps: WatchDeps) {
     // Read first: after a pause or a jump of the clock, facts from before it would look overdue.
     const now = new Date(clock.nowMs());
     // The three days of a warning don't run while a silence or a dead channel keeps it from everyone.
-    for (const { key } of await unheardLosses(store, now)) await deps.ask.losses.postpone(key, now);
+    for (const { key } of await listUndeliveredLossAlerts(store, now))
+      await deps.ask.losses.postpone(key, now);
     const facts = await deps.facts();
-    const known = { ...facts, ask: deps.ask, nowMs: now.getTime() };
-    const found = await findConditions(known, (condition, error) => {
+    const context = { ...facts, ask: deps.ask, nowMs: now.getTime() };
+    const foundConditions = await findConditions(context, (condition, error) => {
       noteFailure();
       log.warn({ err: error, condition }, failure);
     });
-    const outcomes = await judgeOpenAlerts(deps, found, known);
+    const outcomes = await judgeOpenAlerts(deps, foundConditions, context);
     labelOf = createDatacenterLabeler([...facts.datacenters, ...facts.own.unreached]);
     await store.transaction(async (tx) => {
-      await planAll(await noteAlerts(deps, { ...found, outcomes, now }, tx), now, tx);
+      await queueForAllChannels(await noteAlerts(deps, { ...foundConditions, outcomes, now }, tx), now, tx);
     });
     tookMs = performance.now() - beganMs;
     // After the commit, so that only saved alerts are sent. Doesn't wait for the responses.
@@ -91,36 +92,43 @@ export function createWatch(deps: WatchDeps) {
 
   /** A check that hangs or fails can't report itself. This needs neither its turn nor its facts. */
   async function reportStalledCheck(): Promise<void> {
-    const stalled = stalledCheck(deps.ask.supervisor.states());
+    const stalled = findStalledAlertCheck(deps.ask.supervisor.states());
     if (stalled === null) return;
     const now = new Date(clock.nowMs());
     await store.transaction(async (tx) => {
       const { open } = await noteAlerts(deps, { conditions: [stalled], outcomes: new Map(), now }, tx);
-      await planAll({ open: open.filter(({ key }) => key === stalled.key), ended: [] }, now, tx);
+      await queueForAllChannels({ open: open.filter(({ key }) => key === stalled.key), ended: [] }, now, tx);
     });
     await deliveries.send();
   }
 
-  async function planAll({ open, ended }: Alerts, now: Date, tx: Tx): Promise<void> {
+  async function queueForAllChannels({ open, ended }: Alerts, now: Date, tx: Tx): Promise<void> {
     // The end of an alert is never held back: a channel that got its start would keep the incident open.
     const alerts = { open: await withoutSilenced(open, tx), ended };
-    for (const channel of await store.channels(tx)) await plan(channel, alerts, now, tx);
+    for (const channel of await store.channels(tx)) await queueChannelMessages(channel, alerts, now, tx);
   }
 
   /** Also removes the silences that have ended, so that none returns with a clock that is set back, or with its cluster. */
   async function withoutSilenced(open: readonly Sendable[], tx: Tx): Promise<Sendable[]> {
-    const current = (await store.silences(tx)).filter((one) => stateOf(one, clock) !== "ended");
+    const current = (await store.silences(tx)).filter(
+      (silence) => getSilenceState(silence, clock) !== "ended",
+    );
     await store.keepSilences(current, tx);
-    const silenceOf = silenceFinder(current, clock);
+    const silenceOf = createSilenceFinder(current, clock);
     return open.filter((alert) => silenceOf(alert) === undefined);
   }
 
-  async function plan(channel: ChannelRecord, alerts: Alerts, now: Date, tx: Tx): Promise<void> {
+  async function queueChannelMessages(
+    channel: ChannelRecord,
+    alerts: Alerts,
+    now: Date,
+    tx: Tx,
+  ): Promise<void> {
     if (!channel.enabled || isHeartbeat(channel.kind)) return;
     const receiptOf = await readReceipts(store, { channel, open: alerts.open, now }, tx);
-    for (const { kind, alarms: its } of pendingMessages(channel, alerts, receiptOf, now)) {
-      await deliveries.write(channel, toMessage(kind, its, deps.link, labelOf), now, tx);
-      const sent = new Map(its.map(({ id, severity }) => [id, severity]));
+    for (const { kind, alarms: messageAlerts } of selectPendingMessages(channel, alerts, receiptOf, now)) {
+      await deliveries.write(channel, toMessage(kind, messageAlerts, deps.link, labelOf), now, tx);
+      const sent = new Map(messageAlerts.map(({ id, severity }) => [id, severity]));
       for (const alert of alerts.open.filter(({ id }) => sent.has(id))) {
         const { received } = receiptOf(alert);
         const latest = { at: now.toISOString(), severity: sent.get(alert.id), received };

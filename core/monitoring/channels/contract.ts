@@ -17,9 +17,9 @@ const url = z
     "Enter a URL that starts with https://",
   );
 const caFile = caFileSetting.optional();
-const text = (name: string) => z.string().trim().min(1, `${name} is required`).max(500);
+const createRequiredTextSchema = (name: string) => z.string().trim().min(1, `${name} is required`).max(500);
 /** A single line, because a line break would start another header. */
-const addresses = text("An address").regex(
+const addresses = createRequiredTextSchema("An address").regex(
   /^[^\r\n]*@[^\r\n]*$/,
   "Enter an email address, e.g. ops@example.com",
 );
@@ -28,7 +28,7 @@ const addresses = text("An address").regex(
 export const channelConfig = z.discriminatedUnion("kind", [
   z.object({
     kind: z.literal("email"),
-    host: text("A server"),
+    host: createRequiredTextSchema("A server"),
     port: z.coerce.number().int().min(1).max(65_535).default(587),
     encryption: z.enum(["tls", "starttls", "none"]).default("starttls"),
     username: z.string().trim().max(500).optional(),
@@ -42,7 +42,7 @@ export const channelConfig = z.discriminatedUnion("kind", [
   z.object({
     kind: z.literal("pagerduty"),
     url: url.default(pagerdutyUrl),
-    routingKey: text("A routing key"),
+    routingKey: createRequiredTextSchema("A routing key"),
     caFile,
   }),
   z.object({ kind: z.literal("ntfy"), url, token: z.string().trim().max(500).optional(), caFile }),
@@ -71,7 +71,7 @@ export const channelConfig = z.discriminatedUnion("kind", [
      * The agent that registers the service. If unset, the cluster's addresses are used. Required behind a load
      * balancer.
      */
-    address: text("An address").optional(),
+    address: createRequiredTextSchema("An address").optional(),
     /** For that agent. The cluster's own token is only sent to the cluster's addresses. */
     token: z.string().trim().max(500).optional(),
     caFile,

@@ -12,8 +12,14 @@ import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { parseIpLiteral, type TargetPolicy } from "#core/kernel/target-policy.ts";
 import { readTlsFault } from "#core/kernel/tls-faults.ts";
 import { loadSecureContext, noteOtherCa } from "#core/kernel/trust.ts";
-import { mailboxesIn } from "./mailboxes.ts";
-import { headline, lines, linkLines, type Message, type Try } from "./message.ts";
+import { parseMailboxes } from "./mailboxes.ts";
+import {
+  formatLinkLines,
+  formatMessageHeadline,
+  formatMessageLines,
+  type Message,
+  type Try,
+} from "./message.ts";
 import { recordSmtpReplies } from "./smtp-replies.ts";
 import { openSmtpSocket } from "./smtp-socket.ts";
 
@@ -53,20 +59,20 @@ export type EmailConfig = {
  * duplicates.
  * @returns the recipients that the server refused while it accepted others, or null.
  */
-export async function email(
+export async function sendEmail(
   config: EmailConfig,
   message: Message,
   targets: TargetPolicy,
   { signal }: Pick<Try, "signal">,
 ): Promise<string | null> {
-  const domain = domainOf(config.from);
+  const domain = extractSenderDomain(config.from);
   const greeting = !isFullName(os.hostname()) && isFullName(domain) ? domain : null;
-  const first = await attempt(config, message, { targets, signal, greeting });
+  const first = await trySendEmail(config, message, { targets, signal, greeting });
   if (first.isSent) return first.refusedText;
   if (greeting === null || !first.mayRefuseGreeting) throw first.failure;
   // As a rule against spam, some servers refuse a client that greets with one of their own domains, or with a name
   // that they can't resolve.
-  const second = await attempt(config, message, { targets, signal, greeting: null });
+  const second = await trySendEmail(config, message, { targets, signal, greeting: null });
   if (second.isSent) return second.refusedText;
   throw withFirstRefusal(second.failure, first.failure, greeting);
 }
@@ -76,7 +82,7 @@ type Attempt =
   | { isSent: false; failure: AppError; mayRefuseGreeting: boolean };
 
 /** @param options.greeting null: the hostname, or `[127.0.0.1]` if that has no dot. */
-async function attempt(
+async function trySendEmail(
   config: EmailConfig,
   message: Message,
   {
@@ -111,20 +117,28 @@ async function attempt(
     disableUrlAccess: true,
   });
   try {
-    const text = [headline(message), ...lines(message, textBytesMax), "", ...linkLines(message)].join("\n");
-    const messageId = `<${message.id}@${domainOf(from) || "snapkeep.invalid"}>`;
+    const text = [
+      formatMessageHeadline(message),
+      ...formatMessageLines(message, textBytesMax),
+      "",
+      ...formatLinkLines(message),
+    ].join("\n");
+    const messageId = `<${message.id}@${extractSenderDomain(from) || "snapkeep.invalid"}>`;
     const sent = await transport.sendMail({
-      from: mailboxesIn(from)[0] ?? from,
-      to: mailboxesIn(to),
-      subject: headline(message),
+      from: parseMailboxes(from)[0] ?? from,
+      to: parseMailboxes(to),
+      subject: formatMessageHeadline(message),
       text,
       messageId,
       ...(signal === undefined ? {} : { signal }),
     });
-    return { isSent: true, refusedText: refusedIn(sent, config) };
+    return { isSent: true, refusedText: describeRefusedRecipients(sent, config) };
   } catch (cause) {
     if (isAppError(cause)) throw cause;
-    const failure = mayAwaitTls && socket?.bytesRead === 0 ? noGreeting(config) : failed(config, cause, ca);
+    const failure =
+      mayAwaitTls && socket?.bytesRead === 0
+        ? createNoGreetingError(config)
+        : createSmtpError(config, cause, ca);
     return { isSent: false, failure, mayRefuseGreeting: replies.mayRefuseGreeting(cause as SmtpFault) };
   } finally {
     transport.close();
@@ -140,8 +154,8 @@ function withFirstRefusal(second: AppError, first: AppError, greeting: string): 
 }
 
 /** @returns "" if the sender has none. */
-function domainOf(from: string): string {
-  const [mailbox = ""] = mailboxesIn(from);
+function extractSenderDomain(from: string): string {
+  const [mailbox = ""] = parseMailboxes(from);
   const address = typeof mailbox === "string" ? mailbox : mailbox.address;
   return domainToASCII(/@([^@]+)$/.exec(address)?.[1] ?? "");
 }
@@ -149,7 +163,7 @@ function domainOf(from: string): string {
 /** A container's hostname isn't one. Nodemailer then greets as `[127.0.0.1]`, which Google's relay reportedly refuses. */
 const isFullName = (name: string): boolean => name.includes(".") && !/^localhost\./i.test(name);
 
-const noGreeting = ({ host, port }: EmailConfig): AppError =>
+const createNoGreetingError = ({ host, port }: EmailConfig): AppError =>
   createConflictError(
     `${host} sent no greeting. Port ${port} usually expects TLS from the start. Set the encryption to TLS, or use port 587 with STARTTLS.`,
   );
@@ -157,7 +171,7 @@ const noGreeting = ({ host, port }: EmailConfig): AppError =>
 type SmtpFault = Error & { code?: string; originalCode?: string; responseCode?: number };
 
 /** The types of nodemailer leave the reasons out. */
-function refusedIn(
+function describeRefusedRecipients(
   sent: { rejected: readonly unknown[]; rejectedErrors?: SmtpFault[] },
   { host, password }: EmailConfig,
 ): string | null {
@@ -167,7 +181,7 @@ function refusedIn(
   return `${host} refused ${sent.rejected.map(String).join(", ")}. ${ensureFullStop(why)}`.trim();
 }
 
-function failed(config: EmailConfig, cause: unknown, ca: string | undefined): AppError {
+function createSmtpError(config: EmailConfig, cause: unknown, ca: string | undefined): AppError {
   const { host, port, encryption, password } = config;
   const { originalCode, code, message, responseCode } = cause as SmtpFault;
   // The library puts a code of its own over that of the network.

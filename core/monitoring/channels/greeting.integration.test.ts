@@ -5,7 +5,7 @@ import { SMTPServer } from "smtp-server";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { formatFullMessage } from "#core/kernel/errors.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
-import { email } from "./email.ts";
+import { sendEmail } from "./email.ts";
 
 const [domain, loopback] = ["example.com", "[127.0.0.1]"];
 type Step = "EHLO" | "EHLO, and hangs up" | "AUTH" | "MAIL" | "RCPT" | "data";
@@ -54,7 +54,7 @@ async function sendThrough(refusals: Refusals) {
     username: "snapkeep",
     password: "S3CRET",
   };
-  const result = await email(
+  const result = await sendEmail(
     { host: "127.0.0.1", port: await portOf(proxy), encryption: "none", ...account },
     { id: "nd-1", kind: "test", link: "https://snapkeep.test/alerts", alarms: [] },
     createTargetPolicy(true),

@@ -2,7 +2,7 @@ import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { sendHttp } from "./send-http.ts";
 
 /** Tells a monitoring service that all is well. The service sends an alert when the pings stop. */
-export const heartbeat = (
+export const sendHeartbeat = (
   { url, caFile }: { url: string; caFile?: string | undefined },
   targets: TargetPolicy,
 ): Promise<void> => sendHttp(url, { method: "GET", caFile, isRefusal: isNotCounted }, targets);

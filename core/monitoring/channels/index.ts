@@ -1,17 +1,17 @@
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { ChannelConfig } from "./contract.ts";
-import { email } from "./email.ts";
-import { heartbeat } from "./heartbeat.ts";
+import { sendEmail } from "./email.ts";
+import { sendHeartbeat } from "./heartbeat.ts";
 import type { Message, Try } from "./message.ts";
-import { ntfy } from "./ntfy.ts";
-import { pagerduty } from "./pagerduty.ts";
-import { slack } from "./slack.ts";
-import { teams } from "./teams.ts";
-import { webhook } from "./webhook.ts";
+import { sendToNtfy } from "./ntfy.ts";
+import { sendToPagerDuty } from "./pagerduty.ts";
+import { sendToSlack } from "./slack.ts";
+import { sendToTeams } from "./teams.ts";
+import { sendToWebhook } from "./webhook.ts";
 
-export { type AlertText, type Message, titleOf } from "./message.ts";
+export { type AlertText, formatAlertsTitle, type Message } from "./message.ts";
 export { postJson, sendHttp } from "./send-http.ts";
-export { smtpHostFault } from "./smtp-socket.ts";
+export { describeSmtpHostFault } from "./smtp-socket.ts";
 
 /**
  * Sends a message through one channel.
@@ -22,10 +22,10 @@ export async function send(
   config: ChannelConfig,
   message: Message,
   targets: TargetPolicy,
-  its: Try = { arrived: () => undefined },
+  attempt: Try = { arrived: () => undefined },
 ): Promise<string | null> {
-  if (config.kind === "email") return email(config, message, targets, its);
-  await tellByHttp(config, message, targets, its);
+  if (config.kind === "email") return sendEmail(config, message, targets, attempt);
+  await tellByHttp(config, message, targets, attempt);
   return null;
 }
 
@@ -33,21 +33,21 @@ function tellByHttp(
   config: Exclude<ChannelConfig, { kind: "email" }>,
   message: Message,
   targets: TargetPolicy,
-  its: Try,
+  attempt: Try,
 ): Promise<void> {
   switch (config.kind) {
     case "slack":
-      return slack(config, message, targets, its);
+      return sendToSlack(config, message, targets, attempt);
     case "teams":
-      return teams(config, message, targets, its);
+      return sendToTeams(config, message, targets, attempt);
     case "pagerduty":
-      return pagerduty(config, message, targets, its);
+      return sendToPagerDuty(config, message, targets, attempt);
     case "ntfy":
-      return ntfy(config, message, targets, its);
+      return sendToNtfy(config, message, targets, attempt);
     case "webhook":
-      return webhook(config, message, targets, its);
+      return sendToWebhook(config, message, targets, attempt);
     case "heartbeat":
-      return heartbeat(config, targets);
+      return sendHeartbeat(config, targets);
     case "consul":
       throw new Error("Consul services are updated through the cluster connection");
     default:

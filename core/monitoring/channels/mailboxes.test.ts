@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { mailboxesIn } from "./mailboxes.ts";
+import { parseMailboxes } from "./mailboxes.ts";
 
 it.each([
   "ops@example.com # night shift",
@@ -11,11 +11,11 @@ it.each([
   "Snapkeep @ production <ops@example.com>",
   "snapkeep@host <ops@example.com>",
 ])("finds the address in %s", (field) => {
-  expect(mailboxesIn(field)).toEqual(["ops@example.com"]);
+  expect(parseMailboxes(field)).toEqual(["ops@example.com"]);
 });
 
 it("keeps the name of a valid mailbox, and an entry without an address", () => {
-  expect(mailboxesIn('"Doe, Ada" <ada@example.com>; a@example.com b@example.com, root')).toEqual([
+  expect(parseMailboxes('"Doe, Ada" <ada@example.com>; a@example.com b@example.com, root')).toEqual([
     { name: "Doe, Ada", address: "ada@example.com" },
     "a@example.com",
     "b@example.com",

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { headline, type Message } from "./message.ts";
+import { formatMessageHeadline, type Message } from "./message.ts";
 import type { Severity } from "./names.ts";
 
 it.each<[Message["kind"], Severity[], string]>([
@@ -17,5 +17,5 @@ it.each<[Message["kind"], Severity[], string]>([
     detail: "",
     since: "",
   }));
-  expect(headline({ id: "", kind, alarms: alerts, link: "" })).toBe(words);
+  expect(formatMessageHeadline({ id: "", kind, alarms: alerts, link: "" })).toBe(words);
 });

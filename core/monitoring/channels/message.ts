@@ -1,5 +1,5 @@
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
-import { type Severity, worstFirst } from "./names.ts";
+import { compareBySeverity, type Severity } from "./names.ts";
 
 /** An alert about a datacenter or about Snapkeep itself. */
 export type AlertText = {
@@ -45,7 +45,7 @@ export type Channel<Config> = (
   config: Config & { caFile?: string | undefined },
   message: Message,
   targets: TargetPolicy,
-  its: Try,
+  attempt: Try,
 ) => Promise<void>;
 
 const kinds = {
@@ -61,7 +61,7 @@ const criticalKinds = { ...kinds, raised: "Critical: ", repeated: "Critical (rem
 const lineCharsMax = 1_000;
 
 /** "prod/dc1 has no leader and 29 more" */
-export function titleOf(alerts: readonly Pick<AlertText, "title">[]): string {
+export function formatAlertsTitle(alerts: readonly Pick<AlertText, "title">[]): string {
   const [first] = alerts;
   if (first === undefined) return "";
   return alerts.length === 1
@@ -70,10 +70,12 @@ export function titleOf(alerts: readonly Pick<AlertText, "title">[]): string {
 }
 
 /** The first line of a message in chat and mail: the title of its worst alert, and the number of the others. */
-export function headline({ kind, alarms: alerts }: Message): string {
+export function formatMessageHeadline({ kind, alarms: alerts }: Message): string {
   if (alerts.length === 0) return "Snapkeep";
   const isCritical = alerts.some(({ severity }) => severity === "critical");
-  return cut(`${(isCritical ? criticalKinds : kinds)[kind]}${titleOf(alerts.toSorted(worstFirst))}`);
+  return cut(
+    `${(isCritical ? criticalKinds : kinds)[kind]}${formatAlertsTitle(alerts.toSorted(compareBySeverity))}`,
+  );
 }
 
 /**
@@ -81,36 +83,36 @@ export function headline({ kind, alarms: alerts }: Message): string {
  * don't fit, the last line has the number of the others and a link.
  * @param bytesOf the size of a line.
  */
-export function lines(
+export function formatMessageLines(
   { alarms: alerts, link }: Message,
   bytesMax = Number.POSITIVE_INFINITY,
   bytesOf = (line: string): number => Buffer.byteLength(line) + 1,
 ): string[] {
-  const all = alerts
-    .toSorted(worstFirst)
+  const alertLines = alerts
+    .toSorted(compareBySeverity)
     .map(({ title, detail }) => (alerts.length === 1 ? detail : `${title} ${detail}`.trim()))
     .filter((line) => line !== "")
     .map((line) => cut(line));
-  const restOf = (count: number) => `and ${count} more: ${link}`;
-  const total = all.reduce((sum, line) => sum + bytesOf(line), 0);
-  if (total <= bytesMax) return all;
+  const formatMoreLine = (count: number) => `and ${count} more: ${link}`;
+  const total = alertLines.reduce((sum, line) => sum + bytesOf(line), 0);
+  if (total <= bytesMax) return alertLines;
   const fitting: string[] = [];
-  let left = bytesMax - bytesOf(restOf(all.length));
-  for (const line of all) {
+  let left = bytesMax - bytesOf(formatMoreLine(alertLines.length));
+  for (const line of alertLines) {
     left -= bytesOf(line);
     if (left < 0) break;
     fitting.push(line);
   }
-  return [...fitting, restOf(all.length - fitting.length)];
+  return [...fitting, formatMoreLine(alertLines.length - fitting.length)];
 }
 
 /** The section of the manual about the alert in the headline. */
-export const manualOf = ({ alarms: alerts }: Message): string | undefined =>
-  alerts.toSorted(worstFirst)[0]?.manual;
+export const findManualLink = ({ alarms: alerts }: Message): string | undefined =>
+  alerts.toSorted(compareBySeverity)[0]?.manual;
 
 /** The last lines of a message in plain text. */
-export function linkLines(message: Message): string[] {
-  const manual = manualOf(message);
+export function formatLinkLines(message: Message): string[] {
+  const manual = findManualLink(message);
   return manual === undefined ? [message.link] : [message.link, `Docs: ${manual}`];
 }
 

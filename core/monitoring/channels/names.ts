@@ -15,13 +15,13 @@ export type ChannelKind = (typeof channelKinds)[number];
 /** The least severe first. Pages show notices, but only channels that ask for them get them. */
 export const severities = ["notice", "warning", "critical"] as const;
 export type Severity = (typeof severities)[number];
-export const worstFirst = (one: { severity: Severity }, other: { severity: Severity }): number =>
-  severities.indexOf(other.severity) - severities.indexOf(one.severity);
+export const compareBySeverity = (first: { severity: Severity }, other: { severity: Severity }): number =>
+  severities.indexOf(other.severity) - severities.indexOf(first.severity);
 /** Every severity is worse than none. */
-export const isWorse = (one: Severity, other: Severity | null): boolean =>
-  other === null || severities.indexOf(one) > severities.indexOf(other);
-export const worstOf = (all: readonly (Severity | null | undefined)[]): Severity | null =>
-  severities.findLast((severity) => all.includes(severity)) ?? null;
+export const isWorse = (severity: Severity, other: Severity | null): boolean =>
+  other === null || severities.indexOf(severity) > severities.indexOf(other);
+export const findWorstSeverity = (candidates: readonly (Severity | null | undefined)[]): Severity | null =>
+  severities.findLast((severity) => candidates.includes(severity)) ?? null;
 
 /** The settings of each kind, in the order of its form. */
 export const channelFields = {

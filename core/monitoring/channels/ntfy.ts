@@ -1,5 +1,5 @@
 import { unescape as decoded } from "node:querystring";
-import { type Channel, headline, lines, manualOf } from "./message.ts";
+import { type Channel, findManualLink, formatMessageHeadline, formatMessageLines } from "./message.ts";
 import { postJson } from "./send-http.ts";
 
 const priorities = { critical: 5, warning: 4, notice: 3 } as const;
@@ -9,16 +9,16 @@ const messageBytesMax = 2_800;
 /**
  * Sends JSON to the server's root, because headers can't contain every character. `url` is the address of the topic.
  */
-export const ntfy: Channel<{ url: string; token?: string | undefined }> = (
+export const sendToNtfy: Channel<{ url: string; token?: string | undefined }> = (
   { url, token, caFile },
   message,
   targets,
 ) => {
   const { server, topic } = splitTopic(url);
   const isQuiet = message.kind === "resolved" || message.kind === "test";
-  const title = headline(message);
-  const below = lines(message, messageBytesMax).join("\n");
-  const manual = manualOf(message);
+  const title = formatMessageHeadline(message);
+  const below = formatMessageLines(message, messageBytesMax).join("\n");
+  const manual = findManualLink(message);
   const body = {
     topic,
     // Without a message, ntfy shows "triggered".

@@ -7,7 +7,7 @@ const summaryMax = 1_024;
  * Events API v2: one incident per alert. The same key opens, updates and closes it. PagerDuty accepts about a hundred
  * events per minute, so the rest of a large outage follows in the next attempt.
  */
-export const pagerduty: Channel<{ url: string; routingKey: string }> = async (
+export const sendToPagerDuty: Channel<{ url: string; routingKey: string }> = async (
   { url, routingKey, caFile },
   { kind, alarms: alerts, link },
   targets,

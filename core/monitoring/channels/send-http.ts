@@ -47,7 +47,7 @@ export async function sendHttp(
   const literal = parseIpLiteral(hostname);
   const reason = literal === null ? null : targets.refusal(literal);
   if (reason !== null || !/^https?:$/.test(protocol))
-    throw failed(host, reason ?? "only HTTP and HTTPS are supported");
+    throw createSendError(host, reason ?? "only HTTP and HTTPS are supported");
   const ca = readCaFile(caFile);
   const authorization = extractBasicAuthHeader(new URL(url));
   const hidden = [...extractUrlSecrets(url), authorization?.split(" ")[1], ...secrets];
@@ -61,7 +61,7 @@ export async function sendHttp(
       headersTimeout: waitMs,
       bodyTimeout: waitMs,
     });
-    const said = await beginningOf(answer.body);
+    const said = await readResponseStart(answer.body);
     const isGood = answer.statusCode >= 200 && answer.statusCode <= 299;
     if (isGood && !isRefusal(said)) return;
     const userMessage = `Can't send to ${host}: it responded with ${answer.statusCode}.`;
@@ -94,7 +94,7 @@ export const postJson = (
   );
 
 /** The start of a response. Services explain wrong keys or formats there. */
-async function beginningOf(body: AsyncIterable<Buffer>): Promise<string> {
+async function readResponseStart(body: AsyncIterable<Buffer>): Promise<string> {
   let text = "";
   for await (const piece of body) {
     text += piece.toString("utf8");
@@ -103,7 +103,7 @@ async function beginningOf(body: AsyncIterable<Buffer>): Promise<string> {
   return text.trimStart().startsWith("<") ? "" : text.trim();
 }
 
-const failed = (host: string, why: string): AppError =>
+const createSendError = (host: string, why: string): AppError =>
   new AppError({ code: "conflict", userMessage: `Can't send to ${host}: ${why}.` });
 
 /** Nothing is sent before the certificate is checked. */

@@ -1,4 +1,4 @@
-import { type Channel, headline, lines, linkLines } from "./message.ts";
+import { type Channel, formatLinkLines, formatMessageHeadline, formatMessageLines } from "./message.ts";
 import { postJson } from "./send-http.ts";
 
 /**
@@ -8,11 +8,15 @@ import { postJson } from "./send-http.ts";
 const textBytesMax = 36_000;
 
 /** An incoming webhook. Three characters have a meaning in its text; the rest is switched off. */
-export const slack: Channel<{ url: string }> = ({ url, caFile }, message, targets) => {
-  const below = lines(message, textBytesMax, (line) => Buffer.byteLength(escaped(line)) + 1);
-  const plain = [headline(message), ...below, ...linkLines(message)].join("\n");
-  return postJson(url, { text: escaped(plain), mrkdwn: false }, targets, { caFile });
+export const sendToSlack: Channel<{ url: string }> = ({ url, caFile }, message, targets) => {
+  const below = formatMessageLines(
+    message,
+    textBytesMax,
+    (line) => Buffer.byteLength(escapeForSlack(line)) + 1,
+  );
+  const plain = [formatMessageHeadline(message), ...below, ...formatLinkLines(message)].join("\n");
+  return postJson(url, { text: escapeForSlack(plain), mrkdwn: false }, targets, { caFile });
 };
 
-const escaped = (text: string): string =>
+const escapeForSlack = (text: string): string =>
   text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");

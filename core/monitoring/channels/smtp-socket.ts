@@ -9,7 +9,7 @@ import { parseIpLiteral, type TargetPolicy } from "#core/kernel/target-policy.ts
 const attemptMs = 3_000;
 
 /** Says why a host can't be a mail server, or null. It doesn't quote the host, because a URL can contain a password. */
-export function smtpHostFault(host: string): string | null {
+export function describeSmtpHostFault(host: string): string | null {
   if (host.includes("://"))
     return "The SMTP server can't be a URL. Enter only its name or IP address, such as smtp.example.com.";
   if (host.includes(":") && parseIpLiteral(host) === null)
@@ -27,7 +27,7 @@ export async function openSmtpSocket(
   targets: TargetPolicy,
   signal: AbortSignal | undefined,
 ): Promise<Socket> {
-  const hostFault = smtpHostFault(host);
+  const hostFault = describeSmtpHostFault(host);
   if (hostFault !== null) throw createConflictError(hostFault);
   // Node doesn't look up an IP address.
   const literal = parseIpLiteral(host);

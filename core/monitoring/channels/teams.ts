@@ -1,24 +1,24 @@
-import { type Channel, headline, lines, manualOf } from "./message.ts";
+import { type Channel, findManualLink, formatMessageHeadline, formatMessageLines } from "./message.ts";
 import { postJson } from "./send-http.ts";
 
 /** Teams rejects messages of more than 28 KB, and counts two bytes per character if it reads them as UTF-16. */
 const linesBytesMax = 11_000;
 
 /** For a workflow that posts the message as an adaptive card. Its text runs don't support Markdown. */
-export const teams: Channel<{ url: string }> = ({ url, caFile }, message, targets) => {
+export const sendToTeams: Channel<{ url: string }> = ({ url, caFile }, message, targets) => {
   const run = (text: string, weight: "Bolder" | "Default") => ({
     type: "RichTextBlock",
     inlines: [{ type: "TextRun", text, weight }],
   });
-  const bytesOf = (line: string) => Buffer.byteLength(JSON.stringify(run(line, "Default"))) + 1;
-  const manual = manualOf(message);
+  const measureLineBytes = (line: string) => Buffer.byteLength(JSON.stringify(run(line, "Default"))) + 1;
+  const manual = findManualLink(message);
   const card = {
     $schema: "http://adaptivecards.io/schemas/adaptive-card.json",
     type: "AdaptiveCard",
     version: "1.4",
     body: [
-      run(headline(message), "Bolder"),
-      ...lines(message, linesBytesMax, bytesOf).map((line) => run(line, "Default")),
+      run(formatMessageHeadline(message), "Bolder"),
+      ...formatMessageLines(message, linesBytesMax, measureLineBytes).map((line) => run(line, "Default")),
     ],
     actions: [
       { type: "Action.OpenUrl", title: "Open Snapkeep", url: message.link },

@@ -6,7 +6,7 @@ import { sendHttp } from "./send-http.ts";
  * For all other programs: JSON with a signature according to Standard Webhooks, so that the receiver can verify the
  * sender.
  */
-export const webhook: Channel<{ url: string; secret: string }> = (
+export const sendToWebhook: Channel<{ url: string; secret: string }> = (
   { url, secret, caFile },
   message,
   targets,

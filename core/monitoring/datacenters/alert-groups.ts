@@ -3,12 +3,12 @@ import { toScopeKey } from "#core/kernel/scope.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { AlertView, ConditionName } from "#core/monitoring/alerts/contract.ts";
-import { worstFirst } from "#core/monitoring/channels/names.ts";
+import { compareBySeverity } from "#core/monitoring/channels/names.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 import type { AlertGroup } from "./contract.ts";
-import { sentences } from "./phrase.ts";
+import { joinSentences } from "./phrase.ts";
 import type { Situation } from "./situation.ts";
-import { deniedText, replaceToken } from "./token-words.ts";
+import { describeRejectedToken, replaceToken } from "./token-words.ts";
 import { checkCluster } from "./verdict.ts";
 
 type ConnectionState = Pick<Situation, "health" | "denial">;
@@ -53,13 +53,13 @@ const urgent: readonly ConditionName[] = [
   "restore",
   "repairs",
 ];
-const rankOf = ({ condition }: AlertView): number =>
+const rankByUrgency = ({ condition }: AlertView): number =>
   urgent.includes(condition) ? urgent.indexOf(condition) : urgent.length;
 
 const isOutage = ({ condition }: AlertView) => condition === "unreachable" || condition === "no-leader";
 const isConsequence = ({ condition }: AlertView) => condition in consequences;
 
-function ownCause({ id, condition, clusterId, datacenter, detail }: AlertView): string {
+function toOwnCauseKey({ id, condition, clusterId, datacenter, detail }: AlertView): string {
   if (datacenter === null || !(condition in titles)) return id;
   // A destination serves several clusters, and gives all of them the same error.
   const isOfDestination = (condition === "copies" || condition === "locks") && detail !== "";
@@ -73,82 +73,89 @@ function ownCause({ id, condition, clusterId, datacenter, detail }: AlertView): 
  */
 export function groupAlerts(
   alerts: readonly AlertView[],
-  known: readonly ConnectionState[],
+  connections: readonly ConnectionState[],
   sizes: ReadonlyMap<string, number>,
 ): AlertGroup[] {
   const outages = new Map(alerts.filter(isOutage).map((alert) => [toScopeKey(alert), alert]));
-  const denials = new Map(known.map(({ health, denial }) => [toScopeKey(health), denial]));
-  const inCluster = groupBy(known, ({ health }): string | null => health.clusterId);
-  const denialOf = (alert: AlertView) =>
+  const denials = new Map(connections.map(({ health, denial }) => [toScopeKey(health), denial]));
+  const inCluster = groupBy(connections, ({ health }): string | null => health.clusterId);
+  const findDenial = (alert: AlertView) =>
     isConsequence(alert) ? (denials.get(toScopeKey(alert)) ?? null) : null;
   // An outage that has turned into another fault has words of its own.
   const responding = new Set(
-    known.flatMap(({ health }) =>
+    connections.flatMap(({ health }) =>
       health.state === "ok" || health.state === "no_leader" ? [toScopeKey(health)] : [],
     ),
   );
-  const causeOf = (alert: AlertView): string => {
+  const toGroupKey = (alert: AlertView): string => {
     const outage = isConsequence(alert)
       ? outages.get(toScopeKey(alert))
       : isOutage(alert)
         ? alert
         : undefined;
-    if (outage !== undefined) return responding.has(toScopeKey(outage)) ? outage.id : ownCause(outage);
-    return denialOf(alert) === null ? ownCause(alert) : `token ${alert.clusterId}`;
+    if (outage !== undefined) return responding.has(toScopeKey(outage)) ? outage.id : toOwnCauseKey(outage);
+    return findDenial(alert) === null ? toOwnCauseKey(alert) : `token ${alert.clusterId}`;
   };
-  const groups = [...groupBy(alerts, causeOf)].flatMap(([id, all]) => {
-    const [first, ...others] = all.toSorted((a, b) => rankOf(a) - rankOf(b));
+  const groups = [...groupBy(alerts, toGroupKey)].flatMap(([id, groupedAlerts]) => {
+    const [first, ...others] = groupedAlerts.toSorted((a, b) => rankByUrgency(a) - rankByUrgency(b));
     if (first === undefined) return [];
     const members: Members = [first, ...others];
     const affected =
-      first.datacenter === null ? (inCluster.get(first.clusterId) ?? []).map(({ health }) => health) : all;
-    const datacenters = datacentersOf(affected);
-    const denial = denialOf(first);
-    const words = denial === null ? wordsOf(members, datacenters, sizes) : tokenWords(first, denial);
-    const { severity } = all.toSorted(worstFirst)[0] ?? first;
-    const since = all.map((one) => one.since).sort()[0] ?? first.since;
-    return [{ id, severity, since, ...words, datacenters, alerts: [...members], rank: rankOf(first) }];
+      first.datacenter === null
+        ? (inCluster.get(first.clusterId) ?? []).map(({ health }) => health)
+        : groupedAlerts;
+    const datacenters = listUniqueDatacenters(affected);
+    const denial = findDenial(first);
+    const words =
+      denial === null ? describeAlertGroup(members, datacenters, sizes) : describeTokenDenial(first, denial);
+    const { severity } = groupedAlerts.toSorted(compareBySeverity)[0] ?? first;
+    const since = groupedAlerts.map((alert) => alert.since).sort()[0] ?? first.since;
+    return [{ id, severity, since, ...words, datacenters, alerts: [...members], rank: rankByUrgency(first) }];
   });
   return groups
-    .sort((a, b) => worstFirst(a, b) || a.rank - b.rank || a.since.localeCompare(b.since))
+    .sort((a, b) => compareBySeverity(a, b) || a.rank - b.rank || a.since.localeCompare(b.since))
     .map(({ rank: _, ...group }) => group);
 }
 
-function datacentersOf(all: readonly Pick<AlertView, "clusterId" | "clusterName" | "datacenter">[]) {
-  const datacenters = all.flatMap(({ clusterId, clusterName, datacenter }) =>
+function listUniqueDatacenters(
+  scopes: readonly Pick<AlertView, "clusterId" | "clusterName" | "datacenter">[],
+) {
+  const datacenters = scopes.flatMap(({ clusterId, clusterName, datacenter }) =>
     clusterId === null || datacenter === null ? [] : [{ clusterId, clusterName, datacenter }],
   );
   return [...new Map(datacenters.map((dc) => [toScopeKey(dc), dc])).values()];
 }
 
-const tokenWords = (alert: AlertView, denial: string): Words => ({
-  title: `${deniedText(alert)}.`,
+const describeTokenDenial = (alert: AlertView, denial: string): Words => ({
+  title: `${describeRejectedToken(alert)}.`,
   detail: ensureFullStop(denial),
   action: replaceToken,
 });
 
-function wordsOf(
-  all: Members,
+function describeAlertGroup(
+  members: Members,
   datacenters: AlertGroup["datacenters"],
   sizes: ReadonlyMap<string, number>,
 ): Words {
-  const [{ condition, clusterId, clusterName, title, action }] = all;
-  const causes = all.filter((one) => one.condition === condition);
-  const effects = all.map((one) => (one.condition === condition ? "" : (consequences[one.condition] ?? "")));
-  const detail = sentences(sharedDetail(causes), ...new Set(effects));
+  const [{ condition, clusterId, clusterName, title, action }] = members;
+  const causes = members.filter((alert) => alert.condition === condition);
+  const effects = members.map((alert) =>
+    alert.condition === condition ? "" : (consequences[alert.condition] ?? ""),
+  );
+  const detail = joinSentences(findSharedDetail(causes), ...new Set(effects));
   const [dc] = datacenters;
   // A datacenter can have the alerts of two outages.
-  if (datacentersOf(causes).length <= 1) {
+  if (listUniqueDatacenters(causes).length <= 1) {
     const label = pageLabels[condition];
     if (label === undefined || dc === undefined) return { title, detail, action };
     return { title, detail, action: { kind: "link", label, href: datacenterHref(dc) } };
   }
-  const isOneCluster = datacenters.every((one) => one.clusterId === clusterId);
+  const isOneCluster = datacenters.every((candidate) => candidate.clusterId === clusterId);
   const who = `${pluralize(datacenters.length, "datacenter")}${isOneCluster ? ` in ${clusterName}` : ""}`;
   const isWhole = condition === "unreachable" && sizes.get(clusterId ?? "") === datacenters.length;
   const isShared =
     action?.kind === "link" &&
-    causes.every((one) => one.action?.kind === "link" && one.action.href === action.href);
+    causes.every((alert) => alert.action?.kind === "link" && alert.action.href === action.href);
   return {
     title: isWhole ? `Cluster ${clusterName} is unreachable.` : (titles[condition]?.(who) ?? title),
     detail,
@@ -157,7 +164,11 @@ function wordsOf(
 }
 
 /** The sentences that are true for all of them. */
-function sharedDetail(alerts: readonly AlertView[]): string {
+function findSharedDetail(alerts: readonly AlertView[]): string {
   const [first = [], ...others] = alerts.map(({ detail }) => detail.split(/(?<=\.) /));
-  return sentences(...first.filter((one) => others.every((its) => its.includes(one))));
+  return joinSentences(
+    ...first.filter((detailSentence) =>
+      others.every((otherSentences) => otherSentences.includes(detailSentence)),
+    ),
+  );
 }

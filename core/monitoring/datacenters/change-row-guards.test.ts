@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { toKeyName } from "#core/engine/archive/contents-index/index.ts";
 import { toWithin } from "#core/restore/differences/index.ts";
-import { changeRow } from "./change-row.ts";
-import { textOf } from "./phrase.ts";
+import { buildChangeRow } from "./change-row.ts";
+import { toPlainText } from "./phrase.ts";
 
 const toPath = (name: string) => ({
   ...toKeyName(Buffer.from(name)),
@@ -20,8 +20,8 @@ it.each([
 ])("a change of $paths names '$words', and preselects $selected", ({ paths, words, selected }) => {
   const kinds = [{ kind: "kv" as const, count: 40 }];
   const change = { keyPaths: paths.map(toPath), kinds, count: 40, leads: true };
-  const { title, focus } = changeRow("removed", change, between);
-  expect(textOf(title)).toBe(`40 keys deleted${words}`);
+  const { title, focus } = buildChangeRow("removed", change, between);
+  expect(toPlainText(title)).toBe(`40 keys deleted${words}`);
   expect(focus).toEqual({ changedIn: "s-2", within: toWithin(selected.map(toPath)) });
 });
 
@@ -31,7 +31,7 @@ it("a change in all folders still preselects the record types that it names", ()
     { kind: "config-entry" as const, count: 2 },
   ];
   const change = { keyPaths: [toPath("")], kinds, count: 42, leads: true };
-  expect(changeRow("changed", change, between)).toMatchObject({
+  expect(buildChangeRow("changed", change, between)).toMatchObject({
     detail: "and 2 config entries",
     focus: { within: "kind:config-entry" },
   });

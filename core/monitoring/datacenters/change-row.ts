@@ -2,8 +2,8 @@ import { lossWords, type PathChange } from "#core/inspect/changes/contract.ts";
 import type { Unusual } from "#core/inspect/changes/index.ts";
 import { toWithin } from "#core/restore/differences/index.ts";
 import type { Phrase, TimelineRow } from "./contract.ts";
-import { named, say } from "./phrase.ts";
-import { row } from "./timeline-rows.ts";
+import { say, toNamePhrase } from "./phrase.ts";
+import { createTimelineRow } from "./timeline-rows.ts";
 
 /** The snapshot that first shows a change, and the one before it. */
 type Between = { id: string; takenAt: string; beforeId: string | null; href: string | null };
@@ -13,7 +13,7 @@ type Location = { phrase: Phrase; keyPaths: readonly PathChange[] };
 const namedMax = 3;
 
 /** The innermost folder that contains all these names, or an empty text. */
-function innermostFolder(names: readonly string[]): string {
+function findInnermostFolder(names: readonly string[]): string {
   const levels = names[0]?.match(/[^/]*\//g) ?? [];
   const folders = levels.map((_, at) => levels.slice(0, at + 1).join(""));
   return folders.findLast((folder) => names.every((name) => name.startsWith(folder))) ?? "";
@@ -21,21 +21,23 @@ function innermostFolder(names: readonly string[]): string {
 
 function locate(preposition: string, keyPaths: readonly PathChange[]): Location {
   // A summary lists the keys of a small folder one by one.
-  const folder = keyPaths.length > 2 ? innermostFolder(keyPaths.map(({ text }) => text)) : "";
-  if (folder !== "") return { phrase: say(` ${preposition} `, named(folder)), keyPaths };
+  const folder = keyPaths.length > 2 ? findInnermostFolder(keyPaths.map(({ text }) => text)) : "";
+  if (folder !== "") return { phrase: say(` ${preposition} `, toNamePhrase(folder)), keyPaths };
   if (keyPaths.length === 0 || keyPaths.some(({ text }) => text === "")) return { phrase: [], keyPaths: [] };
-  const shown = keyPaths.slice(0, namedMax);
-  const names = shown.flatMap(({ text }, at) => (at === 0 ? named(text) : say(", ", named(text))));
+  const shownPaths = keyPaths.slice(0, namedMax);
+  const names = shownPaths.flatMap(({ text }, at) =>
+    at === 0 ? toNamePhrase(text) : say(", ", toNamePhrase(text)),
+  );
   const more = keyPaths.length > namedMax ? ` and ${keyPaths.length - namedMax} more` : "";
   const joint = keyPaths.every(({ isFolder }) => isFolder) ? ` ${preposition} ` : ": ";
-  return { phrase: say(joint, names, more), keyPaths: shown };
+  return { phrase: say(joint, names, more), keyPaths: shownPaths };
 }
 
 /**
  * Picking a row preselects only what the row names, because other teams write in the same hour. For that reason, a single
  * key beside whole folders isn't preselected either.
  */
-function withinOf({ keyPaths }: Location, { kinds }: Unusual): string {
+function toPreselection({ keyPaths }: Location, { kinds }: Unusual): string {
   const folders = keyPaths.filter(({ isFolder }) => isFolder);
   return toWithin(
     folders.length > 0 ? folders : keyPaths,
@@ -44,7 +46,7 @@ function withinOf({ keyPaths }: Location, { kinds }: Unusual): string {
 }
 
 /** What happened between two snapshots and isn't routine. */
-export function changeRow(
+export function buildChangeRow(
   kind: "removed" | "added" | "changed",
   change: Unusual,
   between: Between,
@@ -53,7 +55,7 @@ export function changeRow(
   const keys = change.kinds.filter((counts) => counts.kind === "kv");
   const others = lossWords(change.kinds.filter((counts) => counts.kind !== "kv"));
   const location = locate(kind === "removed" ? "from" : "in", change.keyPaths);
-  return row({
+  return createTimelineRow({
     id: `${kind}:${between.id}`,
     kind,
     at: between.takenAt,
@@ -62,6 +64,6 @@ export function changeRow(
     href: between.href,
     title: keys.length === 0 ? say(`${others} ${verb}`) : say(`${lossWords(keys)} ${verb}`, location.phrase),
     detail: keys.length === 0 || others === "" ? "" : `and ${others}`,
-    focus: { changedIn: between.id, within: withinOf(location, change) },
+    focus: { changedIn: between.id, within: toPreselection(location, change) },
   });
 }

@@ -6,8 +6,8 @@ import { suggestedOf } from "#core/restore/full/choice/index.ts";
 import { groupAlerts } from "./alert-groups.ts";
 import type { FleetRow, VerdictList } from "./contract.ts";
 import type { FullSituation } from "./situations.ts";
-import { countTones, summaryOf, worstFirst } from "./summary.ts";
-import { verdictOf } from "./verdict.ts";
+import { compareByStatus, countTones, summarizeFleet } from "./summary.ts";
+import { judgeDatacenterStatus } from "./verdict.ts";
 
 type Fleet = {
   situations: readonly FullSituation[];
@@ -17,9 +17,9 @@ type Fleet = {
   sizes: ReadonlyMap<string, number>;
 };
 
-function rowOf(situation: FullSituation): FleetRow {
+function toFleetRow(situation: FullSituation): FleetRow {
   const { clusterId, clusterName, datacenter } = situation.health;
-  const { kind, tone, isInTrouble, label, headline, headlineParts } = verdictOf(situation);
+  const { kind, tone, isInTrouble, label, headline, headlineParts } = judgeDatacenterStatus(situation);
   return {
     clusterId,
     clusterName,
@@ -31,7 +31,8 @@ function rowOf(situation: FullSituation): FleetRow {
   };
 }
 
-const gapsOf = ({ facts }: FleetRow): number => facts.filter(({ state }) => state === "gap").length;
+const countMissingSafeguards = ({ facts }: FleetRow): number =>
+  facts.filter(({ state }) => state === "gap").length;
 
 /** Saved alerts follow a snapshot or restore with a delay, in which they would contradict the row of their datacenter. */
 function isOutdated({ condition }: AlertView, situation: FullSituation | undefined): boolean {
@@ -43,17 +44,23 @@ function isOutdated({ condition }: AlertView, situation: FullSituation | undefin
 }
 
 /** Everything that the overview of several datacenters and the navigation show. */
-export function fleetOf({ situations, unreached, alerts, sizes }: Fleet, limit?: number): VerdictList {
+export function buildFleetOverview(
+  { situations, unreached, alerts, sizes }: Fleet,
+  limit?: number,
+): VerdictList {
   const rows = situations
-    .map(rowOf)
-    .sort((a, b) => worstFirst(a.verdict, b.verdict) || gapsOf(b) - gapsOf(a));
+    .map(toFleetRow)
+    .sort(
+      (a, b) =>
+        compareByStatus(a.verdict, b.verdict) || countMissingSafeguards(b) - countMissingSafeguards(a),
+    );
   const counts = countTones(rows.map(({ verdict }) => verdict));
   const heard = alerts.filter(({ silence }) => silence === null);
-  const situationOf = new Map(situations.map((one) => [toScopeKey(one.health), one]));
+  const situationOf = new Map(situations.map((situation) => [toScopeKey(situation.health), situation]));
   const current = heard.filter((alert) => !isOutdated(alert, situationOf.get(toScopeKey(alert))));
   const groups = groupAlerts(current, situations, sizes);
   return {
-    summary: summaryOf(counts, unreached),
+    summary: summarizeFleet(counts, unreached),
     counts,
     unreached,
     datacenters: rows.slice(0, limit),

@@ -3,7 +3,7 @@ import { pluralize } from "#core/kernel/words.ts";
 import type { Zone } from "#core/kernel/zone.ts";
 import type { TimelineRow } from "./contract.ts";
 import { say } from "./phrase.ts";
-import { row } from "./timeline-rows.ts";
+import { createTimelineRow } from "./timeline-rows.ts";
 
 /** Which rows a request is for: those from `fromMs` up to, but without, `untilMs`. */
 export type Position = { fromMs: number; untilMs: number | null; isUnfolded: boolean };
@@ -13,8 +13,8 @@ export const toCursor = ({ fromMs, untilMs, isUnfolded }: Position): string =>
 
 /** @returns null if the cursor is missing or invalid. */
 export function readCursor(text: string | undefined): Position | null {
-  const found = /^(\d{1,14}) (\d{1,14}) ([01])$/.exec(Buffer.from(text ?? "", "base64url").toString());
-  return found && { fromMs: Number(found[1]), untilMs: Number(found[2]), isUnfolded: found[3] === "1" };
+  const match = /^(\d{1,14}) (\d{1,14}) ([01])$/.exec(Buffer.from(text ?? "", "base64url").toString());
+  return match && { fromMs: Number(match[1]), untilMs: Number(match[2]), isUnfolded: match[3] === "1" };
 }
 
 /** A row, and the time of the oldest entry that it stands for. */
@@ -26,23 +26,23 @@ export type Folded = { row: TimelineRow; oldestMs: number };
  */
 export function fold(
   rows: readonly TimelineRow[],
-  isRoutine: (one: TimelineRow) => boolean,
+  isRoutine: (timelineRow: TimelineRow) => boolean,
   nowMs: number,
   zone: Zone,
 ): Folded[] {
-  const groupOf = (one: TimelineRow): string | null =>
-    isRoutine(one)
+  const toGroupKey = (timelineRow: TimelineRow): string | null =>
+    isRoutine(timelineRow)
       ? JSON.stringify([
-          toUtcDayKey(zone.toLocal(Date.parse(one.at))),
-          one.kind,
-          one.kind === "failed" && one.detail,
+          toUtcDayKey(zone.toLocal(Date.parse(timelineRow.at))),
+          timelineRow.kind,
+          timelineRow.kind === "failed" && timelineRow.detail,
         ])
       : null;
   const runs: { group: string | null; rows: [TimelineRow, ...TimelineRow[]] }[] = [];
-  for (const one of rows) {
-    const [last, group] = [runs.at(-1), groupOf(one)];
-    if (group !== null && last?.group === group) last.rows.push(one);
-    else runs.push({ group, rows: [one] });
+  for (const timelineRow of rows) {
+    const [last, group] = [runs.at(-1), toGroupKey(timelineRow)];
+    if (group !== null && last?.group === group) last.rows.push(timelineRow);
+    else runs.push({ group, rows: [timelineRow] });
   }
   return runs.map(({ rows: run }) => {
     const [newest] = run;
@@ -57,15 +57,26 @@ export function fold(
     const cursor = toCursor({ fromMs: oldestMs, untilMs: Date.parse(newest.at) + 1, isUnfolded: true });
     // The oldest one names it, so that an unfolded row stays open when a snapshot joins it.
     return {
-      row: row({ id: `folded:${oldest.id}`, kind: "folded", at: newest.at, hasTime: false, title, cursor }),
+      row: createTimelineRow({
+        id: `folded:${oldest.id}`,
+        kind: "folded",
+        at: newest.at,
+        hasTime: false,
+        title,
+        cursor,
+      }),
       oldestMs,
     };
   });
 }
 
 /** The first `limit` rows, and all further ones with the time of the last, because a cursor is only a time. */
-export function firstRows(all: readonly Folded[], limit: number): Folded[] {
-  let end = Math.min(limit, all.length);
-  while (end < all.length && Date.parse(all[end]?.row.at ?? "") === all[end - 1]?.oldestMs) end += 1;
-  return all.slice(0, end);
+export function takeFirstRows(foldedRows: readonly Folded[], limit: number): Folded[] {
+  let end = Math.min(limit, foldedRows.length);
+  while (
+    end < foldedRows.length &&
+    Date.parse(foldedRows[end]?.row.at ?? "") === foldedRows[end - 1]?.oldestMs
+  )
+    end += 1;
+  return foldedRows.slice(0, end);
 }

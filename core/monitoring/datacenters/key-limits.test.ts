@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { openContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { kvRecord, makeIndex, sourceOf } from "#core/engine/archive/contents-index/index-for-tests.ts";
-import { presenceLimitText } from "./key-limits.ts";
-import { presenceOf } from "./key-presence.ts";
+import { describePresenceLimit } from "./key-limits.ts";
+import { readKeyPresence } from "./key-presence.ts";
 
 it.each([
   [20_000, ""],
@@ -10,5 +10,5 @@ it.each([
 ])("says what wasn't looked up in a folder of %i keys", async (length, text) => {
   const records = Array.from({ length }, (_, at) => kvRecord(`app/${at}`));
   const index = await openContentsIndex(sourceOf(makeIndex(records)), {});
-  expect(presenceLimitText(await presenceOf(index, "app/", () => true))).toBe(text);
+  expect(describePresenceLimit(await readKeyPresence(index, "app/", () => true))).toBe(text);
 });

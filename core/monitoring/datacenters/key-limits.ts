@@ -4,11 +4,11 @@ import type { KeyHistory } from "#core/inspect/contents/contract.ts";
 import { formatUtcShort } from "#core/kernel/time-words.ts";
 import { formatCount, pluralize } from "#core/kernel/words.ts";
 import type { Presence } from "./key-presence.ts";
-import { sentences } from "./phrase.ts";
+import { joinSentences } from "./phrase.ts";
 
-export function historyLimitsText(history: KeyHistory, nowMs: number): string {
+export function describeHistoryLimits(history: KeyHistory, nowMs: number): string {
   const { unread, unchecked, unsearchedUntil, olderSteps, isMissingWhole, last } = history;
-  return sentences(
+  return joinSentences(
     unread === 0 ? "" : `${pluralize(unread, "snapshot")} could not be searched.`,
     unsearchedUntil === null
       ? ""
@@ -24,12 +24,12 @@ export function historyLimitsText(history: KeyHistory, nowMs: number): string {
 }
 
 /** If keys are missing, their sentence already says "at least". */
-export function presenceLimitText(presence: Presence | null): string {
+export function describePresenceLimit(presence: Presence | null): string {
   if (presence === null || presence.missing > 0 || [0, presence.keys].includes(presence.present)) return "";
   return `Only ${formatCount(presence.present)} of its ${pluralize(presence.keys, "key")} were checked.`;
 }
 
-export function similarLimitsText(similar: FoundKeys | null): string {
+export function describeSimilarKeyLimits(similar: FoundKeys | null): string {
   if (similar?.hasMore) return "More names match than are listed. Type more of the name.";
   if (similar?.nextCursor == null) return "";
   return "Older snapshots weren't searched for similar names. Search at the top of the page to include them.";

@@ -7,7 +7,7 @@ const lookedUpMax = 20_000;
 export type Presence = { isKey: boolean; keys: number; present: number; missing: number };
 
 /** @param hasKey whether a key exists now; null: unknown */
-export async function presenceOf(
+export async function readKeyPresence(
   index: ContentsIndex,
   name: string,
   hasKey: (key: Uint8Array) => boolean | null,
@@ -17,19 +17,19 @@ export async function presenceOf(
     const exists = hasKey(prefix);
     return { isKey: true, keys: 1, present: Number(exists === true), missing: Number(exists === false) };
   }
-  const found = { isKey: false, keys: (await index.kv.stats(name)).keys, present: 0, missing: 0 };
+  const presence = { isKey: false, keys: (await index.kv.stats(name)).keys, present: 0, missing: 0 };
   for await (const entries of index.kv.scan(name)) {
     for (const { key } of entries) {
       const isInside =
-        prefix.equals(key.subarray(0, prefix.length)) && found.present + found.missing < lookedUpMax;
+        prefix.equals(key.subarray(0, prefix.length)) && presence.present + presence.missing < lookedUpMax;
       const exists = isInside ? hasKey(key) : null;
-      if (exists === null) return found;
-      found[exists ? "present" : "missing"] += 1;
+      if (exists === null) return presence;
+      presence[exists ? "present" : "missing"] += 1;
     }
   }
-  return found;
+  return presence;
 }
 
 /** Whether any of them exists now. null: unknown. */
-export const existsNowOf = ({ keys, present, missing }: Presence): boolean | null =>
+export const isAnyKeyPresent = ({ keys, present, missing }: Presence): boolean | null =>
   present > 0 ? true : missing === keys ? false : null;

@@ -7,10 +7,10 @@ import { formatUtcShort, formatUtcTime } from "#core/kernel/time-words.ts";
 import { formatByteSize, formatCount, pluralize } from "#core/kernel/words.ts";
 import { toWithin } from "#core/restore/differences/index.ts";
 import type { KeyVersions, Phrase, Timeline, TimelineRow, timelineInput } from "./contract.ts";
-import { historyLimitsText, presenceLimitText, similarLimitsText } from "./key-limits.ts";
-import { existsNowOf, type Presence, presenceOf } from "./key-presence.ts";
-import { named, say, saySentences, sentences, textOf } from "./phrase.ts";
-import { row } from "./timeline-rows.ts";
+import { describeHistoryLimits, describePresenceLimit, describeSimilarKeyLimits } from "./key-limits.ts";
+import { isAnyKeyPresent, type Presence, readKeyPresence } from "./key-presence.ts";
+import { joinSentences, say, saySentences, toNamePhrase, toPlainText } from "./phrase.ts";
+import { createTimelineRow } from "./timeline-rows.ts";
 
 type Deps = {
   contents: Pick<ContentsService, "history" | "openWhole">;
@@ -21,19 +21,20 @@ type Deps = {
 
 const similarMax = 8;
 const searchCharsMax = 200;
-const minuteOf = (at: string): string => at.slice(0, "2026-12-18T14:02".length);
+const truncateToMinute = (at: string): string => at.slice(0, "2026-12-18T14:02".length);
 
 /** `between 14:02 and 15:02`, with seconds where minutes would be the same. */
-function spanWords(from: string, to: string, nowMs: number): string {
-  const timeOf = minuteOf(from) === minuteOf(to) ? formatUtcTime : undefined;
+function formatTimeSpan(from: string, to: string, nowMs: number): string {
+  const timeOf = truncateToMinute(from) === truncateToMinute(to) ? formatUtcTime : undefined;
   return `between ${formatUtcShort(from, nowMs, timeOf)} and ${formatUtcShort(to, nowMs, timeOf)}`;
 }
 
-const withinOf = ({ kind, keyId }: KeyHistory): string => toWithin([{ keyId, isFolder: kind === "folder" }]);
+const toPreselection = ({ kind, keyId }: KeyHistory): string =>
+  toWithin([{ keyId, isFolder: kind === "folder" }]);
 
-export const rowIdOf = ({ change, snapshotId }: HistoryStep): string => `${change}:${snapshotId}`;
+export const toStepRowId = ({ change, snapshotId }: HistoryStep): string => `${change}:${snapshotId}`;
 
-function stepRow(step: HistoryStep, history: KeyHistory, nowMs: number): TimelineRow {
+function buildStepRow(step: HistoryStep, history: KeyHistory, nowMs: number): TimelineRow {
   const { kind, keyId } = history;
   const { change, keys, valueBytes, modifyIndex, before, takenAt } = step;
   const word = { first: "Present", added: "Added", changed: "Changed", removed: "Deleted" }[change];
@@ -45,19 +46,19 @@ function stepRow(step: HistoryStep, history: KeyHistory, nowMs: number): Timelin
     ...(keys > 0 ? [formatByteSize(valueBytes)] : []),
     ...(modifyIndex === null ? [] : [`ModifyIndex ${modifyIndex}`]),
   ];
-  return row({
-    id: rowIdOf(step),
+  return createTimelineRow({
+    id: toStepRowId(step),
     kind: change === "first" ? "added" : change,
     at: takenAt,
     snapshotId: (before ?? step).snapshotId,
-    ...(before !== null && { focus: { changedIn: step.snapshotId, within: withinOf(history) } }),
-    title: say(`${word} ${before === null ? oldest : spanWords(before.takenAt, takenAt, nowMs)}`),
+    ...(before !== null && { focus: { changedIn: step.snapshotId, within: toPreselection(history) } }),
+    title: say(`${word} ${before === null ? oldest : formatTimeSpan(before.takenAt, takenAt, nowMs)}`),
     detail: facts.join(", "),
     href: `/snapshots/${shownId}?${new URLSearchParams(kind === "key" ? { key: keyId } : { prefix: keyId })}`,
   });
 }
 
-function nowPhrase(name: Phrase, presence: Presence | null, existsNow: boolean | null): Phrase {
+function describeCurrentPresence(name: Phrase, presence: Presence | null, existsNow: boolean | null): Phrase {
   if (existsNow === null) return say("Snapkeep doesn't know whether ", name, " exists now.");
   if (presence === null || presence.isKey)
     return say(name, ` ${existsNow ? "exists" : "doesn't exist"} now.`);
@@ -72,7 +73,7 @@ function nowPhrase(name: Phrase, presence: Presence | null, existsNow: boolean |
 }
 
 /** Which snapshot has it. */
-function heldText(
+function describeLastHoldingSnapshot(
   { kind, last, snapshots, missing, unread, unsearchedUntil }: KeyHistory,
   nowMs: number,
 ): string {
@@ -89,7 +90,7 @@ function heldText(
     : `It was last seen in the ${formatUtcShort(last.takenAt, nowMs)} snapshot${keys}.`;
 }
 
-function versionsOf(history: KeyHistory, nowMs: number): KeyVersions | undefined {
+function buildKeyVersions(history: KeyHistory, nowMs: number): KeyVersions | undefined {
   const { kind, keyId, steps, last, searchedUntil } = history;
   if (kind !== "key" || steps.some(({ keys }) => keys > 1)) return undefined;
   return {
@@ -97,11 +98,11 @@ function versionsOf(history: KeyHistory, nowMs: number): KeyVersions | undefined
     rows: steps.map((step, at) => {
       const { snapshotId, takenAt, change, before, valueBytes } = step;
       const isLatest = at === 0 && last?.isNewest === true;
-      return { id: rowIdOf(step), snapshotId, takenAt, change, before, valueBytes, isLatest };
+      return { id: toStepRowId(step), snapshotId, takenAt, change, before, valueBytes, isLatest };
     }),
-    note: sentences(
+    note: joinSentences(
       `From snapshots up to ${formatUtcShort(searchedUntil, nowMs)}. Later writes aren't listed.`,
-      historyLimitsText(history, nowMs),
+      describeHistoryLimits(history, nowMs),
     ),
   };
 }
@@ -120,31 +121,31 @@ export function createKeyTimeline({ contents, changes, losses, clock }: Deps) {
     const snapshotId = (history.missing?.last ?? history.last)?.snapshotId ?? null;
     const index = snapshotId === null ? null : await contents.openWhole(snapshotId, null).catch(() => null);
     const hasKey = (key: Uint8Array) => losses.hasKey(dc, key);
-    const presence = index === null ? null : await presenceOf(index, name, hasKey).catch(() => null);
+    const presence = index === null ? null : await readKeyPresence(index, name, hasKey).catch(() => null);
     // The live check can only be asked for whole keys, so a folder that no snapshot has is unknown.
     const byName = name.endsWith("/") || !isUnknown ? null : hasKey(Buffer.from(name));
-    const existsNow = presence === null ? byName : existsNowOf(presence);
+    const existsNow = presence === null ? byName : isAnyKeyPresent(presence);
     const nowMs = clock.nowMs();
     const textParts = saySentences(
-      nowPhrase(named(name), presence, existsNow),
-      presenceLimitText(presence),
-      heldText(history, nowMs),
-      historyLimitsText(history, nowMs),
-      similarLimitsText(similar),
+      describeCurrentPresence(toNamePhrase(name), presence, existsNow),
+      describePresenceLimit(presence),
+      describeLastHoldingSnapshot(history, nowMs),
+      describeHistoryLimits(history, nowMs),
+      describeSimilarKeyLimits(similar),
     );
     return {
-      rows: history.steps.map((step) => stepRow(step, history, nowMs)),
+      rows: history.steps.map((step) => buildStepRow(step, history, nowMs)),
       nextCursor: null,
       earlierCursor: null,
       snapshots: history.snapshots,
       key: {
         existsNow,
-        text: textOf(textParts),
+        text: toPlainText(textParts),
         textParts,
         snapshotId,
-        focus: { within: withinOf(history) },
+        focus: { within: toPreselection(history) },
         similar: similar?.rows.map(({ text }) => text) ?? [],
-        versions: versionsOf(history, nowMs),
+        versions: buildKeyVersions(history, nowMs),
       },
     };
   };

@@ -16,7 +16,7 @@ type GoodSnapshot = {
 };
 type LossSpan = Pick<StoredLoss, "startedAt" | "endedAt" | "originalParts">;
 
-const missingAt = (losses: readonly LossSpan[], { takenAt }: GoodSnapshot): LossSpan[] =>
+const filterLossesOpenAtSnapshot = (losses: readonly LossSpan[], { takenAt }: GoodSnapshot): LossSpan[] =>
   losses.filter(
     ({ startedAt, endedAt }) =>
       startedAt <= new Date(takenAt) && (endedAt === null || endedAt > new Date(takenAt)),
@@ -39,11 +39,11 @@ export async function chooseLastGood(
 ): Promise<GoodSnapshot> {
   let chosen = latest;
   for (let candidate = latest; isTakenForLoss(candidate); ) {
-    const lacking = missingAt(losses, chosen);
+    const lacking = filterLossesOpenAtSnapshot(losses, chosen);
     const earlier = lacking.length === 0 ? undefined : await before(candidate);
     if (earlier === undefined) break;
     // A loss has `originalParts` once some of its records are back.
-    const lacksMore = missingAt(losses, earlier).some(
+    const lacksMore = filterLossesOpenAtSnapshot(losses, earlier).some(
       (loss) => !lacking.includes(loss) || loss.originalParts !== null,
     );
     if (!lacksMore) chosen = earlier;

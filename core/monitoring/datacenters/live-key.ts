@@ -5,8 +5,8 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { formatUtcShort } from "#core/kernel/time-words.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { LiveKey, liveKeyInput } from "./contract.ts";
-import { rowIdOf } from "./key-timeline.ts";
-import { sentences } from "./phrase.ts";
+import { toStepRowId } from "./key-timeline.ts";
+import { joinSentences } from "./phrase.ts";
 import { type ReadLiveKeyDeps, readLiveKey } from "./read-live-key.ts";
 import { createVersionDigests, toDigest, type VersionDigestDeps } from "./version-digests.ts";
 
@@ -17,7 +17,7 @@ type Match = { version: HistoryStep | null; uncompared: HistoryStep[] };
 /** After this time, no further archive is opened. The next request continues, because the checksums stay in memory. */
 const compareBudgetMs = 5_000;
 
-const cannotTell = (text: string): LiveKey => ({ state: "unknown", versionId: null, text });
+const createUnknownLiveKey = (text: string): LiveKey => ({ state: "unknown", versionId: null, text });
 
 function describeMatch({ version, uncompared }: Match, nowMs: number): string {
   if (version !== null) return `Consul has the version from ${formatUtcShort(version.takenAt, nowMs)}.`;
@@ -27,15 +27,15 @@ function describeMatch({ version, uncompared }: Match, nowMs: number): string {
 
 function toLiveKey({ steps: [newest], searchedUntil }: KeyHistory, match: Match, nowMs: number): LiveKey {
   const snapshot = `the ${formatUtcShort(searchedUntil, nowMs)} snapshot`;
-  const versionId = match.version && rowIdOf(match.version);
+  const versionId = match.version && toStepRowId(match.version);
   const matchText = describeMatch(match, nowMs);
   if (newest === undefined || newest.change === "removed")
-    return { state: "added", versionId, text: sentences(`The key isn't in ${snapshot}.`, matchText) };
+    return { state: "added", versionId, text: joinSentences(`The key isn't in ${snapshot}.`, matchText) };
   if (match.version === newest)
     return { state: "unchanged", versionId, text: `Consul has the same value as ${snapshot}.` };
   if (match.uncompared.includes(newest))
     return { state: "unknown", versionId, text: "The key exists, but its latest version could not be read." };
-  return { state: "changed", versionId, text: sentences(`The key differs from ${snapshot}.`, matchText) };
+  return { state: "changed", versionId, text: joinSentences(`The key differs from ${snapshot}.`, matchText) };
 }
 
 /** Compares a key in Consul with its versions by value, because a restore gives an old value a new index. */
@@ -73,13 +73,13 @@ export function createLiveKey(deps: Deps) {
     const { key: name, ...dc } = input;
     const history = await contents.history({ ...dc, name });
     if (history.kind !== "key" || history.last === null)
-      return cannotTell("None of the searched snapshots has a key with this name.");
+      return createUnknownLiveKey("None of the searched snapshots has a key with this name.");
     if (!(await isInDefaultNamespace(history.last.snapshotId, name)))
-      return cannotTell("Snapkeep only reads keys in the default namespace and partition.");
+      return createUnknownLiveKey("Snapkeep only reads keys in the default namespace and partition.");
     const live = await readLiveKey(deps, dc, name);
     if (live === "absent")
       return { state: "missing", versionId: null, text: "Consul has no key with this name." };
-    if ("problem" in live) return cannotTell(live.problem);
+    if ("problem" in live) return createUnknownLiveKey(live.problem);
     return toLiveKey(history, await findVersion(history, name, live), clock.nowMs());
   };
 }

@@ -3,13 +3,13 @@ import type { LargeLoss } from "#core/inspect/changes/index.ts";
 import { formatAndList } from "#core/kernel/words.ts";
 import { plannedKeysMax } from "#core/restore/partial/names.ts";
 import type { DatacenterAction, Phrase } from "./contract.ts";
-import { named, say } from "./phrase.ts";
+import { say, toNamePhrase } from "./phrase.ts";
 
 /**
  * `payments/routes/ and 1 ACL policy` if the whole folder is gone, otherwise `12 keys in payments/`. Only keys without a
  * common folder are `mostly in` one.
  */
-export function lossPhrase({ parts, folder }: NonNullable<Loss["original"]>): Phrase {
+export function buildLossPhrase({ parts, folder }: NonNullable<Loss["original"]>): Phrase {
   const keys = parts.filter(({ kind }) => kind === "kv");
   const others = parts.filter(({ kind }) => kind !== "kv").map((part) => lossWords([part]));
   const [largest] = keys;
@@ -17,42 +17,42 @@ export function lossPhrase({ parts, folder }: NonNullable<Loss["original"]>): Ph
   const name = largest.place?.text ?? "";
   const otherKeys = keys.slice(1).reduce((sum, { count }) => sum + count, 0);
   if (name === "" || otherKeys >= largest.count || (folder && otherKeys > 0))
-    return say(lossWords(keys), folder ? say(" in ", named(folder)) : "", restWords(others));
-  if (otherKeys > 0) return say(`${lossWords(parts)} (mostly in `, named(name), ")");
+    return say(lossWords(keys), folder ? say(" in ", toNamePhrase(folder)) : "", formatListTail(others));
+  if (otherKeys > 0) return say(`${lossWords(parts)} (mostly in `, toNamePhrase(name), ")");
   return say(
     largest.count === largest.of ? "" : `${lossWords([largest])} in `,
-    named(name),
-    restWords(others),
+    toNamePhrase(name),
+    formatListTail(others),
   );
 }
 
-const restWords = (rest: readonly string[]): string =>
+const formatListTail = (rest: readonly string[]): string =>
   rest.length === 0 ? "" : `${rest.length === 1 ? " and" : ","} ${formatAndList(rest)}`;
 
 /** A loss lies between the snapshot with it and the first one without it, whenever it was noticed. */
-export const removedByMs = ({ firstSeenAt, missingIn }: Loss): number =>
+export const getLatestDeletionMs = ({ firstSeenAt, missingIn }: Loss): number =>
   Math.min(Date.parse(firstSeenAt), Date.parse(missingIn?.takenAt ?? firstSeenAt));
 
-export const restoreAll = (snapshotId: string): DatacenterAction => ({
+export const createRestoreAllAction = (snapshotId: string): DatacenterAction => ({
   kind: "restoreAll",
   label: "Restore everything…",
   snapshotId,
 });
 
 /** An agent removes what a restore writes for its node, so only its own registration helps. */
-export function agentAdvice({ parts }: Loss): string {
+export function formatAgentAdvice({ parts }: Loss): string {
   const theirs = parts.filter(({ isOfAgents }) => isOfAgents);
   if (theirs.length === 0) return "";
   return `Register the ${lossWords(theirs)} again through their agents, because a restore won't help.`;
 }
 
 /** The snapshot that users get for a loss: its own, or else an earlier one. */
-export const offeredSnapshotOf = (loss: Loss): Loss["snapshot"] | undefined =>
+export const pickOfferedSnapshot = (loss: Loss): Loss["snapshot"] | undefined =>
   loss.isRestorable ? loss.snapshot : loss.earlierSnapshot;
 
 /** The smallest restore that helps comes first. Only a full one writes the nodes and services that have no agent. */
-export function restoreActions(loss: Loss): DatacenterAction[] {
-  const snapshotId = offeredSnapshotOf(loss)?.snapshotId;
+export function listRestoreActions(loss: Loss): DatacenterAction[] {
+  const snapshotId = pickOfferedSnapshot(loss)?.snapshotId;
   if (snapshotId === undefined) return [];
   const { count, earlierSnapshot } = loss;
   const parts = loss.parts.filter(
@@ -63,9 +63,9 @@ export function restoreActions(loss: Loss): DatacenterAction[] {
   const planned =
     earlierSnapshot?.parts.filter((part) => selected.some(({ kind }) => kind === part.kind)) ?? selected;
   const needsFull = parts.some((part) => part.selections.length === 0 && !part.isOfAgents);
-  const full = needsFull ? [restoreAll(snapshotId)] : [];
+  const full = needsFull ? [createRestoreAllAction(snapshotId)] : [];
   if (selections.length === 0) return full;
-  if (count > plannedKeysMax) return [restoreAll(snapshotId)];
+  if (count > plannedKeysMax) return [createRestoreAllAction(snapshotId)];
   const part = {
     kind: "restorePart",
     label: `Restore ${lossWords(planned)}…`,
@@ -75,10 +75,10 @@ export function restoreActions(loss: Loss): DatacenterAction[] {
   return [part, ...full];
 }
 
-export function intendedAction(one: Loss | LargeLoss): DatacenterAction {
+export function createMarkIntendedAction(loss: Loss | LargeLoss): DatacenterAction {
   const facts =
-    "parts" in one
-      ? { count: one.count, what: lossWords(one.parts), isRemoval: one.removalId !== null }
-      : { count: null, what: one.words, isRemoval: true };
-  return { kind: "intended", label: "Mark as intended…", id: one.id, ...facts };
+    "parts" in loss
+      ? { count: loss.count, what: lossWords(loss.parts), isRemoval: loss.removalId !== null }
+      : { count: null, what: loss.words, isRemoval: true };
+  return { kind: "intended", label: "Mark as intended…", id: loss.id, ...facts };
 }

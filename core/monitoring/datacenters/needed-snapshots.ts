@@ -6,9 +6,9 @@ import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { formatShortList } from "#core/kernel/words.ts";
 import { type Reach, touches } from "#core/platform/access/contract.ts";
 import type { NeededSnapshots } from "./contract.ts";
-import { offeredSnapshotOf } from "./loss-words.ts";
+import { pickOfferedSnapshot } from "./loss-words.ts";
 import type { Outages } from "./outages/service.ts";
-import { sentences } from "./phrase.ts";
+import { joinSentences } from "./phrase.ts";
 
 type Deps = {
   snapshots: Pick<SnapshotService, "scopeOf">;
@@ -18,7 +18,7 @@ type Deps = {
   whyLossNeeds: (snapshotId: string) => Promise<string | null>;
 };
 
-const heldWords = ({ parts, earlierSnapshot, folder }: Loss): string =>
+const describeHeldRecords = ({ parts, earlierSnapshot, folder }: Loss): string =>
   `${lossWords(earlierSnapshot?.parts ?? parts)}${folder === null ? "" : ` (${folder})`}`;
 
 /** Says which snapshots an open loss or an offer needs, whether or not retention is on. */
@@ -29,11 +29,11 @@ export function createNeededSnapshots({ snapshots, losses, outages, whyLossNeeds
     const openLosses = (await losses.of(dc).catch(nullIfNotFound))?.losses ?? [];
     const offeredIds = await outages.heldIn(dc);
     return (snapshotId) => {
-      const held = openLosses.filter((loss) => offeredSnapshotOf(loss)?.snapshotId === snapshotId);
-      return sentences(
-        held.length === 0
+      const heldLosses = openLosses.filter((loss) => pickOfferedSnapshot(loss)?.snapshotId === snapshotId);
+      return joinSentences(
+        heldLosses.length === 0
           ? ""
-          : `This is the last snapshot with ${formatShortList(held.map(heldWords))} that ${dc.datacenter} is missing.`,
+          : `This is the last snapshot with ${formatShortList(heldLosses.map(describeHeldRecords))} that ${dc.datacenter} is missing.`,
         offeredIds.has(snapshotId) ? `It has writes that ${dc.datacenter} may have lost.` : "",
       );
     };

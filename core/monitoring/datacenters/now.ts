@@ -5,10 +5,10 @@ import { formatCount, formatShortList, pluralize } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { describeLeader } from "#core/platform/clusters/names.ts";
 import type { LiveState } from "./contract.ts";
-import { lossPhrase } from "./loss-words.ts";
-import { sentences, textOf } from "./phrase.ts";
-import { type Quorum, serversOf, votersOf } from "./quorum.ts";
-import { leadingLoss, recentLosses, type Situation } from "./situation.ts";
+import { buildLossPhrase } from "./loss-words.ts";
+import { joinSentences, toPlainText } from "./phrase.ts";
+import { groupVotersByState, type Quorum, toServerStates } from "./quorum.ts";
+import { findLeadingLoss, listRecentLosses, type Situation } from "./situation.ts";
 
 type Words = Pick<LiveState, "tone" | "title" | "detail">;
 
@@ -16,11 +16,11 @@ type Words = Pick<LiveState, "tone" | "title" | "detail">;
  * The first row of the timeline: what Consul has now, and its health.
  * @param serverBuild names the edition, which the version in `health` never does. null: unknown.
  */
-export function nowOf(all: Situation, serverBuild: string | null = null): LiveState {
-  const { health, quorum, live } = all;
-  const recent = recentLosses(all).length;
+export function buildLiveState(situation: Situation, serverBuild: string | null = null): LiveState {
+  const { health, quorum, live } = situation;
+  const recent = listRecentLosses(situation).length;
   const losses = { recent, older: live.losses.length - recent };
-  const common = { keys: null, losses, healthText: healthText(health), servers: [] };
+  const common = { keys: null, losses, healthText: describeHealth(health), servers: [] };
   if (health.state === "unreachable") {
     const words = {
       tone: "bad",
@@ -30,24 +30,24 @@ export function nowOf(all: Situation, serverBuild: string | null = null): LiveSt
     return { ...common, ...words, checkedAt: health.checkedAt };
   }
   if (health.state !== "no_leader") {
-    const words = checkWords(all);
+    const words = describeDeletionCheck(situation);
     const limit = isEnterprise(serverBuild)
       ? "Snapkeep checks the default namespace for losses, but no other namespaces or partitions."
       : "";
     return {
       ...common,
       ...words,
-      detail: sentences(words.detail, limit),
+      detail: joinSentences(words.detail, limit),
       keys: live.check.keys,
       checkedAt: live.check.checkedAt,
     };
   }
-  const servers = quorum === null ? [] : serversOf(quorum);
-  return { ...common, ...quorumWords(quorum), servers, checkedAt: quorum?.askedAt ?? health.checkedAt };
+  const servers = quorum === null ? [] : toServerStates(quorum);
+  return { ...common, ...describeQuorum(quorum), servers, checkedAt: quorum?.askedAt ?? health.checkedAt };
 }
 
-function quorumWords(quorum: Quorum | null): Words {
-  const { all, responding, inGossip, needed } = votersOf(quorum ?? { peers: [] });
+function describeQuorum(quorum: Quorum | null): Words {
+  const { all, responding, inGossip, needed } = groupVotersByState(quorum ?? { peers: [] });
   if (all.length === 0) return { tone: "bad", title: "No leader", detail: "" };
   // Through a client agent, Snapkeep can't ask a single server.
   const isByGossip = responding.length === 0 && inGossip.length > 0;
@@ -56,7 +56,7 @@ function quorumWords(quorum: Quorum | null): Words {
   return { tone: "bad", title, detail: `Quorum needs ${needed} of ${all.length} servers.` };
 }
 
-function lossesWords(recent: readonly Loss[], { live }: Situation): Words {
+function describeRecentLosses(recent: readonly Loss[], { live }: Situation): Words {
   const { check, large } = live;
   // Other losses aren't added to the one that leads, so that the count is that of the headline.
   const counted = recent[0]?.leads ? recent.slice(0, 1) : recent;
@@ -66,13 +66,13 @@ function lossesWords(recent: readonly Loss[], { live }: Situation): Words {
     ? `${isSingular ? "is" : "are"} missing`
     : `${isSingular ? "was" : "were"} missing at the last check`;
   const isBad = large !== null || recent.some(({ severity }) => severity === "critical");
-  const names = counted.map(lossPhrase).filter((phrase) => phrase.some(({ isName }) => isName));
+  const names = counted.map(buildLossPhrase).filter((phrase) => phrase.some(({ isName }) => isName));
   const others = recent.length - counted.length;
   return {
-    tone: isBad ? "bad" : leadingLoss(live) ? "warning" : "neutral",
+    tone: isBad ? "bad" : findLeadingLoss(live) ? "warning" : "neutral",
     title: `${lossWords(counted.flatMap(({ parts }) => parts))} ${verb}`,
-    detail: sentences(
-      names.length === 0 ? "" : `Deleted: ${formatShortList(names.map(textOf))}.`,
+    detail: joinSentences(
+      names.length === 0 ? "" : `Deleted: ${formatShortList(names.map(toPlainText))}.`,
       others === 0
         ? ""
         : `There ${others === 1 ? "is" : "are"} ${pluralize(others, "more loss", "more losses")}.`,
@@ -81,13 +81,13 @@ function lossesWords(recent: readonly Loss[], { live }: Situation): Words {
   };
 }
 
-function checkWords(all: Situation): Words {
-  const { check, losses, large } = all.live;
-  const recent = recentLosses(all);
-  if (recent.length > 0) return lossesWords(recent, all);
+function describeDeletionCheck(situation: Situation): Words {
+  const { check, losses, large } = situation.live;
+  const recent = listRecentLosses(situation);
+  if (recent.length > 0) return describeRecentLosses(recent, situation);
   const detail = check.problem ?? "";
   if (large !== null) return { tone: "bad", title: `The latest snapshot is missing ${large.words}`, detail };
-  if (all.offer !== undefined) return { tone: "warning", title: "Writes may be missing", detail: "" };
+  if (situation.offer !== undefined) return { tone: "warning", title: "Writes may be missing", detail: "" };
   if (check.state === "off")
     return {
       tone: "neutral",
@@ -95,7 +95,7 @@ function checkWords(all: Situation): Words {
       detail: "Checking for deletions between snapshots is turned off for this cluster.",
     };
   if (check.state === "waiting") {
-    const why = all.lastGood === null ? "There is no snapshot to compare with." : detail;
+    const why = situation.lastGood === null ? "There is no snapshot to compare with." : detail;
     return { tone: "neutral", title: "Not checked yet", detail: why };
   }
   if (check.state === "failed") return { tone: "warning", title: "Could not check for losses", detail };
@@ -105,7 +105,7 @@ function checkWords(all: Situation): Words {
     : { tone: "good", title: "Nothing missing", detail };
 }
 
-function healthText(health: DatacenterHealth): string {
+function describeHealth(health: DatacenterHealth): string {
   const { leader, servers = [], serversHealthy, serversTotal, lastContactMs, consulVersion } = health;
   const unhealthy = servers.filter(({ isHealthy }) => !isHealthy).map(({ name }) => name);
   const parts = [

@@ -2,9 +2,9 @@ import { troubleOf } from "#core/platform/clusters/names.ts";
 import type { DatacenterAction, OfferKind, VerdictKind } from "./contract.ts";
 import { keepsSnapshots } from "./outages/offers.ts";
 import { say } from "./phrase.ts";
-import { isForNewServers, rebuildOf, restoreOntoLabel } from "./rebuilt.ts";
-import { leadingLoss, type Situation } from "./situation.ts";
-import { type Draft, time } from "./verdict-rule.ts";
+import { findRebuildPreferringStale, isForNewServers, restoreOntoLabel } from "./rebuilt.ts";
+import { findLeadingLoss, type Situation } from "./situation.ts";
+import { type Draft, formatStatusTime } from "./verdict-rule.ts";
 
 const danger = "old values and revoked tokens may be back";
 const reasons: Record<OfferKind, string[]> = {
@@ -21,13 +21,13 @@ const milderKinds: readonly VerdictKind[] = ["gap", "unknown", "protected"];
  * Adds the snapshot with writes that the datacenter may have lost. Applications can write again by now, and a full restore would discard
  * that, so the main button leads to the differences.
  */
-export function withOffer(verdict: Draft, all: Situation): Draft {
-  const { offer, nextOffer, health, live, name, newerStale } = all;
+export function withOffer(verdict: Draft, situation: Situation): Draft {
+  const { offer, nextOffer, health, live, name, newerStale } = situation;
   if (offer === undefined || troubleOf(health) !== null) return verdict;
   const { kind, snapshotId, takenAt, proof } = offer;
   // While the new servers are empty, their own verdict offers the snapshot.
-  if (isForNewServers(all) && rebuildOf(all) !== null) return verdict;
-  const snapshot = `the ${time(takenAt, all)} snapshot`;
+  if (isForNewServers(situation) && findRebuildPreferringStale(situation) !== null) return verdict;
+  const snapshot = `the ${formatStatusTime(takenAt, situation)} snapshot`;
   // The timeline's entry has the proof and its possible causes.
   const { headline, label, statements } =
     proof === undefined
@@ -55,7 +55,7 @@ export function withOffer(verdict: Draft, all: Situation): Draft {
     { kind: "dismiss", label: "Dismiss…", snapshotId, isKept: keepsSnapshots(proof) },
   ];
   // The buttons of such a loss would bring back the deleted records, but not the changed ones.
-  const beforeLoss = live.large?.snapshot ?? leadingLoss(live)?.snapshot;
+  const beforeLoss = live.large?.snapshot ?? findLeadingLoss(live)?.snapshot;
   const isLossOfOutage =
     ["loss", "removal"].includes(verdict.kind) && !!beforeLoss && beforeLoss.takenAt <= takenAt;
   const { otherProblems = [] } = verdict;

@@ -44,15 +44,15 @@ type Deps = {
 const reading = { permission: "snapshot.read", audit: "none" } as const;
 const path = "/clusters/{clusterId}/datacenters/{datacenter}";
 const verdict = z.enum(verdictKinds);
-const viewerOf = (caller: Caller) => (caller.kind === "system" ? null : caller);
+const toViewer = (caller: Caller) => (caller.kind === "system" ? null : caller);
 
 export const createDatacenterOperations = (deps: Deps) => ({
-  ...pageOperations(deps),
+  ...createPageOperations(deps),
   ...listOperations(deps),
 });
 
-function pageOperations({ datacenters, outages, clusters }: Deps) {
-  const one = {
+function createPageOperations({ datacenters, outages, clusters }: Deps) {
+  const datacenterDefaults = {
     ...reading,
     seenWith: "snapshot.read",
     auditAction: "datacenter.read",
@@ -63,8 +63,8 @@ function pageOperations({ datacenters, outages, clusters }: Deps) {
       api: [`GET ${path}`, "Get the status of a datacenter, its protection and its live state"],
       input: datacenterRef,
       output: datacenterPage,
-      ...one,
-      run: ({ caller }, dc) => datacenters.get(viewerOf(caller), dc),
+      ...datacenterDefaults,
+      run: ({ caller }, dc) => datacenters.get(toViewer(caller), dc),
     }),
     "datacenters.check": operation({
       api: [
@@ -75,14 +75,14 @@ function pageOperations({ datacenters, outages, clusters }: Deps) {
       startsWork: true,
       input: datacenterRef,
       output: datacenterPage,
-      ...one,
-      run: ({ caller }, dc) => datacenters.check(viewerOf(caller), dc),
+      ...datacenterDefaults,
+      run: ({ caller }, dc) => datacenters.check(toViewer(caller), dc),
     }),
     "datacenters.dismissOffer": operation({
       api: [`DELETE ${path}/offers/{snapshotId}`, "Stop offering a snapshot with lost writes"],
       input: datacenterRef.extend({ snapshotId: z.string().min(1).max(60) }),
       output: datacenterRef,
-      ...one,
+      ...datacenterDefaults,
       permission: "restore.run",
       audit: "change",
       auditAction: "snapshot.dismiss",
@@ -97,15 +97,15 @@ function pageOperations({ datacenters, outages, clusters }: Deps) {
       uses: "contents",
       input: timelineInput,
       output: timeline,
-      ...one,
-      run: ({ caller }, input) => datacenters.timeline(viewerOf(caller), input),
+      ...datacenterDefaults,
+      run: ({ caller }, input) => datacenters.timeline(toViewer(caller), input),
     }),
     "datacenters.liveKey": operation({
       api: [`GET ${path}/live-key`, "Compare a key in Consul with its versions, without returning a value"],
       uses: "contents",
       input: liveKeyInput,
       output: liveKey,
-      ...one,
+      ...datacenterDefaults,
       run: (_, input) => datacenters.liveKey(input),
     }),
     "datacenters.neededSnapshots": operation({
@@ -123,7 +123,7 @@ function pageOperations({ datacenters, outages, clusters }: Deps) {
       uses: "contents",
       input: pickInput,
       output: pickedSnapshot,
-      ...one,
+      ...datacenterDefaults,
       run: (_, input) => datacenters.pick(input),
     }),
   };
@@ -132,7 +132,7 @@ function pageOperations({ datacenters, outages, clusters }: Deps) {
 /** Every list of datacenters is here, because each has their verdicts. */
 function listOperations({ datacenters, health, alerts }: Deps) {
   const target = () => ({ kind: "cluster", id: null, label: "clusters" });
-  async function healthWithin(reach: Reach): Promise<DatacenterList> {
+  async function readHealthWithinReach(reach: Reach): Promise<DatacenterList> {
     const list = await health.datacenters();
     return {
       datacenters: list.datacenters.filter((dc) => touches(reach, dc)),
@@ -140,9 +140,9 @@ function listOperations({ datacenters, health, alerts }: Deps) {
       checkedAt: list.checkedAt,
     };
   }
-  async function withVerdicts<One extends Datacenter>(caller: Caller, all: readonly One[]) {
-    const kindOf = await datacenters.kinds(viewerOf(caller));
-    return all.map((one) => ({ ...one, verdict: kindOf(one) }));
+  async function withVerdicts<One extends Datacenter>(caller: Caller, datacenterRows: readonly One[]) {
+    const kindOf = await datacenters.kinds(toViewer(caller));
+    return datacenterRows.map((datacenterRow) => ({ ...datacenterRow, verdict: kindOf(datacenterRow) }));
   }
   return {
     "datacenters.list": operation({
@@ -156,7 +156,7 @@ function listOperations({ datacenters, health, alerts }: Deps) {
       ...reading,
       target,
       auditAction: "datacenter.read",
-      run: ({ caller }, { limit }) => datacenters.list(viewerOf(caller), limit),
+      run: ({ caller }, { limit }) => datacenters.list(toViewer(caller), limit),
     }),
     "datacenters.cards": operation({
       api: [
@@ -169,7 +169,7 @@ function listOperations({ datacenters, health, alerts }: Deps) {
       ...reading,
       target,
       auditAction: "datacenter.read",
-      run: ({ caller }, { timeZone }) => datacenters.cards(viewerOf(caller), timeZone),
+      run: ({ caller }, { timeZone }) => datacenters.cards(toViewer(caller), timeZone),
     }),
     "clusters.datacenters": operation({
       api: ["GET /datacenters", "List datacenters and their health"],
@@ -179,7 +179,7 @@ function listOperations({ datacenters, health, alerts }: Deps) {
       auditAction: "cluster.datacenters",
       permission: "cluster.read",
       run: async ({ caller, reach }) => {
-        const list = await healthWithin(reach);
+        const list = await readHealthWithinReach(reach);
         return { ...list, datacenters: await withVerdicts(caller, list.datacenters) };
       },
     }),
@@ -190,7 +190,7 @@ function listOperations({ datacenters, health, alerts }: Deps) {
       target,
       auditAction: "cluster.datacenters",
       permission: "cluster.read",
-      run: ({ reach }) => healthWithin(reach),
+      run: ({ reach }) => readHealthWithinReach(reach),
     }),
     "alerts.active": operation({
       api: ["GET /alerts/active", "List active alerts with what helps, without the status of datacenters"],
@@ -199,7 +199,7 @@ function listOperations({ datacenters, health, alerts }: Deps) {
       ...reading,
       auditAction: "alert.list",
       target: () => ({ kind: "alert", id: null, label: "alerts" }),
-      run: ({ caller }) => alerts.list(viewerOf(caller)),
+      run: ({ caller }) => alerts.list(toViewer(caller)),
     }),
     "alerts.list": operation({
       api: ["GET /alerts", "List active alerts with what helps, and whether each datacenter can be restored"],
@@ -211,7 +211,7 @@ function listOperations({ datacenters, health, alerts }: Deps) {
       auditAction: "alert.list",
       target: () => ({ kind: "alert", id: null, label: "alerts" }),
       run: async ({ caller }) => {
-        const list = await alerts.list(viewerOf(caller));
+        const list = await alerts.list(toViewer(caller));
         return { ...list, datacenters: await withVerdicts(caller, list.datacenters) };
       },
     }),

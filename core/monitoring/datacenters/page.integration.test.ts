@@ -9,7 +9,7 @@ import {
 } from "#testing/fixtures/partial-restore-fixture.ts";
 import { clusterId, userWith } from "#testing/runtime.ts";
 import type { DatacenterAction, TimelineInput } from "./contract.ts";
-import { textOf } from "./phrase.ts";
+import { toPlainText } from "./phrase.ts";
 
 // One story in its order.
 
@@ -23,7 +23,7 @@ const pick = (snapshotId: string, key?: string) =>
 const timeline = (more: Partial<TimelineInput> = {}) =>
   snapkeep().execute("datacenters.timeline", { ...dc, ...more });
 const titles = async (more?: Partial<TimelineInput>) =>
-  (await timeline(more)).rows.map(({ title }) => textOf(title));
+  (await timeline(more)).rows.map(({ title }) => toPlainText(title));
 
 async function look() {
   await snapkeep().runtime.summarize();

@@ -1,36 +1,36 @@
 import { formatAndList, formatCount } from "#core/kernel/words.ts";
 import type { OutageStep } from "./contract.ts";
-import { mayDropEntries, newestOf, standingOf, withEarlier } from "./outages/standing.ts";
-import { sentences } from "./phrase.ts";
-import { hasOnlyRestarted, namesOf, type Quorum, survivorsOf, votersOf } from "./quorum.ts";
+import { judgeSurvivors, mayDropEntries, pickMostAdvancedSnapshot, withEarlier } from "./outages/standing.ts";
+import { joinSentences } from "./phrase.ts";
+import { groupVotersByState, hasOnlyRestarted, listSurvivors, type Quorum, toPeerNames } from "./quorum.ts";
 import type { OutageSituation } from "./situation.ts";
-import { time } from "./verdict-rule.ts";
+import { formatStatusTime } from "./verdict-rule.ts";
 
 const partitionText = "From here, a network partition looks the same, so check the hosts themselves.";
 
 /** The step that gives the remaining servers a quorum of their own. */
-export function peersStep(situation: OutageSituation): OutageStep {
-  const { title, text, code } = instructionsOf(situation.quorum);
-  const { warning, action, isBehind } = behindWarning(situation);
+export function buildPeersStep(situation: OutageSituation): OutageStep {
+  const { title, text, code } = buildPeersInstructions(situation.quorum);
+  const { warning, action, isBehind } = buildBehindWarning(situation);
   // Restoring from the stale snapshot of a server that is behind would bring its old values back.
-  const paragraphs = [sentences(partitionText, warning), isBehind ? "" : dropWarning(situation), text];
+  const paragraphs = [joinSentences(partitionText, warning), isBehind ? "" : dropWarning(situation), text];
   return { name: "peers", title, text: paragraphs.filter((part) => part !== "").join("\n"), code, action };
 }
 
-function whyNoFile(quorum: Quorum | null): string | null {
+function explainNoPeersFile(quorum: Quorum | null): string | null {
   if (quorum === null) return "Snapkeep hasn't asked the servers yet.";
-  const { all, responding, inGossip, unknown, isQuorumLost } = votersOf(quorum);
+  const { all, responding, inGossip, unknown, isQuorumLost } = groupVotersByState(quorum);
   const remaining = [...responding, ...inGossip];
   if (quorum.hasOnlyEmpty)
     return "The servers that respond have no raft peers, as with an empty data folder. Only a server with its old data can use peers.json.";
   if (all.length === 0)
     return hasOnlyRestarted(quorum)
       ? "A restarted server doesn't return its raft configuration."
-      : sentences(
+      : joinSentences(
           "No server returned its raft configuration.",
           quorum.answers.some(({ answers }) => answers) ? "Reading it needs operator:read." : "",
         );
-  if (unknown.length > 0) return `The state of ${formatAndList(namesOf(unknown))} is unknown.`;
+  if (unknown.length > 0) return `The state of ${formatAndList(toPeerNames(unknown))} is unknown.`;
   if (!isQuorumLost) return "Enough servers for a quorum may still be running.";
   if (remaining.length === 0) return "No voting server is responding.";
   // Before raft protocol 3, the ID is the address, and the file has another format.
@@ -38,17 +38,17 @@ function whyNoFile(quorum: Quorum | null): string | null {
   return isOldProtocol ? "The servers use a raft protocol before version 3." : null;
 }
 
-function instructionsOf(quorum: Quorum | null): Pick<OutageStep, "title" | "text" | "code"> {
-  const why = whyNoFile(quorum);
+function buildPeersInstructions(quorum: Quorum | null): Pick<OutageStep, "title" | "text" | "code"> {
+  const why = explainNoPeersFile(quorum);
   if (quorum === null || why !== null)
     return {
       title: "If they are gone for good, use peers.json",
       text: `${why} Snapkeep can't fill in the file, because a wrong one splits the datacenter. Follow the disaster recovery guide. Each server's ID is in the node-id file in its data folder.`,
       code: null,
     };
-  const { all, silent } = votersOf(quorum);
+  const { all, silent } = groupVotersByState(quorum);
   const remaining = all.filter((peer) => !silent.includes(peer));
-  const [left, gone] = [formatAndList(namesOf(remaining)), formatAndList(namesOf(silent))];
+  const [left, gone] = [formatAndList(toPeerNames(remaining)), formatAndList(toPeerNames(silent))];
   const how =
     remaining.length === 1
       ? "in its data folder, readable for Consul's user, and start it again"
@@ -61,21 +61,21 @@ function instructionsOf(quorum: Quorum | null): Pick<OutageStep, "title" | "text
   };
 }
 
-function behindWarning(situation: OutageSituation): {
+function buildBehindWarning(situation: OutageSituation): {
   warning: string;
   action: OutageStep["action"];
   isBehind?: boolean;
 } {
   const { outage, quorum } = situation;
-  const newest = outage && newestOf(outage);
+  const newest = outage && pickMostAdvancedSnapshot(outage);
   if (!outage || !newest) return { warning: "", action: null };
-  const survivors = quorum === null ? [] : survivorsOf(quorum);
-  const standing = standingOf(
+  const survivors = quorum === null ? [] : listSurvivors(quorum);
+  const standing = judgeSurvivors(
     survivors.map((survivor) => withEarlier(survivor, outage.survivors)),
     outage,
   );
   if (standing === "current") return { warning: "", action: null };
-  const snapshot = `the ${time(newest.takenAt, situation)} snapshot (raft index ${formatCount(newest.raftIndex)})`;
+  const snapshot = `the ${formatStatusTime(newest.takenAt, situation)} snapshot (raft index ${formatCount(newest.raftIndex)})`;
   return {
     warning:
       standing === "behind"

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { hourMs } from "#core/kernel/durations.ts";
-import { missingGroups, routineAmong } from "./pick-groups.ts";
+import { buildMissingGroups, createRecurringPartTest } from "./pick-groups.ts";
 
 const nowMs = Date.parse("2026-07-23T12:00:00Z");
 const ago = (hours: number) => new Date(nowMs - hours * hourMs).toISOString();
@@ -34,7 +34,7 @@ it("routine removals are one group at the end, without losses and unusual remova
     part("web/sessions/", 500),
     part("ci/runs/7/", 1, "loss"),
   ];
-  const groups = missingGroups({ parts }, routineAmong(history, ago(5), nowMs));
+  const groups = buildMissingGroups({ parts }, createRecurringPartTest(history, ago(5), nowMs));
   expect(groups.map(({ count, isPreselected }) => [count, isPreselected])).toEqual([
     [1, true],
     [500, false],
@@ -50,7 +50,7 @@ it.each([
   ["changed:s-1", [false, false]],
 ])("of two losses, the picked row %s preselects %j", (rowId, expected) => {
   const parts = [part("shop/", 12, "first"), part("old/", 2, "second")];
-  expect(missingGroups({ parts }, () => false, rowId).map(({ isPreselected }) => isPreselected)).toEqual(
+  expect(buildMissingGroups({ parts }, () => false, rowId).map(({ isPreselected }) => isPreselected)).toEqual(
     expected,
   );
 });

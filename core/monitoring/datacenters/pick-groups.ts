@@ -3,12 +3,12 @@ import { createRoutine } from "#core/inspect/changes/index.ts";
 import { formatShortList } from "#core/kernel/words.ts";
 import { selectionsMax } from "#core/restore/partial/contract.ts";
 import type { PickGroup } from "./contract.ts";
-import { named, say } from "./phrase.ts";
+import { say, toNamePhrase } from "./phrase.ts";
 
-export const namesInside = (folder: string, names: readonly string[]): string[] =>
+export const stripFolderPrefix = (folder: string, names: readonly string[]): string[] =>
   names.map((name) => (name !== folder && name.startsWith(folder) ? name.slice(folder.length) : name));
 
-function noteOf({ kind, selections }: MissingPart): string {
+function formatPartNote({ kind, selections }: MissingPart): string {
   if (selections.length === 0)
     return kind === "acl-token"
       ? "Management tokens and issued tokens may have been revoked on purpose. Select the tokens that you need under Details."
@@ -19,9 +19,9 @@ function noteOf({ kind, selections }: MissingPart): string {
 }
 
 /** Only the parts of a loss's own snapshot select exactly its records. */
-const exactLossOf = ({ selections }: MissingPart): string | undefined => selections[0]?.lossId;
+const getExactLossId = ({ selections }: MissingPart): string | undefined => selections[0]?.lossId;
 
-function missingGroup(part: ComingBack["parts"][number], pickedId: string | undefined): PickGroup {
+function buildMissingGroup(part: ComingBack["parts"][number], pickedId: string | undefined): PickGroup {
   const { kind, place: keyPath, count, names, descriptions, selections, lossId } = part;
   const [name] = shownNames(part);
   const isSingle = keyPath === null ? count === 1 && name !== undefined : !keyPath.isFolder;
@@ -31,15 +31,15 @@ function missingGroup(part: ComingBack["parts"][number], pickedId: string | unde
     id: `missing:${lossId}:${kind}:${keyPath?.keyId ?? (selections.length === 0 ? "withheld" : "")}`,
     title:
       text !== ""
-        ? named(text)
+        ? toNamePhrase(text)
         : say(keyPath === null ? formatShortList(shownNames(part), 2) : "Keys in all folders"),
     count,
     countText,
     selections,
-    note: noteOf(part),
-    names: isSingle ? [] : namesInside(keyPath?.text ?? "", names),
+    note: formatPartNote(part),
+    names: isSingle ? [] : stripFolderPrefix(keyPath?.text ?? "", names),
     ...(!isSingle && descriptions !== undefined && { descriptions }),
-    isPreselected: pickedId !== undefined && exactLossOf(part) === pickedId,
+    isPreselected: pickedId !== undefined && getExactLossId(part) === pickedId,
   };
 }
 
@@ -49,7 +49,11 @@ const separateMax = 8;
  * Whether a folder or record type loses as many records all the time. A part has the removals of all summaries since
  * the picked snapshot, so its average is judged.
  */
-export function routineAmong(history: Parameters<typeof createRoutine>[0], pickedAt: string, nowMs: number) {
+export function createRecurringPartTest(
+  history: Parameters<typeof createRoutine>[0],
+  pickedAt: string,
+  nowMs: number,
+) {
   const { lostIn } = createRoutine(history);
   const times = Math.max(1, history.filter(({ takenAt }) => takenAt > pickedAt).length);
   return ({ kind, place: keyPath, count }: MissingPart): boolean => {
@@ -65,10 +69,10 @@ export function routineAmong(history: Parameters<typeof createRoutine>[0], picke
  * Losses come first. The largest other parts can be selected separately, and routine comes last.
  * @param pickedId the only loss that is preselected, because others may be intended. By default, the most urgent one.
  */
-export function missingGroups(
+export function buildMissingGroups(
   { parts }: Pick<ComingBack, "parts">,
   isRoutine: (part: MissingPart) => boolean,
-  pickedId = parts.map(exactLossOf).find((id) => id !== undefined),
+  pickedId = parts.map(getExactLossId).find((id) => id !== undefined),
 ): PickGroup[] {
   const others = parts.filter(({ lossId }) => lossId === null).sort((a, b) => b.count - a.count);
   const routine = others.filter((part) => part.selections.length > 0 && isRoutine(part));
@@ -76,19 +80,19 @@ export function missingGroups(
   const apart = rest.filter((part, at) => at < separateMax || part.selections.length === 0);
   return [
     ...[...parts.filter(({ lossId }) => lossId !== null), ...apart].map((part) =>
-      missingGroup(part, pickedId),
+      buildMissingGroup(part, pickedId),
     ),
-    ...joined(
+    ...mergeIntoGroup(
       "others",
       "Other deletions",
       rest.filter((part) => !apart.includes(part)),
     ),
-    ...joined("routine", "Recurring deletions", routine),
+    ...mergeIntoGroup("routine", "Recurring deletions", routine),
   ];
 }
 
 /** One group for all of these parts, or none. */
-function joined(id: string, title: string, parts: readonly MissingPart[]): PickGroup[] {
+function mergeIntoGroup(id: string, title: string, parts: readonly MissingPart[]): PickGroup[] {
   if (parts.length === 0) return [];
   const selections = parts.flatMap((part) => part.selections);
   const isTooMany = selections.length > selectionsMax / 2;

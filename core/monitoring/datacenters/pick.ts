@@ -11,10 +11,10 @@ import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { formatElapsedTime } from "#core/kernel/time-words.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { groupNamesMax, type PickedSnapshot, type PickGroup, type pickInput } from "./contract.ts";
-import { presenceOf } from "./key-presence.ts";
+import { readKeyPresence } from "./key-presence.ts";
 import type { Outages } from "./outages/service.ts";
-import { named, say, sentences } from "./phrase.ts";
-import { missingGroups, routineAmong } from "./pick-groups.ts";
+import { joinSentences, say, toNamePhrase } from "./phrase.ts";
+import { buildMissingGroups, createRecurringPartTest } from "./pick-groups.ts";
 
 type Deps = {
   snapshots: Pick<SnapshotService, "get">;
@@ -48,21 +48,21 @@ export function createPick({ snapshots, contents, losses, outages, clock }: Deps
   const open = (id: string) => contents.openWhole(id, null).catch(() => null);
 
   /** Pages ask again after every change, and a million keys take a second. null: an index can't be read. */
-  async function changedBetween(id: string, latestId: string): Promise<ChangedData | null> {
-    const known = pairs.get(`${id} ${latestId}`);
-    if (known !== undefined) return known;
+  async function readChangesBetween(id: string, latestId: string): Promise<ChangedData | null> {
+    const cachedChanges = pairs.get(`${id} ${latestId}`);
+    if (cachedChanges !== undefined) return cachedChanges;
     const [before, after] = [await open(id), await open(latestId)];
     if (before === null || after === null) return null;
     const { keyPaths, ...counts } = await findChangedKeys(before.kv, after.kv, groupNamesMax);
     const configEntries: string[] = [];
     await compareRecords("config-entry", before, after, (identity) => configEntries.push(identity));
-    const found = { ...counts, configEntries, keyPaths: keyPaths.slice(0, foldersMax) };
+    const changedData = { ...counts, configEntries, keyPaths: keyPaths.slice(0, foldersMax) };
     if (pairs.size >= pairsKept) pairs.clear();
-    pairs.set(`${id} ${latestId}`, found);
-    return found;
+    pairs.set(`${id} ${latestId}`, changedData);
+    return changedData;
   }
 
-  async function listsOf(
+  async function loadPickLists(
     { rowId, ...dc }: Pointed,
     takenAt: string,
     back: ComingBack | null,
@@ -75,17 +75,21 @@ export function createPick({ snapshots, contents, losses, outages, clock }: Deps
     const listed = changed?.keyPaths.reduce((sum, { count }) => sum + count, 0) ?? 0;
     const unlisted = (changed?.changed ?? 0) - listed;
     const isLive = back.comparedWith === "live";
-    const note = sentences(
+    const note = joinSentences(
       !isLive && changed !== null ? "Compared with the latest snapshot." : "",
       isLive && back.count === 0 ? "Nothing from this snapshot is missing in Consul." : "",
       unlisted > 0 ? `Keys have changed in more than ${foldersMax} folders.` : "",
       `To see ${isLive ? "changed values" : "all that differs from Consul"}, use Compare with now.`,
     );
-    return { comesBack: missingGroups(back, routineAmong(history, takenAt, nowMs), rowId), changed, note };
+    return {
+      comesBack: buildMissingGroups(back, createRecurringPartTest(history, takenAt, nowMs), rowId),
+      changed,
+      note,
+    };
   }
 
   /** One key or folder. Its old values can be restored although nothing is missing. */
-  async function listsOfKey({ rowId, ...dc }: Pointed, id: string, name: string): Promise<Lists> {
+  async function loadKeyPickLists({ rowId, ...dc }: Pointed, id: string, name: string): Promise<Lists> {
     const index = await open(id);
     if (index === null) return unreadable;
     const {
@@ -93,12 +97,12 @@ export function createPick({ snapshots, contents, losses, outages, clock }: Deps
       keys: count,
       present,
       missing,
-    } = await presenceOf(index, name, (key) => losses.hasKey(dc, key));
+    } = await readKeyPresence(index, name, (key) => losses.hasKey(dc, key));
     if (count === 0) return { comesBack: [], note: "This key or folder isn't in this snapshot." };
     const selection = isKey ? { keyId: Buffer.from(name).toString("base64url") } : { prefix: name };
     const whole: PickGroup = {
       id: "key",
-      title: named(name),
+      title: toNamePhrase(name),
       count,
       countText: pluralize(count, "key"),
       names: [],
@@ -114,7 +118,7 @@ export function createPick({ snapshots, contents, losses, outages, clock }: Deps
     const onlyMissing: PickGroup = {
       ...whole,
       id: "key:missing",
-      title: say("Missing keys in ", named(name)),
+      title: say("Missing keys in ", toNamePhrase(name)),
       count: missing,
       countText: `${present + missing < count ? "at least " : ""}${pluralize(missing, "key")}`,
       selections,
@@ -131,23 +135,23 @@ export function createPick({ snapshots, contents, losses, outages, clock }: Deps
     const snapshot = await snapshots.get(id);
     if (toScopeKey(snapshot) !== toScopeKey(input)) throw createNotFoundError("snapshot");
     const isOlder = latest !== null && latest.takenAt > snapshot.takenAt;
-    const changed = isOlder ? await changedBetween(id, latest.id) : null;
+    const changed = isOlder ? await readChangesBetween(id, latest.id) : null;
     const dc = { clusterId, datacenter };
     const back = key === "" ? await losses.comingBack(dc, id) : null;
     const lists =
       key === ""
-        ? await listsOf({ ...dc, rowId }, snapshot.takenAt, back, changed)
-        : await listsOfKey({ ...dc, rowId }, id, key);
+        ? await loadPickLists({ ...dc, rowId }, snapshot.takenAt, back, changed)
+        : await loadKeyPickLists({ ...dc, rowId }, id, key);
     if (await outages.showsAccident(dc, id))
       return { snapshot, ...lists, everythingText: accidentText, showsAccident: true };
     const ageMs = clock.nowMs() - Date.parse(snapshot.takenAt);
-    const everythingText = `A full restore discards the changes made since this snapshot (${ageMs < minuteMs ? "less than a minute" : formatElapsedTime(ageMs)} ago)${removesWords(back, changed)}`;
+    const everythingText = `A full restore discards the changes made since this snapshot (${ageMs < minuteMs ? "less than a minute" : formatElapsedTime(ageMs)} ago)${describeRemovedKeys(back, changed)}`;
     return { snapshot, ...lists, everythingText };
   };
 }
 
 /** Only the live check knows how many newer keys there are now. */
-function removesWords(back: ComingBack | null, changed: ChangedData | null): string {
+function describeRemovedKeys(back: ComingBack | null, changed: ChangedData | null): string {
   const newerKeys = back?.newerKeys ?? null;
   if (newerKeys === 0) return ". No keys would be removed.";
   if (newerKeys !== null) return ` and removes ${pluralize(newerKeys, "newer key")}.`;

@@ -29,22 +29,24 @@ export type Quorum = {
  * A server without a response of its own is only silent if gossip says so. Its HTTP address can be wrong or blocked
  * while it runs, and a `peers.json` without a running server splits the datacenter.
  */
-export function peersOf(
+export function buildPeers(
   raft: readonly RaftServer[],
   answers: readonly ServerAnswer[],
   members: readonly { id: string; isAlive: boolean }[],
 ): Peer[] {
-  const failed = answers.filter((one) => !one.answers && one.httpAddress !== null);
+  const failed = answers.filter((answer) => !answer.answers && answer.httpAddress !== null);
   const peers = raft.map(({ ID: id, Node, Address, Voter: isVoter }): Peer => {
-    const known = { id, isVoter, name: Node === "(unknown)" ? Address : Node, serverAddress: Address };
-    const own = answers.find((one) => one.answers && one.serverAddress === Address);
-    if (own !== undefined) return { ...own, ...known, state: "responds" };
-    const onHost = failed.filter(({ httpAddress }) => hostOf(httpAddress ?? "") === hostOf(Address));
-    const [asked] = onHost.length === 1 ? onHost : [];
+    const raftFields = { id, isVoter, name: Node === "(unknown)" ? Address : Node, serverAddress: Address };
+    const ownAnswer = answers.find((answer) => answer.answers && answer.serverAddress === Address);
+    if (ownAnswer !== undefined) return { ...ownAnswer, ...raftFields, state: "responds" };
+    const onHost = failed.filter(
+      ({ httpAddress }) => extractHost(httpAddress ?? "") === extractHost(Address),
+    );
+    const [failedAnswer] = onHost.length === 1 ? onHost : [];
     const isAlive = members.findLast((member) => member.id === id)?.isAlive;
-    const base = { ...unasked, ...asked, ...known };
+    const base = { ...unasked, ...failedAnswer, ...raftFields };
     if (isAlive === false)
-      return { ...base, state: "silent", answerText: asked?.answerText ?? "failed or left in gossip" };
+      return { ...base, state: "silent", answerText: failedAnswer?.answerText ?? "failed or left in gossip" };
     if (isAlive === undefined) return { ...base, state: "unknown", seemsDown: onHost.length > 0 };
     return onHost.length === 0
       ? { ...base, state: "unknown", answerText: "alive in gossip", isOnlyInGossip: true }
@@ -62,36 +64,41 @@ const unasked = {
   lastContactMs: null,
 };
 
-const hostOf = (address: string): string =>
+const extractHost = (address: string): string =>
   address.replace(/^[a-z]+:\/\//i, "").replace(/(:\d+)?(\/.*)?$/, "");
 
 /** The servers for the page: without a raft configuration, the cluster's addresses. */
-export const serversOf = ({ peers, answers }: Quorum): ServerState[] =>
+export const toServerStates = ({ peers, answers }: Quorum): ServerState[] =>
   peers.length > 0
     ? [...peers]
-    : answers.map((one) => ({
-        ...one,
-        name: one.httpAddress ?? one.serverAddress ?? "",
-        state: one.answers ? "responds" : one.httpAddress === null ? "unknown" : "silent",
+    : answers.map((answer) => ({
+        ...answer,
+        name: answer.httpAddress ?? answer.serverAddress ?? "",
+        state: answer.answers ? "responds" : answer.httpAddress === null ? "unknown" : "silent",
       }));
 
-export const namesOf = (peers: readonly Peer[]): string[] => peers.map(({ name }) => name);
+export const toPeerNames = (peers: readonly Peer[]): string[] => peers.map(({ name }) => name);
 
 /** The voters by their state, and how many of them elect a leader. */
-export function votersOf({ peers }: Pick<Quorum, "peers">) {
-  const all = peers.filter(({ isVoter }) => isVoter);
-  const that = (state: Peer["state"]) => all.filter((peer) => peer.state === state && !peer.isOnlyInGossip);
-  const [responding, silent, unknown] = [that("responds"), that("silent"), that("unknown")];
-  const inGossip = all.filter(({ isOnlyInGossip }) => isOnlyInGossip);
-  const needed = Math.floor(all.length / 2) + 1;
+export function groupVotersByState({ peers }: Pick<Quorum, "peers">) {
+  const voters = peers.filter(({ isVoter }) => isVoter);
+  const filterByState = (state: Peer["state"]) =>
+    voters.filter((peer) => peer.state === state && !peer.isOnlyInGossip);
+  const [responding, silent, unknown] = [
+    filterByState("responds"),
+    filterByState("silent"),
+    filterByState("unknown"),
+  ];
+  const inGossip = voters.filter(({ isOnlyInGossip }) => isOnlyInGossip);
+  const needed = Math.floor(voters.length / 2) + 1;
   return {
-    all,
+    all: voters,
     responding,
     inGossip,
     silent,
     unknown,
     needed,
-    isQuorumLost: all.length - silent.length < needed,
+    isQuorumLost: voters.length - silent.length < needed,
   };
 }
 
@@ -102,8 +109,8 @@ export function hasOnlyRestarted(quorum: Quorum | null): boolean {
 }
 
 /** The servers that run, or may. An index only counts while its server has no leader. */
-export function survivorsOf(quorum: Quorum): Survivor[] {
-  const { all, responding, inGossip, silent, unknown } = votersOf(quorum);
+export function listSurvivors(quorum: Quorum): Survivor[] {
+  const { all, responding, inGossip, silent, unknown } = groupVotersByState(quorum);
   // A client agent forwards to any server, so its snapshots only say something about the last one that is left.
   const agent = quorum.answers.find(({ answers, isRestarted }) => answers && !isRestarted);
   const forwarder = all.length - silent.length === 1 ? (agent?.httpAddress ?? null) : null;

@@ -7,7 +7,7 @@ import {
   statusTimeoutMs,
 } from "#core/engine/consul/index.ts";
 import { askServers } from "#core/platform/clusters/index.ts";
-import { peersOf, type Quorum, type RaftServer } from "./quorum.ts";
+import { buildPeers, type Quorum, type RaftServer } from "./quorum.ts";
 
 const raftConfiguration = z.object({
   Servers: z.array(z.object({ ID: z.string(), Node: z.string(), Address: z.string(), Voter: z.boolean() })),
@@ -29,8 +29,12 @@ export async function readQuorum(client: ConsulClient, datacenter: string, nowMs
     best.isRestarted ? null : readRaftServers(client, best.httpAddress, datacenter).catch(() => null),
     readServerMembers(client, best.httpAddress, datacenter).catch(() => []),
   ]);
-  const named = [...members, ...answers.flatMap(({ status }) => status?.server ?? [])];
-  return { peers: peersOf(configured ?? fromStatus(best.status, named), answers, members), answers, askedAt };
+  const namedServers = [...members, ...answers.flatMap(({ status }) => status?.server ?? [])];
+  return {
+    peers: buildPeers(configured ?? fromStatus(best.status, namedServers), answers, members),
+    answers,
+    askedAt,
+  };
 }
 
 async function readRaftServers(
@@ -58,10 +62,13 @@ async function readServerMembers(
 }
 
 /** A restarted server only lists raft addresses. If nothing says which of them has responded, they are of no use. */
-function fromStatus({ peers }: ServerStatus, named: readonly Omit<ServerMember, "isAlive">[]): RaftServer[] {
-  if (named.length === 0) return [];
+function fromStatus(
+  { peers }: ServerStatus,
+  namedServers: readonly Omit<ServerMember, "isAlive">[],
+): RaftServer[] {
+  if (namedServers.length === 0) return [];
   return peers.map((address) => {
-    const server = named.findLast((candidate) => candidate.address === address);
+    const server = namedServers.findLast((candidate) => candidate.address === address);
     return { ID: server?.id ?? "", Node: server?.name ?? address, Address: address, Voter: true };
   });
 }

@@ -1,19 +1,24 @@
 import { formatUtcShort } from "#core/kernel/time-words.ts";
-import { intendedAction } from "./loss-words.ts";
+import { createMarkIntendedAction } from "./loss-words.ts";
 import { say } from "./phrase.ts";
-import { connectAndRestore, newerStaleText, rebuildOf, restoreOntoLabel } from "./rebuilt.ts";
+import {
+  connectAndRestore,
+  describeNewerStale,
+  findRebuildPreferringStale,
+  restoreOntoLabel,
+} from "./rebuilt.ts";
 import type { Situation } from "./situation.ts";
-import { deniedText, replaceToken } from "./token-words.ts";
+import { describeRejectedToken, replaceToken } from "./token-words.ts";
 import type { RuleResult } from "./verdict-rule.ts";
 import { splitSentences } from "./verdict-text.ts";
 
 /** What the page says about a rebuilt datacenter, or null for any other. */
-export function rebuiltVerdict(all: Situation): RuleResult | null {
-  const rebuild = rebuildOf(all);
-  const restore = connectAndRestore(all);
+export function buildRebuiltStatus(situation: Situation): RuleResult | null {
+  const rebuild = findRebuildPreferringStale(situation);
+  const restore = connectAndRestore(situation);
   if (rebuild === null || restore === null) return null;
-  const { name, health, toRestore, nowMs } = all;
-  const mustChoose = toRestore?.pick === "none" && !all.newerStale?.isComplete;
+  const { name, health, toRestore, nowMs } = situation;
+  const mustChoose = toRestore?.pick === "none" && !situation.newerStale?.isComplete;
   const reason = toRestore?.reason ?? "";
   const { snapshotId, takenAt } = rebuild.snapshot;
   const snapshot = `${formatUtcShort(takenAt, nowMs)} UTC snapshot`;
@@ -21,11 +26,11 @@ export function rebuiltVerdict(all: Situation): RuleResult | null {
     return {
       tone: "bad",
       label: "ACL token rejected",
-      headline: say(`Snapkeep can't read ${name}: ${deniedText(health)}`),
+      headline: say(`Snapkeep can't read ${name}: ${describeRejectedToken(health)}`),
       error: health.tokenProblem ?? null,
       statements: [
         `If the servers were rebuilt, restore ${mustChoose ? "a snapshot" : `the ${snapshot}`} onto them, and otherwise replace the token.`,
-        newerStaleText(all),
+        describeNewerStale(situation),
         ...splitSentences(reason),
       ],
       actions: [restore, replaceToken],
@@ -47,12 +52,12 @@ export function rebuiltVerdict(all: Situation): RuleResult | null {
     tone: "bad",
     label,
     headline: say(`${name} ${subject} missing ${rebuild.lacking.words}`),
-    statements: all.newerStale?.isComplete
-      ? [newerStaleText(all)]
-      : [mustChoose ? reason : source, newerStaleText(all)],
+    statements: situation.newerStale?.isComplete
+      ? [describeNewerStale(situation)]
+      : [mustChoose ? reason : source, describeNewerStale(situation)],
     actions: [
       { kind: "restoreAll", label: restoreOntoLabel, snapshotId },
-      intendedAction(rebuild.lacking.loss),
+      createMarkIntendedAction(rebuild.lacking.loss),
     ],
   };
 }

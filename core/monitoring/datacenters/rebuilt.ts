@@ -3,9 +3,9 @@ import type { LargeLoss } from "#core/inspect/changes/index.ts";
 import { suggestedOf } from "#core/restore/full/choice/index.ts";
 import { newRestoreHref } from "#core/restore/full/names.ts";
 import type { DatacenterAction } from "./contract.ts";
-import { newerStaleOf } from "./outages/standing.ts";
+import { pickNewerStaleSnapshot } from "./outages/standing.ts";
 import type { Situation } from "./situation.ts";
-import { time } from "./verdict-rule.ts";
+import { formatStatusTime } from "./verdict-rule.ts";
 
 type SnapshotMoment = { snapshotId: string; takenAt: string };
 
@@ -19,35 +19,35 @@ export type Rebuild = {
 export const restoreOntoLabel = "Restore onto new servers…";
 
 /** A server can be rebuilt with its old ID. So a leader without keys that is below a snapshot counts as new, too. */
-function emptyLeaderSince({ offer, live, health, isBackBelow }: Situation): string | undefined {
+function findEmptyLeaderTime({ offer, live, health, isBackBelow }: Situation): string | undefined {
   if (live.check.keys !== 0) return undefined;
   const proof = offer?.proof;
   if (proof && proof.laterIndex < proof.raftIndex) return proof.foundAt;
   return isBackBelow ? health.recoveredAt : undefined;
 }
 
-export const isForNewServers = (all: Situation): boolean =>
-  all.offer?.kind === "new_servers" || emptyLeaderSince(all) !== undefined;
+export const isForNewServers = (situation: Situation): boolean =>
+  situation.offer?.kind === "new_servers" || findEmptyLeaderTime(situation) !== undefined;
 
 /** The stale snapshot that new servers should get, before its check for missing data. */
-export function staleCandidateOf(all: Situation): { id: string; takenAt: string } | null {
-  const { outage, offer, toRestore } = all;
+export function findStaleCandidate(situation: Situation): { id: string; takenAt: string } | null {
+  const { outage, offer, toRestore } = situation;
   // A proof is about a good snapshot. If another one is offered, that is a newer stale one.
   const offered =
-    offer && isForNewServers(all) && offer.snapshotId !== offer.proof?.snapshotId
+    offer && isForNewServers(situation) && offer.snapshotId !== offer.proof?.snapshotId
       ? { id: offer.snapshotId, takenAt: offer.takenAt }
       : null;
-  const stale = (outage && newerStaleOf(outage)) ?? offered;
+  const stale = (outage && pickNewerStaleSnapshot(outage)) ?? offered;
   // Once the new servers have data and a snapshot of their own, a full restore of the stale one would lose writes.
-  const otherwise = findRebuild(all)?.snapshot ?? (toRestore && suggestedOf(toRestore));
+  const otherwise = findRebuild(situation)?.snapshot ?? (toRestore && suggestedOf(toRestore));
   return stale !== null && stale.takenAt > (otherwise?.takenAt ?? "") ? stale : null;
 }
 
 /** Says why a restore onto new servers uses the stale snapshot, or why it doesn't. Empty if there is none. */
-export function newerStaleText(all: Pick<Situation, "newerStale" | "nowMs">): string {
-  if (all.newerStale === undefined) return "";
-  const snapshot = `The stale snapshot from ${time(all.newerStale.takenAt, all)}`;
-  return all.newerStale.isComplete
+export function describeNewerStale(situation: Pick<Situation, "newerStale" | "nowMs">): string {
+  if (situation.newerStale === undefined) return "";
+  const snapshot = `The stale snapshot from ${formatStatusTime(situation.newerStale.takenAt, situation)}`;
+  return situation.newerStale.isComplete
     ? `${snapshot} has the most recent data, so it is preselected.`
     : `${snapshot} is newer, but depleted: much of the earlier data is missing, so it isn't preselected.`;
 }
@@ -59,21 +59,21 @@ export function connectAndRestore({ toRestore, newerStale, health }: Situation):
   return from === null ? null : { kind: "link", label: restoreOntoLabel, href: newRestoreHref(from, true) };
 }
 
-export function rebuildOf(all: Situation): Rebuild | null {
-  const [rebuild, stale] = [findRebuild(all), all.newerStale];
+export function findRebuildPreferringStale(situation: Situation): Rebuild | null {
+  const [rebuild, stale] = [findRebuild(situation), situation.newerStale];
   return rebuild !== null && stale?.isComplete
     ? { ...rebuild, snapshot: { snapshotId: stale.id, takenAt: stale.takenAt } }
     : rebuild;
 }
 
-function findRebuild(all: Situation): Rebuild | null {
-  const { health, alerts, toRestore } = all;
+function findRebuild(situation: Situation): Rebuild | null {
+  const { health, alerts, toRestore } = situation;
   if (health.state !== "ok" || health.movedAddress !== undefined || toRestore === null) return null;
   const { id, takenAt } = suggestedOf(toRestore);
   const snapshot = { snapshotId: id, takenAt };
   if (health.tokenProblem === undefined) {
-    const newServersSince = emptyLeaderSince(all) ?? health.newServersSince;
-    const emptied = emptiedBefore(newServersSince, all.live);
+    const newServersSince = findEmptyLeaderTime(situation) ?? health.newServersSince;
+    const emptied = findDataOfOldServers(newServersSince, situation.live);
     // The counts don't show that new servers lack a few keys or the catalog. Then the loss knows the snapshot.
     const isOfNewServers = takenAt >= (newServersSince ?? "");
     return emptied === null || isOfNewServers ? emptied : { ...emptied, snapshot };
@@ -90,7 +90,7 @@ function findRebuild(all: Situation): Rebuild | null {
 }
 
 /** Finds data that only the old servers had. A small datacenter can lose all its keys without a large loss. */
-function emptiedBefore(
+function findDataOfOldServers(
   newServersSince: string | undefined,
   { large, losses, check }: Situation["live"],
 ): Rebuild | null {
@@ -99,7 +99,8 @@ function emptiedBefore(
     return { snapshot: large.snapshot, lacking: { words: large.words, loss: large } };
   if (check.keys !== 0) return null;
   const loss = losses.find(
-    (one) => one.isRestorable && one.selections.length > 0 && isOfOldServers(one.snapshot),
+    (candidate) =>
+      candidate.isRestorable && candidate.selections.length > 0 && isOfOldServers(candidate.snapshot),
   );
   return loss === undefined
     ? null

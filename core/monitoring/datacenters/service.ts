@@ -12,21 +12,21 @@ import type {
   timelineInput,
   VerdictKind,
 } from "./contract.ts";
-import { fleetOf } from "./fleet.ts";
+import { buildFleetOverview } from "./fleet.ts";
 import { createKeyTimeline } from "./key-timeline.ts";
 import { createLiveKey } from "./live-key.ts";
-import { offeredSnapshotOf } from "./loss-words.ts";
+import { pickOfferedSnapshot } from "./loss-words.ts";
 import { cardsMax } from "./names.ts";
 import { createNeededSnapshots } from "./needed-snapshots.ts";
-import { nowOf } from "./now.ts";
+import { buildLiveState } from "./now.ts";
 import { createPick } from "./pick.ts";
-import { connectAndRestore, rebuildOf } from "./rebuilt.ts";
+import { connectAndRestore, findRebuildPreferringStale } from "./rebuilt.ts";
 import { createServerBuilds } from "./server-builds.ts";
-import { leadingLoss } from "./situation.ts";
+import { findLeadingLoss } from "./situation.ts";
 import { createSituations, type FullSituation, type SituationDeps } from "./situations.ts";
-import { stepsOf } from "./steps.ts";
+import { buildOutageSteps } from "./steps.ts";
 import { createTimeline } from "./timeline.ts";
-import { verdictOf } from "./verdict.ts";
+import { judgeDatacenterStatus } from "./verdict.ts";
 import { readWeek } from "./week.ts";
 import type { WeekStore } from "./week-store.ts";
 
@@ -39,25 +39,25 @@ type Deps = SituationDeps &
   Parameters<typeof createLiveKey>[0] &
   Parameters<typeof createPick>[0] & { losses: Pick<Losses, "watch">; store: WeekStore };
 
-function rowOf(situation: FullSituation): DatacenterRow {
+function toDatacenterRow(situation: FullSituation): DatacenterRow {
   const { health, facts, lastGoodForPrograms: lastGood } = situation;
   const { clusterId, clusterName, datacenter } = health;
-  const verdict = verdictOf(situation);
+  const verdict = judgeDatacenterStatus(situation);
   return { clusterId, clusterName, datacenter, verdict, facts, health, lastGood };
 }
 
-function pageOf(situation: FullSituation, serverBuild: string | null): DatacenterPage {
+function buildDatacenterPage(situation: FullSituation, serverBuild: string | null): DatacenterPage {
   const { live, toRestore, newerStale = null, offer = null } = situation;
-  const loss = leadingLoss(live);
-  const ofLoss = loss && offeredSnapshotOf(loss);
+  const loss = findLeadingLoss(live);
+  const ofLoss = loss && pickOfferedSnapshot(loss);
   // The picked snapshot gets a button for a full restore, which would repeat an accident.
   const offered = [offer, situation.nextOffer].find((candidate) => !candidate?.proof?.showsAccident);
   const isLossLater = ofLoss !== undefined && ofLoss.takenAt > (offered?.takenAt ?? "");
-  const needed = rebuildOf(situation)?.snapshot ?? (isLossLater ? ofLoss : offered);
+  const needed = findRebuildPreferringStale(situation)?.snapshot ?? (isLossLater ? ofLoss : offered);
   const pickedId = needed?.snapshotId ?? (toRestore && suggestedOf(toRestore).id);
-  const steps = stepsOf(situation, connectAndRestore(situation));
-  const now = nowOf(situation, serverBuild);
-  return { ...rowOf(situation), now, steps, pickedId, toRestore, newerStale, offer };
+  const steps = buildOutageSteps(situation, connectAndRestore(situation));
+  const now = buildLiveState(situation, serverBuild);
+  return { ...toDatacenterRow(situation), now, steps, pickedId, toRestore, newerStale, offer };
 }
 
 /** The verdicts of all datacenters, and the page of one. In each function, `viewer` null is Snapkeep itself. */
@@ -67,21 +67,25 @@ export function createDatacenterService(deps: Deps) {
   const [timeline, keyTimeline, pick] = [createTimeline(deps), createKeyTimeline(deps), createPick(deps)];
 
   return {
-    list: async (viewer: Rights | null, limit?: number) => fleetOf(await situations.all(viewer), limit),
+    list: async (viewer: Rights | null, limit?: number) =>
+      buildFleetOverview(await situations.all(viewer), limit),
     /** For other lists of datacenters. One that the health check doesn't know any more is `unknown`. */
     async kinds(viewer: Rights | null): Promise<(dc: Datacenter) => VerdictKind> {
-      const all = await situations.allWithoutChoice(viewer);
+      const visibleSituations = await situations.allWithoutChoice(viewer);
       const kinds = new Map(
-        all.map((situation) => [toScopeKey(situation.health), verdictOf(situation).kind]),
+        visibleSituations.map((situation) => [
+          toScopeKey(situation.health),
+          judgeDatacenterStatus(situation).kind,
+        ]),
       );
       return (dc) => kinds.get(toScopeKey(dc)) ?? "unknown";
     },
     get: async (viewer: Rights | null, dc: Datacenter) =>
-      pageOf(await situations.of(viewer, dc), builds.of(dc)),
+      buildDatacenterPage(await situations.of(viewer, dc), builds.of(dc)),
     /** Speeds up the live check, and asks the servers if there is no leader. */
     async check(viewer: Rights | null, dc: Datacenter): Promise<DatacenterPage> {
       await situations.askServers(dc);
-      const page = pageOf(await situations.of(viewer, dc), builds.of(dc));
+      const page = buildDatacenterPage(await situations.of(viewer, dc), builds.of(dc));
       if (page.health.state === "ok") builds.refresh(dc);
       deps.losses.watch(dc);
       return page;
@@ -100,7 +104,10 @@ export function createDatacenterService(deps: Deps) {
       const cards: DatacenterCard[] = [];
       for (const { clusterId, datacenter } of visible) {
         const dc = { clusterId, datacenter };
-        const page = pageOf({ ...(await situations.of(viewer, dc)), isOnCard: true }, builds.of(dc));
+        const page = buildDatacenterPage(
+          { ...(await situations.of(viewer, dc)), isOnCard: true },
+          builds.of(dc),
+        );
         cards.push({ ...page, week: await readWeek(deps.store, page.health, deps.clock.nowMs(), timeZone) });
       }
       return { datacenters: cards };

@@ -45,12 +45,12 @@ export type OutageSituation = Pick<Situation, "quorum" | "outage" | "newerStale"
 };
 
 /** The loss that the verdict is about. A notice never is. */
-export function leadingLoss({ losses, large }: Situation["live"]): Loss | undefined {
-  return losses.find((one) =>
-    large === null ? one.leads && one.severity !== "notice" : one.severity === "critical",
+export function findLeadingLoss({ losses, large }: Situation["live"]): Loss | undefined {
+  return losses.find((loss) =>
+    large === null ? loss.leads && loss.severity !== "notice" : loss.severity === "critical",
   );
 }
 
 /** The losses of the last three days, and older ones that still lead, such as a critical one. */
-export const recentLosses = ({ live, nowMs }: Situation): Loss[] =>
+export const listRecentLosses = ({ live, nowMs }: Situation): Loss[] =>
   live.losses.filter(({ leads, firstSeenAt }) => leads || nowMs - Date.parse(firstSeenAt) < lossNewsMs);

@@ -3,8 +3,8 @@ import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import { onlyLatest } from "#core/restore/full/choice/index.ts";
 import type { Situation } from "./situation.ts";
 
-export const at = (time: string) => `2026-07-23T${time}:00.000Z`;
-export const snapshot = { snapshotId: "s-1", takenAt: at("02:32") };
+export const toTestTime = (time: string) => `2026-07-23T${time}:00.000Z`;
+export const snapshot = { snapshotId: "s-1", takenAt: toTestTime("02:32") };
 export const fine: Situation = {
   name: "dc1",
   health: {
@@ -18,24 +18,24 @@ export const fine: Situation = {
     serversHealthy: 3,
     consulVersion: "1.21.3",
     raftIndex: 9,
-    checkedAt: at("03:14"),
-    since: at("02:19"),
+    checkedAt: toTestTime("03:14"),
+    since: toTestTime("02:19"),
     objectiveMinutes: 120,
     isListed: true,
     removal: null,
   },
-  lastGood: { id: "s-1", takenAt: at("02:32") },
-  toRestore: onlyLatest({ id: "s-1", takenAt: at("02:32") }),
+  lastGood: { id: "s-1", takenAt: toTestTime("02:32") },
+  toRestore: onlyLatest({ id: "s-1", takenAt: toTestTime("02:32") }),
   denial: null,
   live: {
-    check: { state: "checked", checkedAt: at("03:14"), keys: 4_812, problem: null, notChecked: [] },
+    check: { state: "checked", checkedAt: toTestTime("03:14"), keys: 4_812, problem: null, notChecked: [] },
     losses: [],
     large: null,
   },
   alerts: [],
   facts: [{ name: "drill", state: "not_needed", at: null }],
   quorum: null,
-  nowMs: Date.parse(at("03:14")),
+  nowMs: Date.parse(toTestTime("03:14")),
 };
 
 export const folder = { keyId: "", text: "payments/routes/", isUtf8: true, isFolder: true };
@@ -54,14 +54,14 @@ export const policy: MissingPart = {
   count: 1,
   selections: [{ kind: "acl-policy", onlyMissing: true }],
 };
-export const lossOf = (...parts: MissingPart[]): Loss => ({
+export const createTestLoss = (...parts: MissingPart[]): Loss => ({
   id: "l-1",
   clusterId: "c-1",
   datacenter: "dc1",
   parts,
   folder: folder.text,
   snapshot,
-  firstSeenAt: at("03:11"),
+  firstSeenAt: toTestTime("03:11"),
   count: parts.reduce((sum, { count }) => sum + count, 0),
   selections: parts.flatMap((part) => part.selections),
   missingIn: null,
@@ -71,7 +71,7 @@ export const lossOf = (...parts: MissingPart[]): Loss => ({
   isRestorable: true,
 });
 export const large = { id: "m-1", words: "180 of 180 keys", snapshot };
-export const alert = (condition: string, severity: string, title: string) =>
+export const createTestAlert = (condition: string, severity: string, title: string) =>
   ({
     clusterName: "prod",
     datacenter: "dc1",
@@ -81,32 +81,35 @@ export const alert = (condition: string, severity: string, title: string) =>
     detail: "",
     action: null,
   }) as AlertView;
-export const live = (change: Partial<Situation["live"]>, all = fine): Situation => ({
-  ...all,
-  live: { ...all.live, ...change },
+export const withLiveState = (change: Partial<Situation["live"]>, situation = fine): Situation => ({
+  ...situation,
+  live: { ...situation.live, ...change },
 });
 export const denied = { ...fine, denial: "ACL not found" };
-export const checked = (state: Situation["live"]["check"]["state"]) =>
-  live({ check: { ...fine.live.check, state } });
+export const withCheckState = (state: Situation["live"]["check"]["state"]) =>
+  withLiveState({ check: { ...fine.live.check, state } });
 
-export const withHealth = (change: Partial<Situation["health"]>, all = fine): Situation => ({
-  ...all,
-  health: { ...all.health, ...change },
+export const withHealth = (change: Partial<Situation["health"]>, situation = fine): Situation => ({
+  ...situation,
+  health: { ...situation.health, ...change },
 });
-export const replaced = withHealth({ newServersSince: at("03:10") });
+export const replaced = withHealth({ newServersSince: toTestTime("03:10") });
 export const rejected = withHealth({ tokenProblem: "ACL not found" }, { ...fine, denial: "ACL not found" });
-export const wentBack = (laterIndex: number, keyCount: number): Situation => {
+export const createWentBackSituation = (laterIndex: number, keyCount: number): Situation => {
   const proof = {
     snapshotId: "s-1",
     raftIndex: 80,
     laterIndex,
-    foundAt: at("03:10"),
+    foundAt: toTestTime("03:10"),
     followsOutage: true,
     isRecurring: false,
   };
   return {
-    ...live({ large, check: { ...fine.live.check, keys: keyCount } }),
+    ...withLiveState({ large, check: { ...fine.live.check, keys: keyCount } }),
     offer: { kind: "behind", ...snapshot, proof },
   };
 };
-export const withAlerts = (all: Situation, ...alerts: AlertView[]): Situation => ({ ...all, alerts });
+export const withAlerts = (situation: Situation, ...alerts: AlertView[]): Situation => ({
+  ...situation,
+  alerts,
+});

@@ -7,7 +7,7 @@ import { groupBy } from "#core/kernel/group-by.ts";
 import type { Rights } from "#core/kernel/operation.ts";
 import { type Datacenter, everywhere, toScopeKey } from "#core/kernel/scope.ts";
 import type { AlertService } from "#core/monitoring/alerts/index.ts";
-import { onePerCause } from "#core/monitoring/alerts/names.ts";
+import { mergeAlertsByCause } from "#core/monitoring/alerts/names.ts";
 import type { Fact } from "#core/monitoring/protection/contract.ts";
 import type { ProtectionService } from "#core/monitoring/protection/index.ts";
 import { reachOf, touches } from "#core/platform/access/contract.ts";
@@ -17,7 +17,7 @@ import type { FindToRestore } from "#core/restore/full/index.ts";
 import type { DatacenterRow } from "./contract.ts";
 import { findLastGood, type LastGoodDeps } from "./last-good.ts";
 import type { Outages } from "./outages/service.ts";
-import { staleCandidateOf } from "./rebuilt.ts";
+import { findStaleCandidate } from "./rebuilt.ts";
 import type { Situation } from "./situation.ts";
 
 export type FullSituation = Omit<Situation, "facts"> & {
@@ -38,7 +38,7 @@ export type SituationDeps = LastGoodDeps & {
   health: Pick<HealthMonitor, "datacenters">;
   losses: Pick<Losses, "all" | "of" | "searchedUntil">;
   alerts: Pick<AlertService, "open">;
-  protection: Pick<ProtectionService, "factsOf">;
+  protection: Pick<ProtectionService, "readSafeguards">;
   findToRestore: FindToRestore;
   clock: Clock;
 };
@@ -57,7 +57,7 @@ const mayLackRecords = ({ live, laterCopy, awaitsSearch, outage, offer }: FullSi
   awaitsSearch ||
   (outage ?? offer) !== undefined;
 
-const datacenterOf = ({ health: { clusterId, datacenter } }: FullSituation): Datacenter => ({
+const toDatacenter = ({ health: { clusterId, datacenter } }: FullSituation): Datacenter => ({
   clusterId,
   datacenter,
 });
@@ -70,8 +70,8 @@ export function createSituations(deps: SituationDeps) {
   async function listFor(viewer: Rights | null) {
     const reach = viewer === null ? null : reachOf(viewer, "snapshot.read");
     const list = await deps.health.datacenters();
-    const seen = list.datacenters.filter((one) => touches(reach, one));
-    const unreached = list.unreached.filter((one) => touches(reach, { ...one, datacenter: null }));
+    const seen = list.datacenters.filter((datacenterHealth) => touches(reach, datacenterHealth));
+    const unreached = list.unreached.filter((cluster) => touches(reach, { ...cluster, datacenter: null }));
     return {
       list,
       seen,
@@ -82,7 +82,10 @@ export function createSituations(deps: SituationDeps) {
 
   async function read(viewer: Rights | null, only?: Datacenter) {
     const { list, seen, unreached, labelOf } = await listFor(viewer);
-    const wanted = only === undefined ? seen : seen.filter((one) => toScopeKey(one) === toScopeKey(only));
+    const wanted =
+      only === undefined
+        ? seen
+        : seen.filter((datacenterHealth) => toScopeKey(datacenterHealth) === toScopeKey(only));
     if (only !== undefined && wanted.length === 0) throw createNotFoundError("datacenter");
     const nowMs = clock.nowMs();
     // This comes first, so that the losses include all that a finished search has found.
@@ -93,8 +96,8 @@ export function createSituations(deps: SituationDeps) {
       deps.snapshots.lastVerified(wanted),
       deps.snapshots.lastAttempts(wanted),
       deps.snapshots.lastProven(),
-      only === undefined ? losses.all("notice") : losses.of(only).then((one) => [one]),
-      deps.alerts.open(viewer).then(onePerCause),
+      only === undefined ? losses.all("notice") : losses.of(only).then((report) => [report]),
+      deps.alerts.open(viewer).then(mergeAlertsByCause),
     ]);
     const statuses = wanted.map(({ clusterId, datacenter, objectiveMinutes }) => {
       const key = toScopeKey({ clusterId, datacenter });
@@ -106,8 +109,8 @@ export function createSituations(deps: SituationDeps) {
         lastProven: proven.get(key) ?? null,
       };
     });
-    const facts = await deps.protection.factsOf(statuses);
-    const liveOf = new Map(lives.map((one) => [toScopeKey(one), one]));
+    const facts = await deps.protection.readSafeguards(statuses);
+    const liveOf = new Map(lives.map((report) => [toScopeKey(report), report]));
     const alertsOf = groupBy(alerts, (alert) => toScopeKey(alert));
     const situations = wanted.map((health, at): FullSituation => {
       const lastGood = good.get(toScopeKey(health)) ?? null;
@@ -135,14 +138,16 @@ export function createSituations(deps: SituationDeps) {
     const outageOf = await deps.outages.read(only);
     for (const situation of situations) {
       Object.assign(situation, await outageOf(situation.health));
-      const dc = datacenterOf(situation);
+      const dc = toDatacenter(situation);
       const latest = good.get(toScopeKey(dc));
       if (latest === undefined) continue;
       const { id, takenAt, archiveBytes } = await findLastGood(deps, dc, latest);
       situation.lastGoodForPrograms = { id, takenAt, archiveBytes };
     }
     const sizes = new Map(
-      [...groupBy(list.datacenters, (one) => one.clusterId)].map(([id, its]) => [id, its.length]),
+      [...groupBy(list.datacenters, (datacenterHealth) => datacenterHealth.clusterId)].map(
+        ([id, clusterDatacenters]) => [id, clusterDatacenters.length],
+      ),
     );
     return { situations, unreached, alerts, sizes };
   }
@@ -150,11 +155,11 @@ export function createSituations(deps: SituationDeps) {
   /** Checks whether an earlier snapshot is more complete than the latest. This can wait for an index. */
   async function chooseToRestore(situation: FullSituation): Promise<void> {
     const { live, awaitsSearch } = situation;
-    const toRestore = await deps.findToRestore(datacenterOf(situation));
+    const toRestore = await deps.findToRestore(toDatacenter(situation));
     situation.toRestore = toRestore;
-    const stale = staleCandidateOf(situation);
+    const stale = findStaleCandidate(situation);
     if (stale !== null) {
-      const choice = await deps.findToRestore(datacenterOf(situation), stale);
+      const choice = await deps.findToRestore(toDatacenter(situation), stale);
       situation.newerStale = { id: stale.id, takenAt: stale.takenAt, isComplete: choice?.pick === "latest" };
     }
     // The counts of a new snapshot can show a wipe before the search does. The verdict must not be green meanwhile.
@@ -194,7 +199,9 @@ export function createSituations(deps: SituationDeps) {
     /** Asks the servers if the datacenter has no leader. */
     async askServers(dc: Datacenter): Promise<void> {
       const key = toScopeKey(dc);
-      const health = (await deps.health.datacenters()).datacenters.find((one) => toScopeKey(one) === key);
+      const health = (await deps.health.datacenters()).datacenters.find(
+        (candidate) => toScopeKey(candidate) === key,
+      );
       if (health !== undefined) await deps.outages.check(health);
     },
   };

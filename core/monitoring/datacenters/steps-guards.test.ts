@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import type { ServerAnswer } from "#core/platform/clusters/contract.ts";
 import type { RaftSnapshot } from "./outages/standing.ts";
-import { peersOf, type RaftServer, serversOf, votersOf } from "./quorum.ts";
+import { buildPeers, groupVotersByState, type RaftServer, toServerStates } from "./quorum.ts";
 import type { OutageSituation } from "./situation.ts";
-import { stepsOf } from "./steps.ts";
+import { buildOutageSteps } from "./steps.ts";
 
 const health = {
   clusterId: "c-1",
@@ -30,17 +30,18 @@ const asked = (number: number, answers: boolean): ServerAnswer => ({
   lastContactMs: null,
 });
 const gossip = (...states: boolean[]) => states.map((isAlive, at) => ({ id: `id-${at + 1}`, isAlive }));
-const quorumOf = (...[servers, answers, members]: Parameters<typeof peersOf>) => ({
-  peers: peersOf(servers, answers, members),
+const quorumOf = (...[servers, answers, members]: Parameters<typeof buildPeers>) => ({
+  peers: buildPeers(servers, answers, members),
   answers,
   askedAt: "",
 });
-const stepsIn = (change: Partial<OutageSituation>) => stepsOf({ health, quorum: null, nowMs: 0, ...change });
-const steps = (...given: Parameters<typeof peersOf>) => stepsIn({ quorum: quorumOf(...given) });
+const stepsIn = (change: Partial<OutageSituation>) =>
+  buildOutageSteps({ health, quorum: null, nowMs: 0, ...change });
+const steps = (...given: Parameters<typeof buildPeers>) => stepsIn({ quorum: quorumOf(...given) });
 const fileOf = (all: ReturnType<typeof steps>) => all.find(({ name }) => name === "peers")?.code ?? null;
 const oneOfThree = [asked(1, true), asked(2, false), asked(3, false)];
 
-it.each<[string, Parameters<typeof peersOf>]>([
+it.each<[string, Parameters<typeof buildPeers>]>([
   ["a server without an HTTP response is alive in gossip", [raft(3), oneOfThree, gossip(true, true, false)]],
   ["gossip doesn't know a server", [raft(3), oneOfThree, gossip(true, false)]],
   ["the token can't read the members", [raft(3), oneOfThree, []]],
@@ -78,7 +79,7 @@ it.each([
   ["2.1.0-dev", true],
   [null, true],
 ])("decides whether to warn that peers.json drops config entries in Consul %s", (consulVersion, warns) => {
-  const peers = peersOf(raft(3), oneOfThree, gossip(true, false, false));
+  const peers = buildPeers(raft(3), oneOfThree, gossip(true, false, false));
   for (const quorum of [null, { peers, answers: oneOfThree, askedAt: "" }]) {
     const step = stepsIn({ health: { ...health, consulVersion }, quorum }).find(
       ({ name }) => name === "peers",
@@ -108,12 +109,12 @@ it.each<[string, string, ServerAnswer[], boolean[]]>([
     [true],
   ],
 ])("a server that %s has the state %s", (_, state, answers, alive) => {
-  expect(peersOf(raft(1), answers, gossip(...alive))).toMatchObject([{ state }]);
+  expect(buildPeers(raft(1), answers, gossip(...alive))).toMatchObject([{ state }]);
 });
 
 it("a server gets neither of two failed addresses on its host", () => {
   const answers = [asked(1, false), { ...asked(1, false), httpAddress: "https://10.0.0.1:9501" }];
-  expect(peersOf(raft(1), answers, gossip(false))).toMatchObject([{ httpAddress: null }]);
+  expect(buildPeers(raft(1), answers, gossip(false))).toMatchObject([{ httpAddress: null }]);
 });
 
 it.each([
@@ -121,7 +122,7 @@ it.each([
   ["refuses", "silent", asked(1, false)],
   ["wasn't asked", "unknown", withoutAddress],
 ])("without a raft configuration, a server that %s has the state %s", (_, state, answer) => {
-  expect(serversOf({ peers: [], answers: [answer], askedAt: "" })).toMatchObject([{ state }]);
+  expect(toServerStates({ peers: [], answers: [answer], askedAt: "" })).toMatchObject([{ state }]);
 });
 
 it.each([
@@ -129,7 +130,7 @@ it.each([
   [3, 2],
 ])("if %i of four servers vote, a leader needs %i", (voters, needed) => {
   const servers = raft(4).map((one, at) => ({ ...one, Voter: at < voters }));
-  expect(votersOf({ peers: peersOf(servers, [], []) }).needed).toBe(needed);
+  expect(groupVotersByState({ peers: buildPeers(servers, [], []) }).needed).toBe(needed);
 });
 
 const restarted = { ...asked(1, true), isRestarted: true };

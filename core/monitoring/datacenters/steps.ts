@@ -3,14 +3,14 @@ import { formatAndList, formatOrList, pluralize } from "#core/kernel/words.ts";
 import type { ServerAnswer } from "#core/platform/clusters/contract.ts";
 import { environmentClusterId } from "#core/platform/clusters/names.ts";
 import type { DatacenterAction, OutageStep } from "./contract.ts";
-import { peersStep } from "./peers-step.ts";
-import { sentences } from "./phrase.ts";
-import { hasOnlyRestarted, namesOf, votersOf } from "./quorum.ts";
-import { newerStaleText } from "./rebuilt.ts";
+import { buildPeersStep } from "./peers-step.ts";
+import { joinSentences } from "./phrase.ts";
+import { groupVotersByState, hasOnlyRestarted, toPeerNames } from "./quorum.ts";
+import { describeNewerStale } from "./rebuilt.ts";
 import type { OutageSituation } from "./situation.ts";
-import { time } from "./verdict-rule.ts";
+import { formatStatusTime } from "./verdict-rule.ts";
 
-type Voters = ReturnType<typeof votersOf>;
+type Voters = ReturnType<typeof groupVotersByState>;
 
 export const takeStale: DatacenterAction = { kind: "take", label: "Take stale snapshot…", mode: "stale" };
 const plain = { code: null, action: null };
@@ -22,7 +22,10 @@ const expiredCertificate = /certificate has expired|expired certificate/i;
  * with real servers.
  * @param restore the button for new servers, if Snapkeep has a snapshot for them
  */
-export function stepsOf(situation: OutageSituation, restore: DatacenterAction | null = null): OutageStep[] {
+export function buildOutageSteps(
+  situation: OutageSituation,
+  restore: DatacenterAction | null = null,
+): OutageStep[] {
   const { health, quorum } = situation;
   const problems = [health.problem ?? "", ...(quorum?.answers.map(({ answerText }) => answerText) ?? [])];
   const first = problems.some(
@@ -33,12 +36,12 @@ export function stepsOf(situation: OutageSituation, restore: DatacenterAction | 
   const last = newServersStep(situation, restore);
   if (health.state === "unreachable" && health.isListed) return [...first, startAny, last];
   if (health.state !== "no_leader") return [];
-  const voters = votersOf(quorum ?? { peers: [] });
-  const save = hasOnlyRestarted(quorum) ? copyFolders : staleStep(voters, situation);
+  const voters = groupVotersByState(quorum ?? { peers: [] });
+  const save = hasOnlyRestarted(quorum) ? copyFolders : buildStaleStep(voters, situation);
   const repairs =
     voters.responding.length >= voters.needed
       ? [waitStep(voters)]
-      : [startStep(voters), peersStep(situation)];
+      : [startStep(voters), buildPeersStep(situation)];
   return [...first, save, ...repairs, last];
 }
 
@@ -70,7 +73,11 @@ const startAny: OutageStep = {
 };
 
 /** A stale snapshot that makes another one pointless: without a leader, a server's data doesn't change. */
-function savedStale({ health, quorum, outage }: OutageSituation): { takenAt: string } | undefined {
+function findSavedStaleSnapshot({
+  health,
+  quorum,
+  outage,
+}: OutageSituation): { takenAt: string } | undefined {
   const sources = quorum?.answers.filter(({ answers, isRestarted }) => answers && !isRestarted) ?? [];
   const stale = outage?.stale.filter(({ takenAt }) => health.since !== null && takenAt >= health.since) ?? [];
   const isSaved = ({ httpAddress, index }: ServerAnswer): boolean =>
@@ -81,17 +88,17 @@ function savedStale({ health, quorum, outage }: OutageSituation): { takenAt: str
   return sources.length > 0 && sources.every(isSaved) ? stale[0] : undefined;
 }
 
-function staleStep({ responding }: Voters, situation: OutageSituation): OutageStep {
-  const saved = savedStale(situation);
+function buildStaleStep({ responding }: Voters, situation: OutageSituation): OutageStep {
+  const saved = findSavedStaleSnapshot(situation);
   if (saved !== undefined)
     return {
       ...plain,
       name: "stale",
       title: "A stale snapshot is saved",
-      text: `The ${time(saved.takenAt, situation)} snapshot was taken during this outage, so go on with the next step.`,
+      text: `The ${formatStatusTime(saved.takenAt, situation)} snapshot was taken during this outage, so go on with the next step.`,
     };
   const sources = responding.filter(({ isRestarted }) => !isRestarted);
-  const who = sources.length === 0 ? "a server" : formatOrList(namesOf(sources));
+  const who = sources.length === 0 ? "a server" : formatOrList(toPeerNames(sources));
   const text = `Take a stale snapshot first, to save the current data of ${who}. After a restart, a server gives no snapshot until there is a leader.`;
   return {
     ...plain,
@@ -103,7 +110,7 @@ function staleStep({ responding }: Voters, situation: OutageSituation): OutageSt
 }
 
 function waitStep({ responding }: Voters): OutageStep {
-  const text = `Enough servers are responding, so the election should only take seconds. If it takes longer, read the logs of ${formatAndList(namesOf(responding))}, and check their disks and the network between them.`;
+  const text = `Enough servers are responding, so the election should only take seconds. If it takes longer, read the logs of ${formatAndList(toPeerNames(responding))}, and check their disks and the network between them.`;
   return { ...plain, name: "wait", title: "Wait for the election", text };
 }
 
@@ -111,10 +118,10 @@ function startStep({ all, responding, inGossip, silent, unknown, needed }: Voter
   if (all.length === 0) return startAny;
   const missing = needed - responding.length - inGossip.length;
   if (missing <= 0) {
-    const text = `Check ${formatAndList(namesOf([...silent, ...unknown, ...inGossip]))}. Gossip can take a minute to notice that a server has failed. Keep the data folders. If the servers are running, read their logs, and check the network between them.`;
+    const text = `Check ${formatAndList(toPeerNames([...silent, ...unknown, ...inGossip]))}. Gossip can take a minute to notice that a server has failed. Keep the data folders. If the servers are running, read their logs, and check the network between them.`;
     return { ...startAny, text };
   }
-  const down = namesOf([...silent, ...unknown]);
+  const down = toPeerNames([...silent, ...unknown]);
   const which =
     missing === down.length
       ? formatAndList(down)
@@ -136,8 +143,8 @@ function newServersStep(situation: OutageSituation, restore: DatacenterAction | 
   return {
     name: "new_servers",
     title: "If that fails, restore onto new servers",
-    text: sentences(
-      newerStaleText(situation),
+    text: joinSentences(
+      describeNewerStale(situation),
       `Writes after the snapshot are lost. Stop the old servers. Start ${consul} with empty data folders; the old node names are fine.${connect}${upload}`,
     ),
     code: null,

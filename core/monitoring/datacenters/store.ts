@@ -20,8 +20,8 @@ export type UndoEntry = RowOf<"listUndos">;
 const listed = {
   state: { notIn: ["cancelled", "deleting", "uploading"] as ("cancelled" | "deleting" | "uploading")[] },
 };
-const within = ({ from, until }: Period) => ({ gte: from, ...(until === null ? {} : { lt: until }) });
-const only = ({ clusterId, datacenter }: Datacenter) => ({ clusterId, datacenter });
+const toTimeFilter = ({ from, until }: Period) => ({ gte: from, ...(until === null ? {} : { lt: until }) });
+const toDatacenterWhere = ({ clusterId, datacenter }: Datacenter) => ({ clusterId, datacenter });
 
 /** Reads what other features have stored about datacenters. Lists are newest first. */
 export function createDatacenterStore(db: Database) {
@@ -32,7 +32,7 @@ export function createDatacenterStore(db: Database) {
     ...createWeekStore(db),
     snapshots: (dc: Datacenter, period: Period, take: number) =>
       prisma.snapshot.findMany({
-        where: { ...only(dc), ...listed, takenAt: within(period) },
+        where: { ...toDatacenterWhere(dc), ...listed, takenAt: toTimeFilter(period) },
         orderBy: [{ takenAt: "desc" }, { id: "desc" }],
         take,
         select: {
@@ -55,18 +55,22 @@ export function createDatacenterStore(db: Database) {
       }),
     countSnapshots: (dc: Datacenter, period: Period) =>
       prisma.snapshot.count({
-        where: { ...only(dc), state: { in: ["verified", "stale"] }, takenAt: within(period) },
+        where: {
+          ...toDatacenterWhere(dc),
+          state: { in: ["verified", "stale"] },
+          takenAt: toTimeFilter(period),
+        },
       }),
     changes: (dc: Datacenter, period: Period, take: number) =>
       prisma.snapshotChange.findMany({
-        where: { ...only(dc), takenAt: within(period) },
+        where: { ...toDatacenterWhere(dc), takenAt: toTimeFilter(period) },
         orderBy: [{ takenAt: "desc" }, { id: "desc" }],
         take,
       }),
     /** The first summary from a time on. */
     nextChange: (dc: Datacenter, from: Date) =>
       prisma.snapshotChange.findFirst({
-        where: { ...only(dc), takenAt: { gte: from } },
+        where: { ...toDatacenterWhere(dc), takenAt: { gte: from } },
         orderBy: [{ takenAt: "asc" }, { id: "asc" }],
       }),
     /** Without the alerts whose cause has a row of its own, and without notices, except those about servers. */
@@ -74,7 +78,7 @@ export function createDatacenterStore(db: Database) {
       prisma.alarm.findMany({
         where: {
           clusterId,
-          since: within(period),
+          since: toTimeFilter(period),
           condition: { notIn: ["failing", "drill", "loss", "went-back"] },
           AND: [
             { OR: [{ datacenter }, { datacenter: null }] },
@@ -86,7 +90,7 @@ export function createDatacenterStore(db: Database) {
       }),
     drills: (dc: Datacenter, period: Period, take: number) =>
       prisma.drill.findMany({
-        where: { ...only(dc), state: { not: "cancelled" }, startedAt: within(period) },
+        where: { ...toDatacenterWhere(dc), state: { not: "cancelled" }, startedAt: toTimeFilter(period) },
         orderBy: { startedAt: "desc" },
         take,
         select: { id: true, state: true, startedAt: true, snapshotId: true, byName: true, trigger: true },
@@ -95,8 +99,11 @@ export function createDatacenterStore(db: Database) {
     async restores(dc: Datacenter, period: Period, take: number) {
       const restores = await prisma.restore.findMany({
         where: {
-          ...only(dc),
-          OR: [{ firstByteSentAt: within(period) }, { firstByteSentAt: null, startedAt: within(period) }],
+          ...toDatacenterWhere(dc),
+          OR: [
+            { firstByteSentAt: toTimeFilter(period) },
+            { firstByteSentAt: null, startedAt: toTimeFilter(period) },
+          ],
         },
         orderBy: { startedAt: "desc" },
         take,
@@ -118,7 +125,7 @@ export function createDatacenterStore(db: Database) {
     /** Without plans that were never applied. */
     async partialRestores(dc: Datacenter, period: Period, take: number) {
       const rows = await prisma.recovery.findMany({
-        where: { ...only(dc), appliedAt: within(period) },
+        where: { ...toDatacenterWhere(dc), appliedAt: toTimeFilter(period) },
         orderBy: { appliedAt: "desc" },
         take,
         select: {
@@ -138,7 +145,7 @@ export function createDatacenterStore(db: Database) {
     async listUndos(dc: Datacenter, period: Period, take: number) {
       const rows = await prisma.recovery.findMany({
         where: {
-          ...only(dc),
+          ...toDatacenterWhere(dc),
           undoneAt: { gte: period.from },
           ...(period.until !== null && { appliedAt: { lt: period.until } }),
         },

@@ -1,12 +1,12 @@
 import { formatAndList, formatCount, formatShortList } from "#core/kernel/words.ts";
 import type { UnreachedCluster } from "#core/platform/clusters/contract.ts";
 import { type DatacenterVerdict, type Tone, tones, type VerdictList, verdictKinds } from "./contract.ts";
-import { sentences } from "./phrase.ts";
+import { joinSentences } from "./phrase.ts";
 
 type Counts = VerdictList["counts"];
 type Ranked = Pick<DatacenterVerdict, "tone" | "kind">;
 
-export const worstFirst = (a: Ranked, b: Ranked): number =>
+export const compareByStatus = (a: Ranked, b: Ranked): number =>
   tones.indexOf(b.tone) - tones.indexOf(a.tone) ||
   verdictKinds.indexOf(a.kind) - verdictKinds.indexOf(b.kind);
 
@@ -23,21 +23,25 @@ const predicates: Record<Tone, readonly [one: string, more: string]> = {
   good: ["is protected", "are protected"],
 };
 
-const predicateOf = (tone: Tone, counts: Counts): string => predicates[tone][counts[tone] === 1 ? 0 : 1];
+const formatTonePredicate = (tone: Tone, counts: Counts): string =>
+  predicates[tone][counts[tone] === 1 ? 0 : 1];
 
-function othersWords(others: readonly Tone[], counts: Counts): string {
+function describeOtherDatacenters(others: readonly Tone[], counts: Counts): string {
   const [first] = others;
   if (first === undefined) return "";
-  const shares = others.map((tone) => `${formatCount(counts[tone])} ${predicateOf(tone, counts)}`);
+  const shares = others.map((tone) => `${formatCount(counts[tone])} ${formatTonePredicate(tone, counts)}`);
   if (others.length > 1) return `Of the others, ${formatAndList(shares)}.`;
-  return `The other ${counts[first] === 1 ? `datacenter ${predicateOf(first, counts)}` : shares[0]}.`;
+  return `The other ${counts[first] === 1 ? `datacenter ${formatTonePredicate(first, counts)}` : shares[0]}.`;
 }
 
 /** One headline for several datacenters: how many have the worst tone. The sentence counts the others. */
-export function summaryOf(counts: Counts, unreached: readonly UnreachedCluster[]): VerdictList["summary"] {
+export function summarizeFleet(
+  counts: Counts,
+  unreached: readonly UnreachedCluster[],
+): VerdictList["summary"] {
   const [worst, ...others] = tones.toReversed().filter((tone) => counts[tone] > 0);
   const total = tones.reduce((sum, tone) => sum + counts[tone], 0);
-  const rest = othersWords(others, counts);
+  const rest = describeOtherDatacenters(others, counts);
   const never =
     unreached.length === 0
       ? null
@@ -48,13 +52,13 @@ export function summaryOf(counts: Counts, unreached: readonly UnreachedCluster[]
       headline: never ?? "No datacenters yet",
       sentence: "",
     };
-  const headline = `${shareWords(counts[worst], total)} ${predicateOf(worst, counts)}`;
+  const headline = `${formatDatacenterShare(counts[worst], total)} ${formatTonePredicate(worst, counts)}`;
   if (never === null) return { tone: worst, headline, sentence: rest };
   const [first, second] = worst === "bad" ? [headline, never] : [never, headline];
-  return { tone: "bad", headline: first, sentence: sentences(`${second}.`, rest) };
+  return { tone: "bad", headline: first, sentence: joinSentences(`${second}.`, rest) };
 }
 
-function shareWords(count: number, total: number): string {
+function formatDatacenterShare(count: number, total: number): string {
   if (count < total) return `${formatCount(count)} of ${formatCount(total)} datacenters`;
   if (total === 1) return "1 datacenter";
   return total === 2 ? "Both datacenters" : `All ${formatCount(total)} datacenters`;

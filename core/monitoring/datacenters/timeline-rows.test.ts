@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
-import { textOf } from "./phrase.ts";
-import { partialRestoreRow } from "./timeline-rows.ts";
+import { toPlainText } from "./phrase.ts";
+import { buildPartialRestoreRow } from "./timeline-rows.ts";
 
 it("doesn't name a selected record as restored, because the plan may have skipped it", () => {
   const entry = { kind: "config-entry", identity: "service-defaults/web", onlyMissing: true };
-  const { title } = partialRestoreRow({
+  const { title } = buildPartialRestoreRow({
     approval: null,
     id: "v-1",
     state: "applied",
@@ -14,5 +14,5 @@ it("doesn't name a selected record as restored, because the plan may have skippe
     selectionJson: JSON.stringify([{ prefix: "web/" }, entry]),
     countsJson: JSON.stringify({ create: 3, applied: 3 }),
   });
-  expect(textOf(title)).toMatch(/^ada restored 3 records from web\/\*.*service-defaults\/web$/);
+  expect(toPlainText(title)).toMatch(/^ada restored 3 records from web\/\*.*service-defaults\/web$/);
 });

@@ -7,8 +7,14 @@ import { formatUtcShort } from "#core/kernel/time-words.ts";
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import { parseFacts, parseSelections, selectionNames } from "#core/restore/partial/index.ts";
 import type { TimelineRow } from "./contract.ts";
-import { agentAdvice, intendedAction, lossPhrase, offeredSnapshotOf, removedByMs } from "./loss-words.ts";
-import { named, say, sentences, withoutStop } from "./phrase.ts";
+import {
+  buildLossPhrase,
+  createMarkIntendedAction,
+  formatAgentAdvice,
+  getLatestDeletionMs,
+  pickOfferedSnapshot,
+} from "./loss-words.ts";
+import { joinSentences, say, toNamePhrase, withoutStop } from "./phrase.ts";
 import type {
   AlertEntry,
   DrillEntry,
@@ -21,7 +27,7 @@ import type {
 type Given = Pick<TimelineRow, "id" | "kind" | "title"> &
   Partial<Omit<TimelineRow, "at">> & { at: Date | string };
 
-export const row = (given: Given): TimelineRow => ({
+export const createTimelineRow = (fields: Given): TimelineRow => ({
   hasTime: true,
   tone: "neutral",
   detail: "",
@@ -30,23 +36,23 @@ export const row = (given: Given): TimelineRow => ({
   snapshot: null,
   cursor: null,
   action: null,
-  ...given,
-  at: new Date(given.at).toISOString(),
+  ...fields,
+  at: new Date(fields.at).toISOString(),
 });
 
 const namedMax = 2;
 
-const listed = (...parts: readonly (string | false)[]): string =>
-  parts.filter((one) => one !== false && one !== "").join(", ");
+const joinWithCommas = (...parts: readonly (string | false)[]): string =>
+  parts.filter((part) => part !== false && part !== "").join(", ");
 
-function titleOf(one: SnapshotEntry): string {
-  if (one.source === "safety") return "Safety snapshot";
-  if (isFoundCopy(one)) return "Snapshot from a copy";
-  return one.mode === "file" ? "Uploaded snapshot" : "Snapshot";
+function formatSnapshotTitle(snapshot: SnapshotEntry): string {
+  if (snapshot.source === "safety") return "Safety snapshot";
+  if (isFoundCopy(snapshot)) return "Snapshot from a copy";
+  return snapshot.mode === "file" ? "Uploaded snapshot" : "Snapshot";
 }
 
 /** A restore has a row of its own, with its time and link. */
-function noteWords(note: string): string {
+function formatNote(note: string): string {
   const restore = parseRestoreNote(note);
   return restore === null ? `“${note}”` : `${restore.when} the restore`;
 }
@@ -54,85 +60,94 @@ function noteWords(note: string): string {
 /** The snapshot that the status goes by. `hasNewer`: a stale or uploaded one stands above it. */
 export type Latest = { id: string; hasNewer: boolean };
 
-export function snapshotRow(one: SnapshotEntry, keys: number | null, latest: Latest | null): TimelineRow {
-  const isLatest = one.id === latest?.id;
-  const { id, state, mode, leader, knownLeader, maxStaleMs, source } = one;
-  const common = { id, at: one.takenAt, href: `/snapshots/${id}` };
+export function buildSnapshotRow(
+  snapshot: SnapshotEntry,
+  keys: number | null,
+  latest: Latest | null,
+): TimelineRow {
+  const isLatest = snapshot.id === latest?.id;
+  const { id, state, mode, leader, knownLeader, maxStaleMs, source } = snapshot;
+  const common = { id, at: snapshot.takenAt, href: `/snapshots/${id}` };
   if (state === "failed" || state === "corrupt") {
     const title = say(state === "failed" ? "Snapshot failed" : "Snapshot is damaged or missing");
-    return row({ ...common, kind: "failed", title, detail: one.failureText ?? "" });
+    return createTimelineRow({ ...common, kind: "failed", title, detail: snapshot.failureText ?? "" });
   }
-  const good = latest?.hasNewer && !isFoundCopy(one) ? "good " : "";
-  const by = source === "manual" && `taken by ${one.byName}`;
-  const lastContactMs = one.lastContactMs === null ? null : Number(one.lastContactMs);
-  const behindIndex = one.behindIndex === null ? null : Number(one.behindIndex);
-  return row({
+  const good = latest?.hasNewer && !isFoundCopy(snapshot) ? "good " : "";
+  const by = source === "manual" && `taken by ${snapshot.byName}`;
+  const lastContactMs = snapshot.lastContactMs === null ? null : Number(snapshot.lastContactMs);
+  const behindIndex = snapshot.behindIndex === null ? null : Number(snapshot.behindIndex);
+  return createTimelineRow({
     ...common,
     kind: "snapshot",
     snapshotId: state === "taking" ? null : id,
-    title: say(isLatest ? `Latest ${good}${titleOf(one).toLowerCase()}` : titleOf(one)),
-    detail: listed(
+    title: say(
+      isLatest
+        ? `Latest ${good}${formatSnapshotTitle(snapshot).toLowerCase()}`
+        : formatSnapshotTitle(snapshot),
+    ),
+    detail: joinWithCommas(
       state === "taking" && "in progress",
-      isFoundCopy(one) && "may be stale",
+      isFoundCopy(snapshot) && "may be stale",
       by,
-      one.note !== "" && noteWords(one.note),
-      one.pinned && "pinned",
+      snapshot.note !== "" && formatNote(snapshot.note),
+      snapshot.pinned && "pinned",
     ),
     snapshot: { state, mode, leader, knownLeader, lastContactMs, maxStaleMs, behindIndex, keys, isLatest },
   });
 }
 
 /** How many records a loss has removed, if its title only has a name. */
-function sizeWords(loss: Loss): string {
+function describeLossSize(loss: Loss): string {
   const removed = loss.original ?? loss;
-  return removed.count > 1 && lossPhrase(removed)[0]?.isName ? lossWords(removed.parts) : "";
+  return removed.count > 1 && buildLossPhrase(removed)[0]?.isName ? lossWords(removed.parts) : "";
 }
 
 /** A whole folder is one thing, too: `payments/routes/ was deleted`. */
 function isSingular(loss: Loss): boolean {
   const removed = loss.original ?? loss;
-  return removed.count === 1 || lossPhrase(removed).every(({ isName }) => isName);
+  return removed.count === 1 || buildLossPhrase(removed).every(({ isName }) => isName);
 }
 
-export function lossRow(loss: Loss): TimelineRow {
-  const size = listed(
-    sizeWords(loss),
+export function buildLossRow(loss: Loss): TimelineRow {
+  const size = joinWithCommas(
+    describeLossSize(loss),
     loss.original !== undefined && `${lossWords(loss.parts)} still missing`,
   );
-  const advice = agentAdvice(loss);
-  return row({
+  const advice = formatAgentAdvice(loss);
+  return createTimelineRow({
     id: loss.id,
     kind: "loss",
-    title: say(lossPhrase(loss.original ?? loss), isSingular(loss) ? " was deleted" : " were deleted"),
-    snapshotId: offeredSnapshotOf(loss)?.snapshotId ?? null,
-    action: intendedAction(loss),
-    at: new Date(removedByMs(loss)),
+    title: say(buildLossPhrase(loss.original ?? loss), isSingular(loss) ? " was deleted" : " were deleted"),
+    snapshotId: pickOfferedSnapshot(loss)?.snapshotId ?? null,
+    action: createMarkIntendedAction(loss),
+    at: new Date(getLatestDeletionMs(loss)),
     tone:
       loss.severity === "critical"
         ? "bad"
         : loss.leads && loss.severity === "warning"
           ? "warning"
           : "neutral",
-    detail: advice === "" ? size : sentences(ensureFullStop(size), advice, "Consul would remove them again."),
+    detail:
+      advice === "" ? size : joinSentences(ensureFullStop(size), advice, "Consul would remove them again."),
   });
 }
 
 /** A loss whose records are back needs no action, but stays a part of the history. */
-export function endedLossRow(loss: Loss): TimelineRow {
-  const open = lossRow(loss);
+export function buildEndedLossRow(loss: Loss): TimelineRow {
+  const open = buildLossRow(loss);
   return {
     ...open,
     kind: "removed",
     tone: "neutral",
     action: null,
     title: say(open.title, isSingular(loss) ? ", and exists again" : ", and exist again"),
-    detail: sizeWords(loss),
+    detail: describeLossSize(loss),
   };
 }
 
 /** The period before a snapshot that couldn't be compared with the previous one. */
-export const uncheckedRow = ({ id, takenAt }: { id: string; takenAt: Date }): TimelineRow =>
-  row({
+export const buildUncheckedRow = ({ id, takenAt }: { id: string; takenAt: Date }): TimelineRow =>
+  createTimelineRow({
     id: `unchecked:${id}`,
     kind: "unchecked",
     at: takenAt,
@@ -142,20 +157,21 @@ export const uncheckedRow = ({ id, takenAt }: { id: string; takenAt: Date }): Ti
     detail: "The earlier snapshot wasn't available. To see what is missing, compare it with now.",
   });
 
-export function alertRow(one: AlertEntry, label: string, nowMs: number): TimelineRow {
+export function buildAlertRow(alert: AlertEntry, label: string, nowMs: number): TimelineRow {
   const open = { notice: "neutral", warning: "warning", critical: "bad" } as const;
-  return row({
-    id: one.id,
+  return createTimelineRow({
+    id: alert.id,
     kind: "alert",
-    at: one.since,
+    at: alert.since,
     href: "/alerts",
-    title: say(withLabel(withoutStop(one.title), one, label)),
-    tone: one.endedAt === null ? open[one.severity] : "neutral",
-    detail: one.endedAt === null ? "" : `Alert resolved at ${formatUtcShort(one.endedAt.getTime(), nowMs)}`,
+    title: say(withLabel(withoutStop(alert.title), alert, label)),
+    tone: alert.endedAt === null ? open[alert.severity] : "neutral",
+    detail:
+      alert.endedAt === null ? "" : `Alert resolved at ${formatUtcShort(alert.endedAt.getTime(), nowMs)}`,
   });
 }
 
-export function drillRow({ id, state, startedAt, byName, trigger }: DrillEntry): TimelineRow {
+export function buildDrillRow({ id, state, startedAt, byName, trigger }: DrillEntry): TimelineRow {
   const words = {
     running: "in progress",
     passed: "passed",
@@ -164,7 +180,7 @@ export function drillRow({ id, state, startedAt, byName, trigger }: DrillEntry):
     cancelled: "cancelled",
   };
   const detail = trigger === "manual" ? `Started by ${byName}` : "";
-  return row({
+  return createTimelineRow({
     id,
     kind: "drill",
     at: startedAt,
@@ -187,18 +203,18 @@ const restoreWords: Record<RestoreEntry["state"], string> = {
   expired: "wasn't approved in time",
 };
 
-export function restoreRow(one: RestoreEntry, nowMs: number): TimelineRow {
+export function buildRestoreRow(restore: RestoreEntry, nowMs: number): TimelineRow {
   const to =
-    one.snapshotTakenAt === null ? "" : ` to ${formatUtcShort(one.snapshotTakenAt.getTime(), nowMs)}`;
-  return row({
-    id: one.id,
+    restore.snapshotTakenAt === null ? "" : ` to ${formatUtcShort(restore.snapshotTakenAt.getTime(), nowMs)}`;
+  return createTimelineRow({
+    id: restore.id,
     kind: "restore",
-    at: one.firstByteSentAt ?? one.startedAt,
-    href: `/restores/${one.id}`,
+    at: restore.firstByteSentAt ?? restore.startedAt,
+    href: `/restores/${restore.id}`,
     title: say(
-      `${one.returnOf === null ? "Restore" : "Rollback"}${to} ${one.isRolledBack ? "was rolled back" : restoreWords[one.state]}`,
+      `${restore.returnOf === null ? "Restore" : "Rollback"}${to} ${restore.isRolledBack ? "was rolled back" : restoreWords[restore.state]}`,
     ),
-    detail: `Requested by ${one.byName}${one.approvedByName === null ? "" : `, approved by ${one.approvedByName}`}${one.reason === "" ? "" : `: ${one.reason}`}`,
+    detail: `Requested by ${restore.byName}${restore.approvedByName === null ? "" : `, approved by ${restore.approvedByName}`}${restore.reason === "" ? "" : `: ${restore.reason}`}`,
   });
 }
 
@@ -215,36 +231,36 @@ const undoneWords: Partial<Record<PartialRestoreEntry["state"], string>> = {
   "undone-partial": " (partly undone later)",
 };
 
-export function partialRestoreRow(one: PartialRestoreEntry): TimelineRow {
-  const selections = parseSelections(one);
+export function buildPartialRestoreRow(partialRestore: PartialRestoreEntry): TimelineRow {
+  const selections = parseSelections(partialRestore);
   const selected = selectionNames(selections);
   const noun = selections.some((selection) => "kind" in selection) ? "record" : "key";
-  const { applied, delete: deleted } = parseFacts(one).counts;
-  const byName = one.approval?.requestedBy ?? one.byName;
+  const { applied, delete: deleted } = parseFacts(partialRestore).counts;
+  const byName = partialRestore.approval?.requestedBy ?? partialRestore.byName;
   // A plan skips what already matches, and the counts don't say which selection that was.
-  const what = say(selected.length > 1 ? " from " : ": ", named(formatShortList(selected, namedMax)));
-  return row({
-    id: one.id,
+  const what = say(selected.length > 1 ? " from " : ": ", toNamePhrase(formatShortList(selected, namedMax)));
+  return createTimelineRow({
+    id: partialRestore.id,
     kind: "partialRestore",
-    at: one.appliedAt ?? new Date(0),
-    href: `/recoveries/${one.id}`,
+    at: partialRestore.appliedAt ?? new Date(0),
+    href: `/recoveries/${partialRestore.id}`,
     title:
-      one.state === "applied" && deleted === 0
+      partialRestore.state === "applied" && deleted === 0
         ? say(`${byName} restored ${pluralize(applied, noun)}`, what)
-        : say(`Partial restore by ${byName}${undoneWords[one.state] ?? ""}`, what),
-    detail: listed(
-      partialWords[one.state] ?? "",
-      one.approval !== null && `approved by ${one.approval.approvedBy}`,
-      one.reason,
+        : say(`Partial restore by ${byName}${undoneWords[partialRestore.state] ?? ""}`, what),
+    detail: joinWithCommas(
+      partialWords[partialRestore.state] ?? "",
+      partialRestore.approval !== null && `approved by ${partialRestore.approval.approvedBy}`,
+      partialRestore.reason,
     ),
   });
 }
 
 export function toUndoRow(undo: UndoEntry): TimelineRow {
-  const what = named(formatShortList(selectionNames(parseSelections(undo)), namedMax));
+  const what = toNamePhrase(formatShortList(selectionNames(parseSelections(undo)), namedMax));
   const isComplete = undo.isLast && undo.state === "undone";
   const byName = undo.byName ?? "Someone";
-  return row({
+  return createTimelineRow({
     id: `${undo.id}-undo-${undo.position}`,
     kind: "partialRestore",
     at: undo.at,

@@ -11,23 +11,23 @@ import {
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { createZone, normalizeTimeZone, type Zone } from "#core/kernel/zone.ts";
-import { changeRow } from "./change-row.ts";
+import { buildChangeRow } from "./change-row.ts";
 import type { Timeline, TimelineRow, timelineInput } from "./contract.ts";
-import { firstRows, fold, type Position, readCursor, toCursor } from "./fold.ts";
+import { fold, type Position, readCursor, takeFirstRows, toCursor } from "./fold.ts";
 import type { Outages } from "./outages/service.ts";
-import { lostWritesRow } from "./outages/timeline-row.ts";
+import { buildLostWritesRow } from "./outages/timeline-row.ts";
 import type { DatacenterStore, Period, SnapshotEntry } from "./store.ts";
 import {
-  alertRow,
-  drillRow,
-  endedLossRow,
+  buildAlertRow,
+  buildDrillRow,
+  buildEndedLossRow,
+  buildLossRow,
+  buildPartialRestoreRow,
+  buildRestoreRow,
+  buildSnapshotRow,
+  buildUncheckedRow,
   type Latest,
-  lossRow,
-  partialRestoreRow,
-  restoreRow,
-  snapshotRow,
   toUndoRow,
-  uncheckedRow,
 } from "./timeline-rows.ts";
 
 /** How many snapshots one request reads: six weeks of hourly ones. */
@@ -43,7 +43,7 @@ type Deps = {
 };
 type Routine = ReturnType<typeof createRoutine>;
 /** Between rows with the same time, a snapshot comes before the changes that it shows. */
-const newestFirst = (a: TimelineRow, b: TimelineRow): number =>
+const compareNewestFirst = (a: TimelineRow, b: TimelineRow): number =>
   b.at.localeCompare(a.at) || Number(b.kind === "snapshot") - Number(a.kind === "snapshot");
 
 /** Snapshots that no user took, named or pinned, and that aren't stale. */
@@ -51,10 +51,12 @@ const isAutomatic = ({ state, source, note, pinned }: SnapshotEntry): boolean =>
   state === "failed" ||
   (state === "verified" && source !== "manual" && source !== "safety" && note === "" && !pinned);
 
-function writtenWords({ keyPaths, kinds }: Unusual, change: SnapshotChange) {
+function classifyWrites({ keyPaths, kinds }: Unusual, change: SnapshotChange) {
   const counts = [
     ...keyPaths,
-    ...change.kinds.filter(({ kind }) => kind !== "kv" && kinds.some((one) => one.kind === kind)),
+    ...change.kinds.filter(
+      ({ kind }) => kind !== "kv" && kinds.some((unusualKind) => unusualKind.kind === kind),
+    ),
   ];
   const [isAdded, isChanged] = [
     counts.some(({ added }) => added > 0),
@@ -67,17 +69,17 @@ function writtenWords({ keyPaths, kinds }: Unusual, change: SnapshotChange) {
 }
 
 /** A removal that is still missing has the row of its loss instead, so that one event has one count. */
-function rowsOfChange(change: SnapshotChange, routine: Routine, losses: readonly Loss[]): TimelineRow[] {
+function buildChangeRows(change: SnapshotChange, routine: Routine, losses: readonly Loss[]): TimelineRow[] {
   const { snapshotId: id, takenAt, before, isComparable } = change;
   if (before === null) return [];
   const href = isComparable ? `/comparisons?${new URLSearchParams({ a: before.snapshotId, b: id })}` : null;
   const between = { id, takenAt, href, beforeId: isComparable ? before.snapshotId : null };
-  const [lost, written] = [routine.lostIn(change), routine.writtenIn(change)];
+  const [lost, written] = [routine.lostIn(change), routine.readRestoredItems(change)];
   const isOpen = losses.some(({ missingIn }) => missingIn?.snapshotId === id);
-  const { kind, verb } = writtenWords(written, change);
+  const { kind, verb } = classifyWrites(written, change);
   return [
-    ...(lost.count > 0 && !isOpen ? [changeRow("removed", lost, between)] : []),
-    ...(written.leads ? [changeRow(kind, written, between, verb)] : []),
+    ...(lost.count > 0 && !isOpen ? [buildChangeRow("removed", lost, between)] : []),
+    ...(written.leads ? [buildChangeRow(kind, written, between, verb)] : []),
   ];
 }
 
@@ -87,7 +89,9 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
   async function scan(dc: Datacenter, wanted: Period) {
     const snapshots = await store.snapshots(dc, wanted, scannedMax);
     const records = await store.changes(dc, wanted, scannedMax);
-    const ends = [snapshots, records].map((all) => all[scannedMax - 1]?.takenAt.getTime() ?? 0);
+    const ends = [snapshots, records].map(
+      (scannedRows) => scannedRows[scannedMax - 1]?.takenAt.getTime() ?? 0,
+    );
     const from = new Date(Math.max(wanted.from.getTime(), ...ends));
     // A snapshot stays visible if the summary after it is unusual, also at the top of a later page.
     const next = wanted.until === null ? null : await store.nextChange(dc, wanted.until);
@@ -95,11 +99,11 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
       beforeId !== null && beforeAt !== null && beforeAt < from ? [beforeId] : [],
     );
     const good = snapshots.filter(({ state }) => state === "verified" || state === "stale");
-    const kept = new Set([...good.map(({ id }) => id), ...(await goodAmong(earlier))]);
+    const keptIds = new Set([...good.map(({ id }) => id), ...(await goodAmong(earlier))]);
     return {
       period: { from, until: wanted.until },
       snapshots: snapshots.filter(({ takenAt }) => takenAt >= from),
-      changes: records.filter(({ takenAt }) => takenAt >= from).map((one) => toChange(one, kept)),
+      changes: records.filter(({ takenAt }) => takenAt >= from).map((record) => toChange(record, keptIds)),
       uncompared: [...(next === null ? [] : [next]), ...records].filter(
         ({ beforeId, beforeAt }) => beforeId !== null && beforeAt === null,
       ),
@@ -107,7 +111,7 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
     };
   }
 
-  async function eventRows(
+  async function loadEventRows(
     dc: Datacenter,
     label: string,
     period: Period,
@@ -115,26 +119,26 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
   ): Promise<TimelineRow[]> {
     const nowMs = clock.nowMs();
     return [
-      ...(await store.alerts(dc, period, take)).map((one) => alertRow(one, label, nowMs)),
-      ...(await losses.backBeforeSnapshot(dc, period, take)).map(endedLossRow),
-      ...(await store.drills(dc, period, take)).map(drillRow),
-      ...(await store.restores(dc, period, take)).map((one) => restoreRow(one, nowMs)),
-      ...(await store.partialRestores(dc, period, take)).map(partialRestoreRow),
+      ...(await store.alerts(dc, period, take)).map((alert) => buildAlertRow(alert, label, nowMs)),
+      ...(await losses.backBeforeSnapshot(dc, period, take)).map(buildEndedLossRow),
+      ...(await store.drills(dc, period, take)).map(buildDrillRow),
+      ...(await store.restores(dc, period, take)).map((restore) => buildRestoreRow(restore, nowMs)),
+      ...(await store.partialRestores(dc, period, take)).map(buildPartialRestoreRow),
       ...(await store.listUndos(dc, period, take)).map(toUndoRow),
     ];
   }
 
-  async function lostWritesRows(dc: Datacenter): Promise<TimelineRow[]> {
+  async function loadLostWritesRows(dc: Datacenter): Promise<TimelineRow[]> {
     const findings = await outages.withFindings(dc);
     if (findings.length === 0) return [];
     const keptIds = await goodAmong(findings.flatMap(({ snapshotId }) => snapshotId ?? []));
-    return findings.map((outage) => lostWritesRow(outage, keptIds));
+    return findings.map((outage) => buildLostWritesRow(outage, keptIds));
   }
 
   const hasNewer = async (dc: Datacenter, takenAt: string): Promise<boolean> =>
     (await store.countSnapshots(dc, { from: new Date(Date.parse(takenAt) + 1), until: null })) > 0;
 
-  async function rowsAt(
+  async function loadTimelineRows(
     dc: Datacenter,
     at: Position,
     limit: number,
@@ -143,48 +147,55 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
     const wanted = { from: new Date(at.fromMs), until: at.untilMs === null ? null : new Date(at.untilMs) };
     const { period, snapshots, changes, next, uncompared } = await scan(dc, wanted);
     const keys = new Map(
-      changes.map((one) => [one.snapshotId, one.kinds.find(({ kind }) => kind === "kv")?.after ?? 0]),
+      changes.map((change) => [
+        change.snapshotId,
+        change.kinds.find(({ kind }) => kind === "kv")?.after ?? 0,
+      ]),
     );
-    const own = snapshots.map((one) => snapshotRow(one, keys.get(one.id) ?? null, now.latest));
-    if (at.isUnfolded) return { period, all: fold(own, () => false, clock.nowMs(), now.zone) };
+    const snapshotRows = snapshots.map((snapshot) =>
+      buildSnapshotRow(snapshot, keys.get(snapshot.id) ?? null, now.latest),
+    );
+    if (at.isUnfolded) return { period, all: fold(snapshotRows, () => false, clock.nowMs(), now.zone) };
 
     const newest = at.untilMs === null ? undefined : new Date(next[0]?.takenAt ?? at.untilMs);
     const oldestMs = Date.parse([...next, ...changes].at(-1)?.takenAt ?? "");
     const routine = createRoutine(
       Number.isNaN(oldestMs) ? [] : await losses.history(dc, new Date(oldestMs - routineMs), newest),
     );
-    const lostWrites = await lostWritesRows(dc);
-    const shown = new Set([
+    const lostWrites = await loadLostWritesRows(dc);
+    const unfoldedIds = new Set([
       ...lostWrites.map(({ snapshotId }) => snapshotId),
       now.latest?.id,
-      ...now.losses.flatMap((one) => [
-        one.snapshot.snapshotId,
-        one.earlierSnapshot?.snapshotId,
-        one.missingIn?.snapshotId,
+      ...now.losses.flatMap((loss) => [
+        loss.snapshot.snapshotId,
+        loss.earlierSnapshot?.snapshotId,
+        loss.missingIn?.snapshotId,
       ]),
       ...uncompared.flatMap(({ id, beforeId }) => [id, beforeId]),
     ]);
     const unusual = [...next, ...changes].flatMap((change) => {
-      const rows = rowsOfChange(change, routine, now.losses);
-      if (rows.length > 0) shown.add(change.snapshotId).add(change.before?.snapshotId);
+      const rows = buildChangeRows(change, routine, now.losses);
+      if (rows.length > 0) unfoldedIds.add(change.snapshotId).add(change.before?.snapshotId);
       return rows;
     });
     const isIn = ({ at: time }: TimelineRow) =>
       Date.parse(time) >= period.from.getTime() && Date.parse(time) < (at.untilMs ?? Infinity);
     const others = [
-      ...now.losses.map(lossRow),
+      ...now.losses.map(buildLossRow),
       ...unusual,
       ...lostWrites,
-      ...uncompared.map(uncheckedRow),
+      ...uncompared.map(buildUncheckedRow),
     ].filter(isIn);
-    const rows = [...own, ...others, ...(await eventRows(dc, now.label, period, limit + 1))].sort(
-      newestFirst,
-    );
+    const rows = [
+      ...snapshotRows,
+      ...others,
+      ...(await loadEventRows(dc, now.label, period, limit + 1)),
+    ].sort(compareNewestFirst);
     // Changes that weren't compared yet can't be called routine.
-    const isCompared = (one: SnapshotEntry) => one.state === "failed" || keys.has(one.id);
+    const isCompared = (snapshot: SnapshotEntry) => snapshot.state === "failed" || keys.has(snapshot.id);
     const folded = new Set(
       snapshots
-        .filter((one) => isAutomatic(one) && isCompared(one) && !shown.has(one.id))
+        .filter((snapshot) => isAutomatic(snapshot) && isCompared(snapshot) && !unfoldedIds.has(snapshot.id))
         .map(({ id }) => id),
     );
     return { period, all: fold(rows, ({ id }) => folded.has(id), clock.nowMs(), now.zone) };
@@ -200,7 +211,7 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
     const since = sinceOf(input.since, clock.nowMs());
     const open = (await losses.of(input)).losses;
     if (input.only === "losses") {
-      const rows = open.map(lossRow).sort(newestFirst);
+      const rows = open.map(buildLossRow).sort(compareNewestFirst);
       return { rows, nextCursor: null, earlierCursor: null, snapshots: 0, key: null };
     }
     // The period always reaches back to the snapshots that the page offers.
@@ -214,13 +225,13 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
     );
     const at = readCursor(cursor) ?? { fromMs, untilMs: null, isUnfolded: false };
     const zone = createZone(normalizeTimeZone(input.timeZone));
-    const { period, all } = await rowsAt(input, at, limit, {
+    const { period, all } = await loadTimelineRows(input, at, limit, {
       latest: latest && { id: latest.id, hasNewer: await hasNewer(input, latest.takenAt) },
       losses: open,
       zone,
       label,
     });
-    const page = firstRows(all, limit);
+    const page = takeFirstRows(all, limit);
     const untilMs = (page.length < all.length ? page.at(-1)?.oldestMs : undefined) ?? period.from.getTime();
     const hasMore = untilMs > at.fromMs;
     const before = { from: new Date(0), until: new Date(at.fromMs) };

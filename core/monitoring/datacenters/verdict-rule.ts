@@ -14,5 +14,5 @@ export type Rule = (situation: Situation) => RuleResult | null;
 /** A verdict before its sentences are chosen. */
 export type Draft = RuleResult & { kind: VerdictKind };
 
-export const time = (at: string, { nowMs }: Pick<Situation, "nowMs">): string =>
+export const formatStatusTime = (at: string, { nowMs }: Pick<Situation, "nowMs">): string =>
   `${formatUtcShort(at, nowMs)} UTC`;

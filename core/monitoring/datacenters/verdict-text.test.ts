@@ -3,23 +3,23 @@ import type { Loss } from "#core/inspect/changes/contract.ts";
 import { offerKinds, verdictKinds } from "./names.ts";
 import type { Situation } from "./situation.ts";
 import {
-  alert,
-  at,
-  checked,
+  createTestAlert,
+  createTestLoss,
+  createWentBackSituation,
   fine,
   keys,
   large,
-  live,
-  lossOf,
   policy,
   rejected,
   replaced,
   snapshot,
-  wentBack,
+  toTestTime,
   withAlerts,
+  withCheckState,
   withHealth,
+  withLiveState,
 } from "./situations-for-tests.ts";
-import { verdictOf } from "./verdict.ts";
+import { judgeDatacenterStatus } from "./verdict.ts";
 
 const error = "Consul responded with 500. It said: rpc error making call.";
 const services = {
@@ -29,51 +29,51 @@ const services = {
   selections: [],
   isOfAgents: true,
 } satisfies Loss["parts"][0];
-const loss = lossOf(keys, policy);
+const loss = createTestLoss(keys, policy);
 /** The offered snapshot doesn't have its records. */
 const later = (change: Partial<Loss>): Loss => ({
   ...loss,
-  snapshot: { snapshotId: "s-2", takenAt: at("03:00") },
+  snapshot: { snapshotId: "s-2", takenAt: toTestTime("03:00") },
   ...change,
 });
 const wordy = {
-  ...alert("records", "warning", "2 earlier snapshots are exempt from retention."),
+  ...createTestAlert("records", "warning", "2 earlier snapshots are exempt from retention."),
   detail:
     "Snapkeep's database was restored from a backup that is older than these snapshots. This database may be missing later pins or rules, so nothing from before 2026-07-23 02:32 UTC is deleted automatically. Pin what you need, then release the rest, unless this is a test instance.",
 };
 const depleted = {
   pick: "complete",
-  latest: { id: "s-3", takenAt: at("03:12"), countsText: "" },
-  complete: { id: "s-0", takenAt: at("01:00"), countsText: "" },
+  latest: { id: "s-3", takenAt: toTestTime("03:12"), countsText: "" },
+  complete: { id: "s-0", takenAt: toTestTime("01:00"), countsText: "" },
   reason:
     "The latest snapshot is missing at least 180 of 200 keys and 12 of 14 ACL records. It may have been taken after an accidental deletion.",
 } as const;
-const newerStale = { id: "s-stale", takenAt: at("03:00"), isComplete: false };
+const newerStale = { id: "s-stale", takenAt: toTestTime("03:00"), isComplete: false };
 const problem =
   "The ACL token isn't allowed to read all keys, so a deletion only shows in the next snapshot. Give the token the policy from the docs. Or turn the check off.";
 const outageAfter = (change: Partial<Loss>, state: "unreachable" | "no_leader" = "unreachable"): Situation =>
-  live({ losses: [{ ...loss, ...change }] }, withHealth({ state }));
+  withLiveState({ losses: [{ ...loss, ...change }] }, withHealth({ state }));
 
 // biome-ignore format: a table
 const statuses: [string, Situation, mustSay: string][] = [
   ["protected", fine, "RPO"],
-  ["a notice", live({ losses: [{ ...loss, severity: "notice" }] }), "payments/routes/"],
-  ["a notice about agents", live({ losses: [{ ...lossOf(services), severity: "notice" }] }), "a restore won't help"],
-  ["not checked yet", checked("waiting"), "RPO"],
-  ["partly checked", live({ check: { ...fine.live.check, state: "partial", problem } }), "isn't allowed"],
+  ["a notice", withLiveState({ losses: [{ ...loss, severity: "notice" }] }), "payments/routes/"],
+  ["a notice about agents", withLiveState({ losses: [{ ...createTestLoss(services), severity: "notice" }] }), "a restore won't help"],
+  ["not checked yet", withCheckState("waiting"), "RPO"],
+  ["partly checked", withLiveState({ check: { ...fine.live.check, state: "partial", problem } }), "isn't allowed"],
   ["an unknown state", withHealth({ state: "unknown", problem: error }), error],
   ["a gap", { ...fine, facts: [{ name: "copy", state: "gap", at: null }] }, "RPO"],
   ["a long alert", withAlerts(fine, wordy), "was restored from a backup"],
-  ["two alerts and a notice", live({ losses: [later({ severity: "notice" })] }, withAlerts(fine, wordy, wordy)), "1 more alert is open"],
+  ["two alerts and a notice", withLiveState({ losses: [later({ severity: "notice" })] }, withAlerts(fine, wordy, wordy)), "1 more alert is open"],
   ["a denied snapshot", { ...fine, denial: error }, error],
-  ["a loss", live({ losses: [loss] }), "02:32 UTC snapshot"],
-  ["two losses", live({ losses: [loss, lossOf(policy)] }), "1 more loss"],
-  ["a loss without a snapshot", live({ losses: [later({ isRestorable: false }), loss] }), "was deleted or is damaged"],
-  ["a loss of agents", live({ losses: [later({ parts: [keys, services] }), loss] }), "a restore won't help"],
-  ["overdue with a loss", live({ losses: [loss] }, { ...fine, denial: error, nowMs: Date.parse(at("09:00")) }), "lost 30 keys"],
+  ["a loss", withLiveState({ losses: [loss] }), "02:32 UTC snapshot"],
+  ["two losses", withLiveState({ losses: [loss, createTestLoss(policy)] }), "1 more loss"],
+  ["a loss without a snapshot", withLiveState({ losses: [later({ isRestorable: false }), loss] }), "was deleted or is damaged"],
+  ["a loss of agents", withLiveState({ losses: [later({ parts: [keys, services] }), loss] }), "a restore won't help"],
+  ["overdue with a loss", withLiveState({ losses: [loss] }, { ...fine, denial: error, nowMs: Date.parse(toTestTime("09:00")) }), "lost 30 keys"],
   ["no snapshot", { ...fine, lastGood: null }, "uploaded or imported"],
-  ["a large loss", live({ large }, { ...fine, toRestore: depleted }), "last complete snapshot"],
-  ["new servers", live({ large }, { ...replaced, newerStale }), "depleted"],
+  ["a large loss", withLiveState({ large }, { ...fine, toRestore: depleted }), "last complete snapshot"],
+  ["new servers", withLiveState({ large }, { ...replaced, newerStale }), "depleted"],
   ["an unknown token", { ...withHealth({ tokenProblem: error }, rejected), toRestore: depleted, newerStale }, "replace the token"],
   ["a moved address", withHealth({ movedAddress: "https://consul.example.com" }), "now use these servers"],
   ["no leader", { ...withHealth({ state: "no_leader" }), laterCopy: newerStale }, "whether it is consistent"],
@@ -85,17 +85,17 @@ const statuses: [string, Situation, mustSay: string][] = [
   ["an outage with a loss that no snapshot shows", outageAfter({}), "from 02:32 UTC."],
   ["an outage with a loss that only a deleted snapshot showed", outageAfter({ missingIn: later({}).snapshot }), "from 02:32 UTC."],
 ];
-const proven = wentBack(90, 1).offer;
+const proven = createWentBackSituation(90, 1).offer;
 const offers = [undefined, proven, ...offerKinds.map((kind) => ({ kind, ...snapshot }))];
 
 it("the table has every kind of status", () => {
-  expect(new Set(statuses.map(([, all]) => verdictOf(all).kind))).toEqual(new Set(verdictKinds));
+  expect(new Set(statuses.map(([, all]) => judgeDatacenterStatus(all).kind))).toEqual(new Set(verdictKinds));
 });
 
 it.each(statuses)("%s needs at most two sentences and 45 words, also with any offer", (_, all, mustSay) => {
-  expect(verdictOf(all).sentence).toContain(mustSay);
+  expect(judgeDatacenterStatus(all).sentence).toContain(mustSay);
   for (const offer of offers) {
-    const text = verdictOf({ ...all, offer })
+    const text = judgeDatacenterStatus({ ...all, offer })
       .sentence.replace(error, "")
       .trim();
     expect(text.split(" ").length, text).toBeLessThanOrEqual(45);
@@ -104,7 +104,7 @@ it.each(statuses)("%s needs at most two sentences and 45 words, also with any of
 });
 
 it.each(statuses)("%s says what may be back while it leads to the lost writes", (_, all) => {
-  const { sentence, actions } = verdictOf({ ...all, offer: proven });
+  const { sentence, actions } = judgeDatacenterStatus({ ...all, offer: proven });
   const isOffered = actions.some(({ kind }) => kind === "dismiss");
   expect(/old values and revoked tokens may be back/i.test(sentence), sentence).toBe(isOffered);
 });
@@ -113,18 +113,18 @@ it.each<[string, Situation, string, string]>([
   ["alone", fine, "dc1 went back in time", "Snapkeep offers the 02:32 UTC snapshot"],
   [
     "with its loss",
-    live({ losses: [lossOf(keys)] }),
+    withLiveState({ losses: [createTestLoss(keys)] }),
     "dc1 went back in time",
     "Also, dc1 lost payments/routes/.",
   ],
   [
     "with a later loss",
-    live({ losses: [later({ parts: [keys] })] }),
+    withLiveState({ losses: [later({ parts: [keys] })] }),
     "dc1 lost payments/routes/",
     "Also, dc1 went back in time",
   ],
 ])("a proof %s names each problem, but no index", (_, all, headline, words) => {
-  const verdict = verdictOf({ ...all, offer: proven });
+  const verdict = judgeDatacenterStatus({ ...all, offer: proven });
   expect(verdict).toMatchObject({ headline, sentence: expect.stringContaining(words) });
   expect(verdict.sentence).not.toContain("index");
 });

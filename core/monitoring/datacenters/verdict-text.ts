@@ -1,6 +1,6 @@
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { Phrase } from "./contract.ts";
-import { say, saySentences, textOf } from "./phrase.ts";
+import { say, saySentences, toPlainText } from "./phrase.ts";
 
 /** What a status could say below its headline. */
 export type StatusText = {
@@ -21,9 +21,9 @@ export const splitSentences = (text: string): string[] => ensureFullStop(text).s
  * At most two sentences after the error. Other problems get the second one, so that a detail never hides them.
  * Otherwise, it is the next statement, if that fits.
  */
-export function textBelowHeadline({ error, statements, otherProblems = [] }: StatusText): Phrase {
+export function buildTextBelowHeadline({ error, statements, otherProblems = [] }: StatusText): Phrase {
   const [first = "", next = ""] = statements.filter((statement) => statement.length > 0);
-  const fits = textOf(saySentences(first, next)).split(" ").length <= wordsMax;
+  const fits = toPlainText(saySentences(first, next)).split(" ").length <= wordsMax;
   const clauses = otherProblems.flatMap((clause, at) => say(at === 0 ? "Also, " : ", and ", clause));
   const second = clauses.length > 0 ? say(clauses, ".") : fits ? next : "";
   return saySentences(ensureFullStop(error ?? ""), first, second);

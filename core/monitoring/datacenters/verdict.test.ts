@@ -3,52 +3,52 @@ import type { Loss, MissingPart } from "#core/inspect/changes/contract.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 import { onlyLatest } from "#core/restore/full/choice/index.ts";
-import { fleetOf } from "./fleet.ts";
+import { buildFleetOverview } from "./fleet.ts";
 import { verdictKinds } from "./names.ts";
-import { nowOf } from "./now.ts";
+import { buildLiveState } from "./now.ts";
 import type { Situation } from "./situation.ts";
 import {
-  alert,
-  at,
-  checked,
+  createTestAlert,
+  createTestLoss,
+  createWentBackSituation,
   denied,
   fine,
   folder,
   keys,
   large,
-  live,
-  lossOf,
   policy,
   rejected,
   replaced,
   snapshot,
-  wentBack,
+  toTestTime,
   withAlerts,
+  withCheckState,
   withHealth,
+  withLiveState,
 } from "./situations-for-tests.ts";
-import { countTones, summaryOf } from "./summary.ts";
-import { verdictOf } from "./verdict.ts";
+import { countTones, summarizeFleet } from "./summary.ts";
+import { judgeDatacenterStatus } from "./verdict.ts";
 
 it("the status shows the most serious problem, and is only green without any", () => {
   const worse: ((all: Situation) => Situation)[] = [
     (all) => all,
-    () => checked("failed"),
+    () => withCheckState("failed"),
     (all) => ({ ...all, facts: [{ name: "copy", state: "gap", at: null }] }),
     (all) => ({
       ...all,
-      alerts: [alert("drill", "warning", "The latest restore drill of dc1 in prod failed.")],
+      alerts: [createTestAlert("drill", "warning", "The latest restore drill of dc1 in prod failed.")],
     }),
-    (all) => live({ losses: [lossOf(keys, policy)] }, all),
-    (all) => ({ ...all, nowMs: Date.parse(at("05:00")) }),
+    (all) => withLiveState({ losses: [createTestLoss(keys, policy)] }, all),
+    (all) => ({ ...all, nowMs: Date.parse(toTestTime("05:00")) }),
     (all) => ({ ...all, lastGood: null }),
-    (all) => live({ large }, all),
+    (all) => withLiveState({ large }, all),
     (all) => ({ ...all, health: { ...all.health, state: "no_leader" } }),
     (all) => ({ ...all, health: { ...all.health, state: "unreachable" } }),
   ];
   let all = fine;
   const verdicts = worse.map((change) => {
     all = change(all);
-    return verdictOf(all);
+    return judgeDatacenterStatus(all);
   });
   expect(verdicts.map(({ kind }) => kind)).toEqual(verdictKinds.toReversed());
   expect(verdicts.map(({ tone, headline }) => `${tone}: ${headline}`)).toEqual([
@@ -67,14 +67,21 @@ it("the status shows the most serious problem, and is only green without any", (
 
 it("is green only with a complete live check, or with one that is turned off", () => {
   const states = ["checked", "off", "waiting", "partial", "failed"] as const;
-  expect(states.filter((state) => verdictOf(checked(state)).tone === "good")).toEqual(["checked", "off"]);
-  expect(states.filter((state) => nowOf(checked(state)).tone === "good")).toEqual(["checked"]);
-  expect(verdictOf({ ...fine, health: { ...fine.health, state: "unknown" } }).tone).toBe("neutral");
+  expect(states.filter((state) => judgeDatacenterStatus(withCheckState(state)).tone === "good")).toEqual([
+    "checked",
+    "off",
+  ]);
+  expect(states.filter((state) => buildLiveState(withCheckState(state)).tone === "good")).toEqual([
+    "checked",
+  ]);
+  expect(judgeDatacenterStatus({ ...fine, health: { ...fine.health, state: "unknown" } }).tone).toBe(
+    "neutral",
+  );
 });
 
 it("warns with the reason if a rate limit hides the state", () => {
   const health = { ...fine.health, state: "unknown", problem: "Consul is limiting requests" } as const;
-  expect(verdictOf({ ...fine, health })).toMatchObject({
+  expect(judgeDatacenterStatus({ ...fine, health })).toMatchObject({
     tone: "warning",
     sentence: expect.stringContaining("Consul is limiting requests. The latest"),
   });
@@ -82,21 +89,23 @@ it("warns with the reason if a rate limit hides the state", () => {
 
 it("ignores small losses, notices, and a saved alert whose cause has ended", () => {
   const alerts = [
-    alert("servers", "notice", "A server is down."),
-    alert("no-leader", "critical", "dc1 has no leader."),
+    createTestAlert("servers", "notice", "A server is down."),
+    createTestAlert("no-leader", "critical", "dc1 has no leader."),
   ];
-  expect(verdictOf(live({ losses: [{ ...lossOf(keys), leads: false }] }, { ...fine, alerts })).kind).toBe(
-    "protected",
-  );
+  expect(
+    judgeDatacenterStatus(
+      withLiveState({ losses: [{ ...createTestLoss(keys), leads: false }] }, { ...fine, alerts }),
+    ).kind,
+  ).toBe("protected");
 });
 
-const small = { ...lossOf(keys), severity: "notice", leads: false } as const;
+const small = { ...createTestLoss(keys), severity: "notice", leads: false } as const;
 const old = { ...small, firstSeenAt: "2026-07-20T03:13:00.000Z" };
 
 it("counts the other losses of the last three days", () => {
-  const all = live({ losses: [lossOf(keys), lossOf(policy), small, old] });
-  expect(verdictOf(all).sentence).toContain("Also, there are 2 more losses.");
-  expect(nowOf(all).detail).toBe("Deleted: payments/routes/. There are 2 more losses.");
+  const all = withLiveState({ losses: [createTestLoss(keys), createTestLoss(policy), small, old] });
+  expect(judgeDatacenterStatus(all).sentence).toContain("Also, there are 2 more losses.");
+  expect(buildLiveState(all).detail).toBe("Deleted: payments/routes/. There are 2 more losses.");
 });
 
 it.each<[string, Loss[], string, number, number]>([
@@ -107,24 +116,27 @@ it.each<[string, Loss[], string, number, number]>([
 ])(
   'the timeline\'s "Now" row counts recent and older losses separately, with %s',
   (_, losses, title, recent, older) => {
-    expect(nowOf(live({ losses }))).toMatchObject({ title, losses: { recent, older } });
+    expect(buildLiveState(withLiveState({ losses }))).toMatchObject({ title, losses: { recent, older } });
   },
 );
 
 it("doesn't rule out new losses while the check fails", () => {
-  expect(nowOf(live({ losses: [old] }, checked("failed")))).toMatchObject({
+  expect(buildLiveState(withLiveState({ losses: [old] }, withCheckState("failed")))).toMatchObject({
     title: "Could not check for losses",
     losses: { older: 1 },
   });
 });
 
 it("doesn't call an old off-host copy missing", () => {
-  const facts = [{ name: "copy", state: "gap", at: at("00:00") }] as const;
-  expect(verdictOf({ ...fine, facts }).headline).toBe("dc1 is backed up, but its off-host copy is too old");
+  const facts = [{ name: "copy", state: "gap", at: toTestTime("00:00") }] as const;
+  expect(judgeDatacenterStatus({ ...fine, facts }).headline).toBe(
+    "dc1 is backed up, but its off-host copy is too old",
+  );
 });
 
 it("offers the plan of a loss, and after it a full restore if nodes are lost", () => {
-  const of = (...parts: MissingPart[]) => verdictOf(live({ losses: [lossOf(...parts)] }));
+  const of = (...parts: MissingPart[]) =>
+    judgeDatacenterStatus(withLiveState({ losses: [createTestLoss(...parts)] }));
   expect(of(keys, policy).actions).toEqual([
     {
       kind: "restorePart",
@@ -139,7 +151,8 @@ it("offers the plan of a loss, and after it a full restore if nodes are lost", (
     "Restore everything…",
   ]);
   const describeLoss = (commonFolder: string | null, ...parts: MissingPart[]): string =>
-    verdictOf(live({ losses: [{ ...lossOf(...parts), folder: commonFolder }] })).headline;
+    judgeDatacenterStatus(withLiveState({ losses: [{ ...createTestLoss(...parts), folder: commonFolder }] }))
+      .headline;
   const fewKeys = { ...keys, count: 2 };
   expect(describeLoss(null, keys, fewKeys)).toBe("dc1 lost 32 keys (mostly in payments/routes/)");
   expect(describeLoss("payments/", keys, fewKeys)).toBe("dc1 lost 32 keys in payments/");
@@ -150,30 +163,32 @@ it("offers the plan of a loss, and after it a full restore if nodes are lost", (
 });
 
 it("stays green with a notice, and adds its sentence and its button", () => {
-  const all = live({ losses: [{ ...lossOf(keys), severity: "notice" }] });
-  expect(verdictOf(all)).toMatchObject({
+  const all = withLiveState({ losses: [{ ...createTestLoss(keys), severity: "notice" }] });
+  expect(judgeDatacenterStatus(all)).toMatchObject({
     kind: "protected",
     sentence: expect.stringContaining("At 03:11 UTC, Snapkeep detected the deletion of payments/routes/."),
     sentenceParts: expect.arrayContaining([{ text: folder.text, isName: true }]),
     actions: [{ kind: "take" }, { label: "Restore 30 keys…" }],
   });
-  expect(nowOf(all).tone).toBe("neutral");
+  expect(buildLiveState(all).tone).toBe("neutral");
 });
 
 it("says only on Consul Enterprise that other namespaces aren't checked", () => {
-  const details = ["1.21.3", "1.21.3+ent"].map((build) => nowOf(fine, build).detail);
+  const details = ["1.21.3", "1.21.3+ent"].map((build) => buildLiveState(fine, build).detail);
   expect(details).toEqual(["", expect.stringContaining("other namespaces")]);
 });
 
 it("offers no restore from a snapshot that is gone", () => {
-  const { sentence, actions } = verdictOf(live({ losses: [{ ...lossOf(keys), isRestorable: false }] }));
+  const { sentence, actions } = judgeDatacenterStatus(
+    withLiveState({ losses: [{ ...createTestLoss(keys), isRestorable: false }] }),
+  );
   expect(sentence).toContain("was deleted or is damaged");
   expect(actions.map(({ kind }) => kind)).toEqual(["intended"]);
 });
 
 it("names a rejected ACL token, and is never green with one", () => {
-  const all = [denied, { ...denied, lastGood: null }, { ...denied, nowMs: Date.parse(at("05:00")) }];
-  expect(all.map(verdictOf).map(({ tone, headline }) => `${tone}: ${headline}`)).toEqual([
+  const all = [denied, { ...denied, lastGood: null }, { ...denied, nowMs: Date.parse(toTestTime("05:00")) }];
+  expect(all.map(judgeDatacenterStatus).map(({ tone, headline }) => `${tone}: ${headline}`)).toEqual([
     "warning: dc1 is backed up, but Consul rejected the ACL token of cluster prod",
     "bad: Snapkeep hasn't taken a good snapshot of dc1: Consul rejected the ACL token of cluster prod",
     "bad: dc1 has had no good snapshot since 02:32 UTC: Consul rejected the ACL token of cluster prod",
@@ -181,16 +196,22 @@ it("names a rejected ACL token, and is never green with one", () => {
 });
 
 it('shows the RPO as "24 h", like the form', () => {
-  const { sentence } = verdictOf({ ...fine, health: { ...fine.health, objectiveMinutes: 24 * 60 } });
+  const { sentence } = judgeDatacenterStatus({
+    ...fine,
+    health: { ...fine.health, objectiveMinutes: 24 * 60 },
+  });
   expect(sentence).toContain("(RPO: 24 h)");
 });
 
 it("sums up several datacenters by the worst of them", () => {
-  const [good, lost] = [verdictOf(fine), verdictOf(live({ losses: [lossOf(keys)] }))];
-  const none = verdictOf({ ...fine, lastGood: null });
-  const typo = { clusterId: "c-2", clusterName: "typo", problem: "Refused", since: at("03:00") };
+  const [good, lost] = [
+    judgeDatacenterStatus(fine),
+    judgeDatacenterStatus(withLiveState({ losses: [createTestLoss(keys)] })),
+  ];
+  const none = judgeDatacenterStatus({ ...fine, lastGood: null });
+  const typo = { clusterId: "c-2", clusterName: "typo", problem: "Refused", since: toTestTime("03:00") };
   const sum = (all: (typeof good)[], ...unreached: (typeof typo)[]) =>
-    Object.values(summaryOf(countTones(all), unreached)).join(" | ");
+    Object.values(summarizeFleet(countTones(all), unreached)).join(" | ");
   expect(sum([good, good])).toBe("good | Both datacenters are protected | ");
   expect(sum([good, lost, good])).toBe(
     "warning | 1 of 3 datacenters has warnings | The other 2 are protected.",
@@ -201,7 +222,7 @@ it("sums up several datacenters by the worst of them", () => {
   expect(sum([good], typo)).toBe("bad | Snapkeep has never connected to typo | 1 datacenter is protected.");
 });
 
-const fewKeys = { losses: [{ ...lossOf(keys), leads: false }] };
+const fewKeys = { losses: [{ ...createTestLoss(keys), leads: false }] };
 
 it.each<[string, Situation, boolean]>([
   ["reject the token", rejected, true],
@@ -209,48 +230,68 @@ it.each<[string, Situation, boolean]>([
     "reject the token since a restore",
     {
       ...rejected,
-      alerts: [{ ...alert("repairs", "critical", ""), action: { kind: "link", label: "View", href: "/" } }],
+      alerts: [
+        { ...createTestAlert("repairs", "critical", ""), action: { kind: "link", label: "View", href: "/" } },
+      ],
     },
     false,
   ],
-  ["are new and lack most records", live({ large }, replaced), true],
+  ["are new and lack most records", withLiveState({ large }, replaced), true],
   [
     "are new and empty in the latest snapshot, too",
-    live({ large }, { ...replaced, toRestore: onlyLatest({ id: "s-empty", takenAt: at("03:12") }) }),
+    withLiveState(
+      { large },
+      { ...replaced, toRestore: onlyLatest({ id: "s-empty", takenAt: toTestTime("03:12") }) },
+    ),
     true,
   ],
   [
     "are new and lack all of a few keys",
-    live({ ...fewKeys, check: { ...fine.live.check, keys: 0 } }, replaced),
+    withLiveState({ ...fewKeys, check: { ...fine.live.check, keys: 0 } }, replaced),
     true,
   ],
-  ["have their old IDs, no keys and a lower index", wentBack(12, 0), true],
+  ["have their old IDs, no keys and a lower index", createWentBackSituation(12, 0), true],
   [
     "came back without keys and with a lower index, before any proof",
-    { ...withHealth({ recoveredAt: at("03:10") }, wentBack(12, 0)), offer: undefined, isBackBelow: true },
+    {
+      ...withHealth({ recoveredAt: toTestTime("03:10") }, createWentBackSituation(12, 0)),
+      offer: undefined,
+      isBackBelow: true,
+    },
     true,
   ],
-  ["have a lower index, but keys", wentBack(12, 1), false],
-  ["have no keys, but a higher index", wentBack(90, 0), false],
-  ["are new and lack some keys", live(fewKeys, replaced), false],
+  ["have a lower index, but keys", createWentBackSituation(12, 1), false],
+  ["have no keys, but a higher index", createWentBackSituation(90, 0), false],
+  ["are new and lack some keys", withLiveState(fewKeys, replaced), false],
   ["are new and have the data", replaced, false],
-  ["are the old ones and lack most records", live({ large }), false],
-  ["were new before the snapshot", live({ large }, withHealth({ newServersSince: at("01:00") })), false],
-  ["are new and have no leader", live({ large }, withHealth({ state: "no_leader" }, replaced)), false],
+  ["are the old ones and lack most records", withLiveState({ large }), false],
+  [
+    "were new before the snapshot",
+    withLiveState({ large }, withHealth({ newServersSince: toTestTime("01:00") })),
+    false,
+  ],
+  [
+    "are new and have no leader",
+    withLiveState({ large }, withHealth({ state: "no_leader" }, replaced)),
+    false,
+  ],
 ])("decides whether to offer a restore first if the servers %s", (_, all, isOffered) => {
-  const { tone, actions } = verdictOf(all);
+  const { tone, actions } = judgeDatacenterStatus(all);
   expect(actions[0]?.label === "Restore onto new servers…").toBe(isOffered);
   if (isOffered) expect([tone, JSON.stringify(actions[0])]).toEqual(["bad", expect.stringContaining("s-1")]);
 });
 
 it("only says that the servers are new if their IDs are", () => {
-  expect(verdictOf(live({ large }, replaced)).headline).toContain("has new servers");
-  expect(verdictOf(wentBack(12, 0)).headline).toContain("may have new servers");
-  const replacedEarlier = withHealth({ newServersSince: at("01:00") }, wentBack(12, 0));
-  expect(verdictOf(replacedEarlier).headline).toContain("may have new servers");
+  expect(judgeDatacenterStatus(withLiveState({ large }, replaced)).headline).toContain("has new servers");
+  expect(judgeDatacenterStatus(createWentBackSituation(12, 0)).headline).toContain("may have new servers");
+  const replacedEarlier = withHealth(
+    { newServersSince: toTestTime("01:00") },
+    createWentBackSituation(12, 0),
+  );
+  expect(judgeDatacenterStatus(replacedEarlier).headline).toContain("may have new servers");
 });
 
-const offered = (id: string) => ({ id, takenAt: at("03:00"), countsText: "" });
+const offered = (id: string) => ({ id, takenAt: toTestTime("03:00"), countsText: "" });
 
 it.each([
   ["latest", "snapshot=s-3"],
@@ -260,20 +301,22 @@ it.each([
   "if the recommended snapshot is %s, the link for new servers has %s, despite an open loss",
   (pick, query) => {
     const toRestore = { pick, latest: offered("s-3"), complete: offered("s-2"), reason: "" };
-    const { actions } = verdictOf(live({ large }, { ...rejected, toRestore }));
+    const { actions } = judgeDatacenterStatus(withLiveState({ large }, { ...rejected, toRestore }));
     expect(actions[0]).toMatchObject({ href: `/restores/new?${query}&servers=new` });
   },
 );
 
 it("offers empty new servers the latest snapshot of the old ones, not that of an earlier loss", () => {
-  const toRestore = onlyLatest({ id: "s-2", takenAt: at("03:00") });
-  expect(verdictOf(live({ large }, { ...replaced, toRestore })).actions[0]).toMatchObject({
+  const toRestore = onlyLatest({ id: "s-2", takenAt: toTestTime("03:00") });
+  expect(
+    judgeDatacenterStatus(withLiveState({ large }, { ...replaced, toRestore })).actions[0],
+  ).toMatchObject({
     snapshotId: "s-2",
   });
 });
 
-const failedDrill = alert("drill", "warning", "A drill failed.");
-const failing = alert("failing", "critical", "Snapshots fail.");
+const failedDrill = createTestAlert("drill", "warning", "A drill failed.");
+const failing = createTestAlert("failing", "critical", "Snapshots fail.");
 
 it.each<[string, string, string, Situation]>([
   ["a warning", "warning", "A drill failed", withAlerts(fine, failedDrill)],
@@ -283,24 +326,32 @@ it.each<[string, string, string, Situation]>([
     "an unknown token and its alert",
     "bad",
     "Snapkeep can't read dc1",
-    withAlerts(withHealth({ state: "unknown" }, rejected), alert("token", "critical", "")),
+    withAlerts(withHealth({ state: "unknown" }, rejected), createTestAlert("token", "critical", "")),
   ],
-  ["a critical loss", "bad", "dc1 lost", live({ losses: [{ ...lossOf(keys), severity: "critical" }] })],
+  [
+    "a critical loss",
+    "bad",
+    "dc1 lost",
+    withLiveState({ losses: [{ ...createTestLoss(keys), severity: "critical" }] }),
+  ],
 ])("with %s, the tone is %s and the headline says: %s", (_, tone, words, all) => {
   const headline = expect.stringContaining(words);
-  expect(verdictOf(all)).toMatchObject({ tone, headline, isInTrouble: tone === "bad" });
+  expect(judgeDatacenterStatus(all)).toMatchObject({ tone, headline, isInTrouble: tone === "bad" });
 });
 
 it.each<[string, Situation, string]>([
-  ["no snapshot has the removed records", live({ large: { ...large, snapshot: null } }), "intended"],
+  ["no snapshot has the removed records", withLiveState({ large: { ...large, snapshot: null } }), "intended"],
   ["an alert is open and the servers know the token", withAlerts(fine, failing), "take"],
 ])("offers no restore if %s", (_, all, only) => {
-  expect(verdictOf(all).actions.map(({ kind }) => kind)).toEqual([only]);
+  expect(judgeDatacenterStatus(all).actions.map(({ kind }) => kind)).toEqual([only]);
 });
 
 it("doesn't call a later copy good", () => {
-  const all = { ...withHealth({ state: "unreachable" }), laterCopy: { id: "s-2", takenAt: at("03:00") } };
-  expect(verdictOf(all).sentence).toContain("doesn't know whether it is consistent");
+  const all = {
+    ...withHealth({ state: "unreachable" }),
+    laterCopy: { id: "s-2", takenAt: toTestTime("03:00") },
+  };
+  expect(judgeDatacenterStatus(all).sentence).toContain("doesn't know whether it is consistent");
 });
 
 it.each([
@@ -309,23 +360,26 @@ it.each([
   ["none", { kind: "link", href: expect.not.stringContaining("snapshot=") }],
 ] as const)('"Restore everything…" for a loss uses the recommended snapshot: %s', (pick, action) => {
   const complete = pick === "latest" ? null : offered("s-0");
-  const all = { ...live({ large }), toRestore: { pick, latest: offered("s-3"), complete, reason: "" } };
-  const { actions, sentence } = verdictOf(all);
+  const all = {
+    ...withLiveState({ large }),
+    toRestore: { pick, latest: offered("s-3"), complete, reason: "" },
+  };
+  const { actions, sentence } = judgeDatacenterStatus(all);
   expect(actions[0]).toMatchObject({ label: "Restore everything…", ...action });
   expect(sentence.includes("last complete snapshot")).toBe(pick === "complete");
 });
 
 it.each<[string, string | null, number, Situation?]>([
   ["no-snapshot", null, 1],
-  ["no-snapshot", at("03:13"), 0],
+  ["no-snapshot", toTestTime("03:13"), 0],
   ["overdue", null, 1],
-  ["overdue", at("00:00"), 1],
-  ["overdue", at("03:13"), 0],
-  ["failing", at("03:13"), 1],
-  ["loss", at("03:13"), 0],
-  ["loss", at("03:13"), 1, live({ losses: [lossOf(keys)] })],
-  ["removal", at("03:13"), 0],
-  ["removal", at("03:13"), 1, live({ large })],
+  ["overdue", toTestTime("00:00"), 1],
+  ["overdue", toTestTime("03:13"), 0],
+  ["failing", toTestTime("03:13"), 1],
+  ["loss", toTestTime("03:13"), 0],
+  ["loss", toTestTime("03:13"), 1, withLiveState({ losses: [createTestLoss(keys)] })],
+  ["removal", toTestTime("03:13"), 0],
+  ["removal", toTestTime("03:13"), 1, withLiveState({ large })],
 ])(
   "with the alert %s and a good snapshot from %s, the overview has %i groups",
   (condition, takenAt, count, situation = fine) => {
@@ -343,38 +397,43 @@ it.each<[string, string | null, number, Situation?]>([
     const alerts = [
       { clusterId: "c-1", datacenter: "dc1", condition, detail: "", silence: null } as AlertView,
     ];
-    expect(fleetOf({ situations, alerts, unreached: [], sizes: new Map() }).groups).toHaveLength(count);
+    expect(buildFleetOverview({ situations, alerts, unreached: [], sizes: new Map() }).groups).toHaveLength(
+      count,
+    );
   },
 );
 
 it.each<[string, Partial<Situation["health"]>, string]>([
   ["Consul's answers are understood", {}, "good"],
   ["an answer isn't understood", { unclearAnswer: "Something new" }, "bad"],
-  ["all servers are new", { newServersSince: at("03:10") }, "bad"],
+  ["all servers are new", { newServersSince: toTestTime("03:10") }, "bad"],
 ])(
   "decides whether an outage's open alert keeps the status red once there is a leader, if %s",
   (_, health, tone) => {
     const outage = {
-      ...alert("unreachable", "critical", "dc1 in prod was unreachable."),
-      since: at("03:00"),
+      ...createTestAlert("unreachable", "critical", "dc1 in prod was unreachable."),
+      since: toTestTime("03:00"),
     };
-    const situation = { ...checked("off"), health: { ...fine.health, ...health }, alerts: [outage] };
-    expect(verdictOf(situation).tone).toBe(tone);
+    const situation = { ...withCheckState("off"), health: { ...fine.health, ...health }, alerts: [outage] };
+    expect(judgeDatacenterStatus(situation).tone).toBe(tone);
   },
 );
 
 it("leads to a restore with an unknown outcome if Consul rejects the token", () => {
   const action = { kind: "link", label: "View", href: "/restores/r-1" } as const;
-  const alerts = [alert("token", "critical", ""), { ...alert("restore", "critical", ""), action }];
-  expect(verdictOf({ ...fine, ...rejected, alerts }).actions[0]).toEqual(action);
+  const alerts = [
+    createTestAlert("token", "critical", ""),
+    { ...createTestAlert("restore", "critical", ""), action },
+  ];
+  expect(judgeDatacenterStatus({ ...fine, ...rejected, alerts }).actions[0]).toEqual(action);
 });
 
 it.each<[string, Partial<Situation>, string]>([
   ["nothing seems to be missing", {}, "warning"],
-  ["most records are missing", live({ large }), "removal"],
+  ["most records are missing", withLiveState({ large }), "removal"],
 ])("leads to the differences after a recovery from servers that were behind, if %s", (_, change, kind) => {
   const situation = { ...fine, ...change, offer: { kind: "behind", ...snapshot } } as const;
-  expect(verdictOf(situation)).toMatchObject({
+  expect(judgeDatacenterStatus(situation)).toMatchObject({
     kind,
     actions: [
       { href: "/comparisons?a=s-1&b=live&view=lost" },
@@ -382,23 +441,23 @@ it.each<[string, Partial<Situation>, string]>([
       { kind: "dismiss" },
     ],
   });
-  expect(nowOf(situation).tone).not.toBe("good");
+  expect(buildLiveState(situation).tone).not.toBe("good");
 });
 
 it("says that a second offer follows, even if a later loss leads the status", () => {
-  const offer = { kind: "behind", snapshotId: "s-accident", takenAt: at("00:30") } as const;
-  const nextOffer = { ...offer, snapshotId: "s-complete", takenAt: at("00:00") };
-  const situation = { ...fine, ...live({ large }), offer };
-  expect(verdictOf(situation).sentence).not.toContain("older snapshot");
-  expect(verdictOf({ ...situation, nextOffer }).sentence).toContain("an older snapshot follows");
+  const offer = { kind: "behind", snapshotId: "s-accident", takenAt: toTestTime("00:30") } as const;
+  const nextOffer = { ...offer, snapshotId: "s-complete", takenAt: toTestTime("00:00") };
+  const situation = { ...fine, ...withLiveState({ large }), offer };
+  expect(judgeDatacenterStatus(situation).sentence).not.toContain("older snapshot");
+  expect(judgeDatacenterStatus({ ...situation, nextOffer }).sentence).toContain("an older snapshot follows");
 });
 
 it.each([
   ["complete", true, "s-stale"],
   ["incomplete", false, "s-1"],
 ])("chooses the snapshot for new servers if the newer stale one is %s", (_, isComplete, snapshotId) => {
-  const newerStale = { id: "s-stale", takenAt: at("02:40"), isComplete };
-  const verdict = verdictOf({ ...fine, ...live({ large }, replaced), newerStale });
+  const newerStale = { id: "s-stale", takenAt: toTestTime("02:40"), isComplete };
+  const verdict = judgeDatacenterStatus({ ...fine, ...withLiveState({ large }, replaced), newerStale });
   expect(verdict.actions[0]).toMatchObject({ kind: "restoreAll", snapshotId });
   expect(verdict.sentence).toContain("The stale snapshot from 02:40 UTC");
 });
@@ -408,6 +467,12 @@ it.each([
   [{ unclearAnswer: "The ACL system is in legacy mode" }, "Check cluster…"],
 ])("with %j, the alert of an outage that waits for a snapshot leads to %s", (health, label) => {
   const action = { kind: "link", label: "Open", href: datacenterHref(fine.health) } as const;
-  const outage = { ...alert("unreachable", "critical", "dc1 was unreachable."), since: at("03:05"), action };
-  expect(verdictOf(withAlerts(withHealth(health, replaced), outage)).actions[0]?.label).toBe(label);
+  const outage = {
+    ...createTestAlert("unreachable", "critical", "dc1 was unreachable."),
+    since: toTestTime("03:05"),
+    action,
+  };
+  expect(judgeDatacenterStatus(withAlerts(withHealth(health, replaced), outage)).actions[0]?.label).toBe(
+    label,
+  );
 });

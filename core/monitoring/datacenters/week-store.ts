@@ -23,7 +23,7 @@ export function createWeekStore({ prisma, dialect }: Database) {
   const blockEnd = dialect.toTime('"block"."value" ->> 2');
   // A run that was made up after a downtime took no snapshot when it was due.
   const endedInBlock = `COALESCE("finishedAt", "dueAt") < ${blockEnd}`;
-  const blockHas = (table: string, time: string, condition: string): string =>
+  const buildBlockExistsSql = (table: string, time: string, condition: string): string =>
     `EXISTS (SELECT 1 FROM "${table}" AS "row" WHERE ${inDatacenter} AND ${condition}
       AND "${time}" >= ${dialect.toTime('"block"."value" ->> 1')} AND "${time}" < ${blockEnd})`;
 
@@ -57,9 +57,9 @@ export function createWeekStore({ prisma, dialect }: Database) {
       // Without its time zone, a time sorts before the same stored time.
       const bounds = blocks.map(({ from, until }) => [from, from.slice(0, -1), until.slice(0, -1)]);
       const good = `CASE
-        WHEN ${blockHas("Snapshot", "takenAt", `"state" = 'verified' AND "mode" <> 'file'`)} THEN 'stored'
-        WHEN ${blockHas("SnapshotChange", "takenAt", '"isTaken"')} THEN 'deleted'
-        WHEN ${blockHas("ScheduleRun", "dueAt", `${dialect.unindexed('"state"')} = 'verified' AND ${endedInBlock} AND ${lacksSnapshot}`)} THEN 'deleted'
+        WHEN ${buildBlockExistsSql("Snapshot", "takenAt", `"state" = 'verified' AND "mode" <> 'file'`)} THEN 'stored'
+        WHEN ${buildBlockExistsSql("SnapshotChange", "takenAt", '"isTaken"')} THEN 'deleted'
+        WHEN ${buildBlockExistsSql("ScheduleRun", "dueAt", `${dialect.unindexed('"state"')} = 'verified' AND ${endedInBlock} AND ${lacksSnapshot}`)} THEN 'deleted'
         ELSE 'none' END`;
       const rows = await queryList<[from: string, good: WeekBlock["good"]]>(
         ['"block"."value" ->> 0', good],

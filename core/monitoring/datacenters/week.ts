@@ -7,18 +7,19 @@ import type { WeekStore } from "./week-store.ts";
 type Subject = Pick<DatacenterHealth, "clusterId" | "datacenter" | "objectiveMinutes">;
 
 /** The longest block that fits into the RPO. With shorter ones, a daily schedule would seem to have gaps. */
-const blockMsOf = ({ objectiveMinutes }: Subject): number =>
+const chooseBlockMs = ({ objectiveMinutes }: Subject): number =>
   ([24, 12, 8, 6].find((hours) => hours * hourMs <= objectiveMinutes * minuteMs) ?? 4) * hourMs;
 
 /** Blocks go by the zone's clocks, so a day on which they change has as many as any other. */
-function emptyBlocks(blockMs: number, nowMs: number, timeZone: string): WeekBlock[] {
+function createEmptyBlocks(blockMs: number, nowMs: number, timeZone: string): WeekBlock[] {
   const zone = createZone(timeZone);
   const localNow = zone.toLocal(nowMs);
   const firstDay = (Math.floor(localNow / dayMs) - daysPerWeek + 1) * dayMs;
-  const startOf = (block: number) => new Date(startOfDay(zone, firstDay + block * blockMs)).toISOString();
+  const getBlockStart = (block: number) =>
+    new Date(startOfDay(zone, firstDay + block * blockMs)).toISOString();
   return Array.from({ length: Math.floor((localNow - firstDay) / blockMs) + 1 }, (_, block) => ({
-    from: startOf(block),
-    until: startOf(block + 1),
+    from: getBlockStart(block),
+    until: getBlockStart(block + 1),
     good: "none",
     stale: 0,
     failed: 0,
@@ -34,8 +35,8 @@ export async function readWeek(
   nowMs: number,
   timeZone?: string,
 ): Promise<Week> {
-  const blockMs = blockMsOf(dc);
-  const blocks = emptyBlocks(blockMs, nowMs, normalizeTimeZone(timeZone));
+  const blockMs = chooseBlockMs(dc);
+  const blocks = createEmptyBlocks(blockMs, nowMs, normalizeTimeZone(timeZone));
   const good = await store.goodByBlock(dc, blocks);
   for (const block of blocks) block.good = good.get(block.from) ?? "none";
   for (const [storedAt, name, times] of await store.troublesSince(dc, new Date(blocks[0]?.from ?? nowMs))) {

@@ -4,7 +4,7 @@ import { startConsulServer } from "#testing/consul-cluster.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { openTestDatabase } from "#testing/test-records.ts";
 import type { Timeline, TimelineInput, TimelineRow } from "./contract.ts";
-import { textOf } from "./phrase.ts";
+import { toPlainText } from "./phrase.ts";
 
 const nowMs = Date.now();
 /** One every four hours, and more than one request reads. */
@@ -71,7 +71,7 @@ const ask = (input: Partial<TimelineInput>) =>
 const countIn = (rows: readonly TimelineRow[]): number =>
   rows.reduce(
     (sum, { kind, title }) =>
-      sum + (kind === "folded" ? Number.parseInt(textOf(title), 10) : Number(kind === "snapshot")),
+      sum + (kind === "folded" ? Number.parseInt(toPlainText(title), 10) : Number(kind === "snapshot")),
     0,
   );
 
@@ -113,7 +113,7 @@ it.each([
       expect.arrayContaining([accident, accident + 1, 500, 1_050].map(idOf)),
     );
     // The first three removals have no history that makes them routine.
-    expect(rows.filter(({ kind }) => kind === "removed").map(({ title }) => textOf(title))).toEqual([
+    expect(rows.filter(({ kind }) => kind === "removed").map(({ title }) => toPlainText(title))).toEqual([
       "30 keys deleted from payments/routes/",
       ...Array(3).fill("2 keys deleted from deploy/locks/"),
     ]);

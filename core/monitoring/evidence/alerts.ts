@@ -1,5 +1,5 @@
 import type { Evidence } from "./contract.ts";
-import { always, type ScopeFilter, type Span, slicesOf } from "./slices.ts";
+import { always, type ScopeFilter, type Span, splitIntoSlices } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
 
 type Alert = Awaited<ReturnType<EvidenceStore["alerts"]>>[number];
@@ -13,13 +13,13 @@ export async function gatherAlerts(
   const marks = await store.entries(["loss.intended", "removal.confirm"], always, ["ok"], scope);
   const losses: Evidence["losses"] = [];
   const critical = new Map<string, Evidence["criticalAlerts"][number]>();
-  for await (const slice of slicesOf({ from: always.from, until }, store.ends.alerts))
+  for await (const slice of splitIntoSlices({ from: always.from, until }, store.ends.alerts))
     for (const alert of await store.alerts(slice)) {
       const { clusterId, datacenter, condition, since, endedAt } = alert;
-      if ((endedAt !== null && endedAt < from) || !concerns(alert, scope)) continue;
+      if ((endedAt !== null && endedAt < from) || !isInScope(alert, scope)) continue;
       if (condition === "loss" || condition === "removal") {
         const intended = marks
-          .filter((one) => one.clusterId === clusterId && one.datacenter === datacenter)
+          .filter((mark) => mark.clusterId === clusterId && mark.datacenter === datacenter)
           // A loss can be marked after its alert has closed. Only the keys of earlier versions don't name theirs.
           .filter(({ at, targetId }) =>
             /\/(loss|removal)$/.test(alert.key)
@@ -38,7 +38,7 @@ export async function gatherAlerts(
 }
 
 /** An alert about a whole cluster, or about Snapkeep, concerns each datacenter in it. */
-const concerns = ({ clusterId, datacenter }: Alert, scope: ScopeFilter): boolean =>
+const isInScope = ({ clusterId, datacenter }: Alert, scope: ScopeFilter): boolean =>
   (clusterId === null || clusterId === (scope.clusterId ?? clusterId)) &&
   (datacenter === null || datacenter === (scope.datacenter ?? datacenter));
 

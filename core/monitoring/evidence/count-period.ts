@@ -2,9 +2,9 @@ import { z } from "zod";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { Evidence } from "./contract.ts";
 import { addGoodTime } from "./good-times.ts";
-import { changeTimesOf } from "./objectives.ts";
+import { listRpoChangeTimes } from "./objectives.ts";
 import { listPartialRestores } from "./partial-restores.ts";
-import { always, type ScopeFilter, type Span, slicesOf } from "./slices.ts";
+import { always, type ScopeFilter, type Span, splitIntoSlices } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
 import { addDeletion, addRun, createTallies, type Tallies, type Tally } from "./tallies.ts";
 
@@ -20,7 +20,7 @@ const storedVerdict = defineStoredJson(
 /** Goes through the rows of a period, and counts them by datacenter. */
 export async function countPeriod(store: EvidenceStore, span: Span, scope: ScopeFilter) {
   const objectiveHistory = await store.objectiveHistory();
-  const tallies = createTallies((key) => changeTimesOf(objectiveHistory[key] ?? []));
+  const tallies = createTallies((key) => listRpoChangeTimes(objectiveHistory[key] ?? []));
   const reading = { store, span, scope, tallies };
   await countSnapshots(reading);
   const deletedOthers = await countDeletions(reading);
@@ -38,7 +38,7 @@ const isWithin = (at: string | null, { from, until }: Span): boolean =>
  */
 async function* readSnapshots(store: EvidenceStore, span: Span, scope: ScopeFilter) {
   const { ends } = store;
-  for await (const slice of slicesOf(span, ends.runs, ends.compared, ends.snapshots)) {
+  for await (const slice of splitIntoSlices(span, ends.runs, ends.compared, ends.snapshots)) {
     const runs = await store.runs(slice, scope);
     const stored = await store.snapshots(slice, scope);
     const good = [
@@ -66,9 +66,12 @@ async function countSnapshots({ store, span, scope, tallies }: Reading): Promise
       tally.corrupt += Number(state === "corrupt");
     }
     // A run can finish after the slice in which it was due.
-    const all = [...waiting, ...good].sort((a, b) => a.ms - b.ms);
-    waiting = all.filter(({ ms }) => ms >= slice.until.getTime());
-    for (const { clusterId, datacenter, ms } of all.slice(0, all.length - waiting.length)) {
+    const goodSnapshots = [...waiting, ...good].sort((a, b) => a.ms - b.ms);
+    waiting = goodSnapshots.filter(({ ms }) => ms >= slice.until.getTime());
+    for (const { clusterId, datacenter, ms } of goodSnapshots.slice(
+      0,
+      goodSnapshots.length - waiting.length,
+    )) {
       const tally = tallies.of(clusterId, datacenter);
       if (tally !== null) addGoodTime(tally.good, ms);
     }
@@ -76,26 +79,27 @@ async function countSnapshots({ store, span, scope, tallies }: Reading): Promise
 }
 
 /** The time of the last good snapshot of each datacenter before the period. */
-export async function lastGoodBefore({ store, span, scope, tallies }: Reading): Promise<Map<Tally, Date>> {
-  const found = new Map<Tally, Date>();
+export async function readLastGoodTimes({ store, span, scope, tallies }: Reading): Promise<Map<Tally, Date>> {
+  const lastGoodTimes = new Map<Tally, Date>();
   let from = span.from;
   for (const tally of tallies.all()) {
     const at = await store.lastCompared(tally.clusterId, tally.datacenter, span.from);
-    if (at !== null) found.set(tally, at);
+    if (at !== null) lastGoodTimes.set(tally, at);
     if ((at ?? always.from) < from) from = at ?? always.from;
   }
   for await (const { good } of readSnapshots(store, { from, until: span.from }, scope))
     for (const { clusterId, datacenter, ms } of good) {
       const tally = tallies.find(clusterId, datacenter);
-      if (tally !== undefined && ms > (found.get(tally)?.getTime() ?? 0)) found.set(tally, new Date(ms));
+      if (tally !== undefined && ms > (lastGoodTimes.get(tally)?.getTime() ?? 0))
+        lastGoodTimes.set(tally, new Date(ms));
     }
-  return found;
+  return lastGoodTimes;
 }
 
 /** @returns those without a datacenter. */
 async function countDeletions({ store, span, scope, tallies }: Reading): Promise<Evidence["deletedOthers"]> {
   const others: Evidence["deletedOthers"] = [];
-  for await (const slice of slicesOf(span, store.ends.entries)) {
+  for await (const slice of splitIntoSlices(span, store.ends.entries)) {
     const rows = (await store.deletions(slice, scope)).sort((a, b) => a[4] - b[4]);
     for (const [clusterId, datacenter, byName, id] of rows)
       addDeletion(tallies.of(clusterId, datacenter)?.deleted ?? others, byName, id ?? "");
@@ -104,7 +108,7 @@ async function countDeletions({ store, span, scope, tallies }: Reading): Promise
 }
 
 async function countCopies({ store, span, scope, tallies }: Reading): Promise<void> {
-  for await (const slice of slicesOf(span, store.ends.copies))
+  for await (const slice of splitIntoSlices(span, store.ends.copies))
     for (const [clusterId, datacenter, destinationId, state, checkedAt] of await store.copies(slice, scope)) {
       const copies = tallies.of(clusterId, datacenter)?.copies;
       const counts = copies?.get(destinationId) ?? { good: 0, bad: 0, checked: 0 };
@@ -115,7 +119,7 @@ async function countCopies({ store, span, scope, tallies }: Reading): Promise<vo
 }
 
 async function listProofs({ store, span, scope, tallies }: Reading): Promise<void> {
-  for await (const slice of slicesOf(span, store.ends.drills))
+  for await (const slice of splitIntoSlices(span, store.ends.drills))
     for (const row of await store.drills(slice, scope))
       tallies.of(row.clusterId, row.datacenter, row.clusterName)?.drills.push({
         id: row.id,
@@ -123,10 +127,10 @@ async function listProofs({ store, span, scope, tallies }: Reading): Promise<voi
         state: row.state,
         byName: row.byName,
         durationMs: row.durationMs,
-        records: recordsIn(storedReport.readOr(row.reportJson, null)),
+        records: toRecordCounts(storedReport.readOr(row.reportJson, null)),
         text: row.outcomeText,
       });
-  for await (const slice of slicesOf(span, store.ends.restores))
+  for await (const slice of splitIntoSlices(span, store.ends.restores))
     for (const row of await store.restores(slice, scope))
       tallies.of(row.clusterId, row.datacenter, row.clusterName)?.restores.push({
         id: row.id,
@@ -134,15 +138,19 @@ async function listProofs({ store, span, scope, tallies }: Reading): Promise<voi
         state: row.state,
         byName: row.byName,
         durationMs: row.finishedAt === null ? null : row.finishedAt.getTime() - row.startedAt.getTime(),
-        records: recordsIn(storedVerdict.readOr(row.verdictJson, {}).snapshot),
+        records: toRecordCounts(storedVerdict.readOr(row.verdictJson, {}).snapshot),
         text: row.outcomeText,
         reason: row.reason,
         approvedBy: row.approvedByName,
         rollbackOf: row.returnOf,
       });
-  for (const one of listPartialRestores(await store.partialRestores(span, scope), span))
-    tallies.of(one.clusterId, one.datacenter)?.partialRestores.push(one.listed);
+  for (const partialRestore of listPartialRestores(await store.partialRestores(span, scope), span))
+    tallies
+      .of(partialRestore.clusterId, partialRestore.datacenter)
+      ?.partialRestores.push(partialRestore.listed);
 }
 
-const recordsIn = (found: Identity | null | undefined): { wanted: number; different: number } | null =>
-  found == null ? null : { wanted: found.wanted, different: found.unexplained };
+const toRecordCounts = (
+  identity: Identity | null | undefined,
+): { wanted: number; different: number } | null =>
+  identity == null ? null : { wanted: identity.wanted, different: identity.unexplained };

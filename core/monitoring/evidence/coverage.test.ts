@@ -1,18 +1,18 @@
 import { expect, it } from "vitest";
-import { coverageOf } from "./coverage.ts";
-import { addGoodTime, noGoodTimes } from "./good-times.ts";
+import { computeCoverage } from "./coverage.ts";
+import { addGoodTime, createEmptyGoodTimes } from "./good-times.ts";
 
 const march = (day: number, hour = 0): Date => new Date(Date.UTC(2026, 2, day, hour));
 const daily = (first: number, last: number): Date[] =>
   Array.from({ length: last - first + 1 }, (_, at) => march(first + at, 3));
 function toGoodTimes(all: readonly Date[]) {
-  const times = noGoodTimes();
+  const times = createEmptyGoodTimes();
   for (const at of all) addGoodTime(times, at.getTime());
   return times;
 }
-type CoverageInput = Omit<Parameters<typeof coverageOf>[0], "times"> & { times: Date[] };
+type CoverageInput = Omit<Parameters<typeof computeCoverage>[0], "times"> & { times: Date[] };
 const inMarch = ({ times = [], ...known }: Partial<CoverageInput>) =>
-  coverageOf(
+  computeCoverage(
     {
       times: toGoodTimes(times),
       before: null,

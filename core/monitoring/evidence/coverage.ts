@@ -1,5 +1,5 @@
 import type { Evidence } from "./contract.ts";
-import { daysWithout, type GoodTimes, longestGapsMinutes } from "./good-times.ts";
+import { findLongestGapsMinutes, type GoodTimes, listDaysWithoutSnapshot } from "./good-times.ts";
 
 type Datacenter = Evidence["datacenters"][number];
 
@@ -27,14 +27,14 @@ export type Coverage = Pick<Datacenter, "addedAt" | "removedAt"> & {
 };
 
 /** Finds the times without a good snapshot, while Snapkeep was responsible for the datacenter. */
-export function coverageOf(known: CoverageInput, from: Date, until: Date): Coverage {
-  const { times, before } = known;
-  const [addedAt, removedAt] = [firstAddedAt(known, from), lastRemovedAt(known)];
+export function computeCoverage(input: CoverageInput, from: Date, until: Date): Coverage {
+  const { times, before } = input;
+  const [addedAt, removedAt] = [findFirstAddedTime(input, from), findLastRemovedTime(input)];
   const endedAt = removedAt !== null && removedAt < until ? removedAt : null;
   const [since, end] = [addedAt ?? from, endedAt ?? until];
   const isCovered = since < end;
-  const days = isCovered ? daysWithout(times, since, end) : [];
-  const gapsMinutes = isCovered ? longestGapsMinutes(times, addedAt ?? before ?? from, end) : [];
+  const days = isCovered ? listDaysWithoutSnapshot(times, since, end) : [];
+  const gapsMinutes = isCovered ? findLongestGapsMinutes(times, addedAt ?? before ?? from, end) : [];
   return {
     judged: { since, end, gapsMinutes },
     addedAt: addedAt?.toISOString() ?? null,
@@ -49,7 +49,10 @@ export function coverageOf(known: CoverageInput, from: Date, until: Date): Cover
 }
 
 /** A cluster that was removed and added again isn't new: its earlier days count. */
-function firstAddedAt({ times, before, clusterRemovals, ...known }: CoverageInput, from: Date): Date | null {
+function findFirstAddedTime(
+  { times, before, clusterRemovals, ...known }: CoverageInput,
+  from: Date,
+): Date | null {
   const createdAt = known.createdAt ?? known.addition ?? null;
   if (createdAt === null || createdAt <= from || before !== null) return null;
   const isFirst = times.firstMs >= createdAt.getTime() && clusterRemovals.every((at) => at >= createdAt);
@@ -57,14 +60,14 @@ function firstAddedAt({ times, before, clusterRemovals, ...known }: CoverageInpu
 }
 
 /** A removed datacenter can come back, and the removal of a cluster has an entry while it waits for approval. */
-function lastRemovedAt({
+function findLastRemovedTime({
   createdAt,
   isListed,
   times,
   clusterRemovals,
   ownRemovals,
 }: CoverageInput): Date | null {
-  const [own] = ownRemovals;
-  if (!isListed && own !== undefined && times.lastMs <= own.getTime()) return own;
+  const [ownRemoval] = ownRemovals;
+  if (!isListed && ownRemoval !== undefined && times.lastMs <= ownRemoval.getTime()) return ownRemoval;
   return createdAt === null ? (clusterRemovals[0] ?? null) : null;
 }

@@ -1,7 +1,7 @@
 import { compareNames } from "#core/kernel/compare-names.ts";
 import type { AuditCluster } from "#core/platform/audit/contract.ts";
 import type { Evidence } from "./contract.ts";
-import { type ScopeFilter, type Span, slicesOf } from "./slices.ts";
+import { type ScopeFilter, type Span, splitIntoSlices } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
 
 type Disclosure = Evidence["disclosures"][number];
@@ -19,8 +19,8 @@ export async function gatherDisclosures(
   clusters: readonly AuditCluster[],
 ): Promise<Disclosure[]> {
   const names = new Map(clusters.map(({ id, name }) => [id, name]));
-  const found = new Map<string, Disclosure>();
-  for await (const slice of slicesOf(span, store.ends.entries)) {
+  const disclosuresByKey = new Map<string, Disclosure>();
+  for await (const slice of splitIntoSlices(span, store.ends.entries)) {
     // The store's own filter would miss the outcomes that have no cluster.
     for (const row of await store.disclosures(slice, {})) {
       const [, , clusterId, datacenter, byName, action, outcome, storedAt, target, ...ids] = row;
@@ -29,7 +29,7 @@ export async function gatherDisclosures(
       const at = new Date(storedAt).toISOString();
       const what = toAction(action, target);
       const key = JSON.stringify([clusterId, datacenter, byName, what]);
-      const one: Disclosure = found.get(key) ?? {
+      const disclosure: Disclosure = disclosuresByKey.get(key) ?? {
         byName,
         ...what,
         clusterName: clusterId === null ? null : (names.get(clusterId) ?? clusterId),
@@ -39,21 +39,21 @@ export async function gatherDisclosures(
         firstAt: at,
         lastAt: at,
       };
-      one[outcome === "ok" ? "completed" : "interrupted"] += 1;
-      if (at < one.firstAt) one.firstAt = at;
-      if (at > one.lastAt) one.lastAt = at;
+      disclosure[outcome === "ok" ? "completed" : "interrupted"] += 1;
+      if (at < disclosure.firstAt) disclosure.firstAt = at;
+      if (at > disclosure.lastAt) disclosure.lastAt = at;
       if (action === "restore.send") {
         const [targetId, requestId, correlationId] = ids;
         const approval = (await store.approvalsOf([{ targetId, requestId, correlationId }]))({
           correlationId,
         });
         if (approval !== null)
-          one.requestedBy = [...new Set([...(one.requestedBy ?? []), approval.requestedBy])];
+          disclosure.requestedBy = [...new Set([...(disclosure.requestedBy ?? []), approval.requestedBy])];
       }
-      found.set(key, one);
+      disclosuresByKey.set(key, disclosure);
     }
   }
-  return [...found.values()].sort(
+  return [...disclosuresByKey.values()].sort(
     (a, b) => compareNames(a.byName, b.byName) || a.firstAt.localeCompare(b.firstAt),
   );
 }

@@ -13,25 +13,25 @@ type RecordedPeriods = {
 
 /** As in `core/monitoring/alerts/watch.ts`. */
 const alertsKeptDays = 400;
-const day = (date: Date): string => date.toISOString().slice(0, 10);
+const formatDay = (date: Date): string => date.toISOString().slice(0, 10);
 
 /** What a report can't know about its period. */
-export function gapsOf(known: RecordedPeriods, { from, until }: Span, now: Date): string[] {
-  const { entry, run, perhapsNew, assumed } = known;
-  const installed = new Date(known.installedAt ?? from);
+export function listReportLimitations(periods: RecordedPeriods, { from, until }: Span, now: Date): string[] {
+  const { entry, run, perhapsNew, assumed } = periods;
+  const installed = new Date(periods.installedAt ?? from);
   const alertsSince = new Date(now.getTime() - alertsKeptDays * dayMs);
   return [
-    day(installed) > day(from) && `Snapkeep was first used on ${day(installed)}.`,
+    formatDay(installed) > formatDay(from) && `Snapkeep was first used on ${formatDay(installed)}.`,
     entry !== null &&
       entry > from &&
-      `Audit entries from before ${day(entry)} are archived. Changes, deletions and partial restores until then are not listed, and roles are shown as of that day.`,
+      `Audit entries from before ${formatDay(entry)} are archived. Changes, deletions and partial restores until then are not listed, and roles are shown as of that day.`,
     run === null && "No scheduled runs are recorded.",
     run !== null &&
       run > from &&
-      `Scheduled runs are recorded since ${day(run)}. Earlier snapshots may not be counted if they were deleted.`,
+      `Scheduled runs are recorded since ${formatDay(run)}. Earlier snapshots may not be counted if they were deleted.`,
     alertsSince > from &&
       alertsSince > installed &&
-      `Losses and alerts that ended before ${day(alertsSince)} are no longer recorded.`,
+      `Losses and alerts that ended before ${formatDay(alertsSince)} are no longer recorded.`,
     until > now && "The period isn't over yet.",
     perhapsNew.length > 0 &&
       `Snapkeep doesn't record when a datacenter joined its cluster. These datacenters have no earlier good snapshot, so they may not have existed yet on their first days without a snapshot: ${perhapsNew.join(", ")}.`,

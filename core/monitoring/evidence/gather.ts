@@ -9,22 +9,24 @@ import { gatherAlerts } from "./alerts.ts";
 import type { Evidence, evidenceInput } from "./contract.ts";
 import { gatherDatacenters } from "./datacenters.ts";
 import { gatherDisclosures } from "./disclosures.ts";
-import { gapsOf } from "./gaps.ts";
-import { assumedNames, heldRoles } from "./held-roles.ts";
-import { type HolderSources, holdersOf } from "./holders.ts";
-import { labelOf } from "./labels.ts";
+import { listReportLimitations } from "./gaps.ts";
+import { listHeldRoles, listUsersWithAssumedRoles } from "./held-roles.ts";
+import { type HolderSources, listPermissionHolders } from "./holders.ts";
+import { formatEvidenceLabel } from "./labels.ts";
 import { always, type Span } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
-import { verdictOf } from "./verdict.ts";
+import { judgeReportPeriod } from "./verdict.ts";
 
 export type EvidenceSources = HolderSources & {
   store: EvidenceStore;
   /** The known datacenters, also those without any snapshot. */
   datacenters: () => Promise<readonly Datacenter[]>;
   /** The safeguards of a cluster that are marked as not needed. */
-  notNeededIn: (clusterId: string) => Promise<Omit<Evidence["notNeeded"][number], "clusterName">[]>;
+  listNotNeededSafeguards: (
+    clusterId: string,
+  ) => Promise<Omit<Evidence["notNeeded"][number], "clusterName">[]>;
   verify: () => Promise<ChainReport>;
-  installedAt: () => Promise<string | null>;
+  readInstallTime: () => Promise<string | null>;
   version: string;
 };
 
@@ -42,8 +44,13 @@ export async function gatherEvidence(
   const span = { from, until: until < always.until ? until : always.until };
   const end = until < now ? until : now;
   const scope = { clusterId: input.clusterId, datacenter: input.datacenter };
-  const asked = { span, scope, clusters: await sources.clusters.list(), known: await sources.datacenters() };
-  const { perhapsNew, ...counted } = await gatherDatacenters(store, asked, end);
+  const reportScope = {
+    span,
+    scope,
+    clusters: await sources.clusters.list(),
+    known: await sources.datacenters(),
+  };
+  const { perhapsNew, ...counted } = await gatherDatacenters(store, reportScope, end);
   const removals = await store.entries(["cluster.remove"], always);
   const removed = removals.map(({ targetId, target }) => ({ id: targetId ?? "", name: target }));
   const { assumed, ...access } = await gatherAccess(sources, { from, until: end }, removals);
@@ -57,7 +64,11 @@ export async function gatherEvidence(
     ...access,
     chain: { state, archivesElsewhere, lastEntry, head, checkedAt },
   };
-  const known = { ...(await store.beginnings()), installedAt: await sources.installedAt(), assumed };
+  const recordedPeriods = {
+    ...(await store.beginnings()),
+    installedAt: await sources.readInstallTime(),
+    assumed,
+  };
   return {
     format: 1,
     version: sources.version,
@@ -67,11 +78,15 @@ export async function gatherEvidence(
     to: until.toISOString(),
     reviewer: input.reviewer,
     note: input.note,
-    ...verdictOf(figures),
-    gaps: gapsOf({ ...known, perhapsNew: perhapsNew.map(labelOf) }, span, now),
+    ...judgeReportPeriod(figures),
+    gaps: listReportLimitations(
+      { ...recordedPeriods, perhapsNew: perhapsNew.map(formatEvidenceLabel) },
+      span,
+      now,
+    ),
     ...figures,
     notNeeded: await gatherNotNeeded(sources, counted.datacenters),
-    disclosures: await gatherDisclosures(store, span, scope, [...removed, ...asked.clusters]),
+    disclosures: await gatherDisclosures(store, span, scope, [...removed, ...reportScope.clusters]),
   };
 }
 
@@ -79,46 +94,53 @@ async function gatherNotNeeded(sources: EvidenceSources, datacenters: Evidence["
   const marks: Evidence["notNeeded"] = [];
   for (const { id, name: clusterName } of await sources.clusters.list())
     if (datacenters.some((datacenter) => datacenter.clusterName === clusterName))
-      for (const mark of await sources.notNeededIn(id)) marks.push({ clusterName, ...mark });
+      for (const mark of await sources.listNotNeededSafeguards(id)) marks.push({ clusterName, ...mark });
   return marks;
 }
 
 async function gatherAccess(sources: EvidenceSources, span: Span, removals: Entries) {
   const changes = await sources.store.entries(rolesActions, always);
-  const restorers = await holdersOf(sources, changes, ["restore.run", "snapshot.delete"], removals);
+  const restorers = await listPermissionHolders(
+    sources,
+    changes,
+    ["restore.run", "snapshot.delete"],
+    removals,
+  );
   // A backup token receives the archive of each snapshot that it takes.
   const reading = ["snapshot.download", "snapshot.save", "secret.reveal"] as const;
-  const readers = await holdersOf(sources, changes, reading, removals);
+  const readers = await listPermissionHolders(sources, changes, reading, removals);
   return {
-    rolesHeld: heldRoles(restorers.histories, span),
+    rolesHeld: listHeldRoles(restorers.histories, span),
     people: restorers.now,
-    secrets: { rolesHeld: heldRoles(readers.histories, span), people: readers.now },
-    assumed: [...new Set([restorers, readers].flatMap(({ histories }) => assumedNames(histories, span)))],
+    secrets: { rolesHeld: listHeldRoles(readers.histories, span), people: readers.now },
+    assumed: [
+      ...new Set([restorers, readers].flatMap(({ histories }) => listUsersWithAssumedRoles(histories, span))),
+    ],
   };
 }
 
 function toChange(row: Entries[number], approvalOf: ApprovalOf): Evidence["changes"][number] {
   const { entry, at, actorName: byName, action, target } = row;
   const actorKind = actorKinds.find((kind) => kind === row.actorKind) ?? "unknown";
-  const told: Told = { ...row, actorKind, outcome: "ok", changes: parseChanges(row.changesJson) };
+  const auditEntry: Told = { ...row, actorKind, outcome: "ok", changes: parseChanges(row.changesJson) };
   return {
     entry,
     at: at.toISOString(),
     byName,
     action,
     target,
-    sentence: sentenceText({ ...told, labelOf: labelInReport, approval: approvalOf(row) }),
-    edits: listFieldEdits(told),
+    sentence: sentenceText({ ...auditEntry, labelOf: formatReportLabel, approval: approvalOf(row) }),
+    edits: listFieldEdits(auditEntry),
     reason: row.reason ?? "",
-    silenced: action.startsWith("silence.") ? periodOf(told) : null,
+    silenced: action.startsWith("silence.") ? extractSilencePeriod(auditEntry) : null,
   };
 }
 
 /** Some targets name no cluster. */
-const labelInReport: LabelOf = ({ clusterName, datacenter }) =>
-  clusterName ? labelOf({ clusterName, datacenter }) : datacenter;
+const formatReportLabel: LabelOf = ({ clusterName, datacenter }) =>
+  clusterName ? formatEvidenceLabel({ clusterName, datacenter }) : datacenter;
 
-function periodOf({ changes }: Told): Evidence["changes"][number]["silenced"] {
+function extractSilencePeriod({ changes }: Told): Evidence["changes"][number]["silenced"] {
   const { startsAt: from, endsAt: until } = changes?.after ?? changes?.before ?? {};
   return typeof from === "string" && typeof until === "string" ? { from, until } : null;
 }

@@ -15,7 +15,7 @@ export type GoodTimes = {
 };
 
 /** @param changesMs when the RPO changed, oldest first */
-export const noGoodTimes = (changesMs: readonly number[] = []): GoodTimes => ({
+export const createEmptyGoodTimes = (changesMs: readonly number[] = []): GoodTimes => ({
   count: 0,
   firstMs: Number.POSITIVE_INFINITY,
   lastMs: Number.NEGATIVE_INFINITY,
@@ -27,8 +27,8 @@ export const noGoodTimes = (changesMs: readonly number[] = []): GoodTimes => ({
   days: [],
 });
 
-const dayOf = (ms: number): number => Math.floor(ms / dayMs);
-const dayText = (day: number): string => new Date(day * dayMs).toISOString().slice(0, 10);
+const toDayNumber = (ms: number): number => Math.floor(ms / dayMs);
+const formatDayNumber = (day: number): string => new Date(day * dayMs).toISOString().slice(0, 10);
 
 /** A gap that spans a change counts on both sides: up to the change, and in full after it. */
 function addGap(stretches: readonly Stretch[], startMs: number, endMs: number): void {
@@ -44,11 +44,11 @@ export function addGoodTime(times: GoodTimes, ms: number): void {
   if (times.count === 1) times.firstMs = ms;
   else addGap(times.stretches, times.lastMs, ms);
   times.lastMs = ms;
-  if (times.days.at(-1) !== dayOf(ms)) times.days.push(dayOf(ms));
+  if (times.days.at(-1) !== toDayNumber(ms)) times.days.push(toDayNumber(ms));
 }
 
 /** For each stretch, the longest time without a good snapshot between `start` and `end`. */
-export function longestGapsMinutes(times: GoodTimes, start: Date, end: Date): number[] {
+export function findLongestGapsMinutes(times: GoodTimes, start: Date, end: Date): number[] {
   const stretches = times.stretches.map((stretch) => ({ ...stretch }));
   addGap(stretches, start.getTime(), times.count === 0 ? end.getTime() : times.firstMs);
   if (times.count > 0) addGap(stretches, times.lastMs, end.getTime());
@@ -56,11 +56,15 @@ export function longestGapsMinutes(times: GoodTimes, start: Date, end: Date): nu
 }
 
 /** The UTC days from that of `from` until `end` without a good snapshot, as ranges. Both days are included. */
-export function daysWithout({ days }: GoodTimes, from: Date, end: Date): { from: string; to: string }[] {
-  const [first, last] = [dayOf(from.getTime()), dayOf(end.getTime() - 1)];
+export function listDaysWithoutSnapshot(
+  { days }: GoodTimes,
+  from: Date,
+  end: Date,
+): { from: string; to: string }[] {
+  const [first, last] = [toDayNumber(from.getTime()), toDayNumber(end.getTime() - 1)];
   const covered = [first - 1, ...days.filter((day) => day >= first && day <= last), last + 1];
   return covered.flatMap((day, at) => {
     const next = covered[at + 1] ?? day;
-    return next > day + 1 ? [{ from: dayText(day + 1), to: dayText(next - 1) }] : [];
+    return next > day + 1 ? [{ from: formatDayNumber(day + 1), to: formatDayNumber(next - 1) }] : [];
   });
 }

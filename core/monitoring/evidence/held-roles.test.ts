@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { addGoodTime, daysWithout, noGoodTimes } from "./good-times.ts";
-import { assumedNames, type History, heldRoles, withUnrecorded } from "./held-roles.ts";
+import { addGoodTime, createEmptyGoodTimes, listDaysWithoutSnapshot } from "./good-times.ts";
+import { type History, listHeldRoles, listUsersWithAssumedRoles, withUnrecorded } from "./held-roles.ts";
 
 const march = { from: new Date("2026-03-01T00:00:00Z"), until: new Date("2026-04-01T00:00:00Z") };
 const iso = (day: string): string => `2026-${day}T00:00:00.000Z`;
@@ -15,7 +15,7 @@ function held(...states: [since: string | null, roles: string[] | null][]) {
       holder: roles === null ? null : { name: "ada", roles },
     })),
   };
-  return heldRoles([history], march).map(({ role, from, until }) => [role, from, until]);
+  return listHeldRoles([history], march).map(({ role, from, until }) => [role, from, until]);
 }
 
 describe("who had a role in March", () => {
@@ -58,7 +58,7 @@ describe("roles from groups that older versions didn't record", () => {
     ["01-05", "02-20", []],
     ["05-01", null, []],
   ])("are named for a user since %s, assumed until %s: %j", (since, assumedUntil, names) => {
-    expect(assumedNames([grace(since, assumedUntil)], march)).toEqual(names);
+    expect(listUsersWithAssumedRoles([grace(since, assumedUntil)], march)).toEqual(names);
   });
 
   it("are assumed since the last record, if the user had other roles at the next one", () => {
@@ -66,16 +66,16 @@ describe("roles from groups that older versions didn't record", () => {
     const knownMs = Date.parse(iso("05-01"));
     expect(withUnrecorded(recorded, ["restorer"], knownMs)).toEqual(recorded);
     const assumed = [withUnrecorded(recorded, ["administrator"], knownMs)];
-    expect(heldRoles(assumed, march).map(({ role }) => role)).toEqual(["restorer", "administrator"]);
-    expect(assumedNames(assumed, march)).toEqual(["grace"]);
+    expect(listHeldRoles(assumed, march).map(({ role }) => role)).toEqual(["restorer", "administrator"]);
+    expect(listUsersWithAssumedRoles(assumed, march)).toEqual(["grace"]);
   });
 });
 
 describe("the days without a snapshot", () => {
   function days(...times: string[]) {
-    const good = noGoodTimes();
+    const good = createEmptyGoodTimes();
     for (const time of times) addGoodTime(good, Date.parse(`2026-03-${time}:00Z`));
-    return daysWithout(good, march.from, new Date("2026-03-06T09:00:00Z"));
+    return listDaysWithoutSnapshot(good, march.from, new Date("2026-03-06T09:00:00Z"));
   }
 
   it("are ranges of days in UTC, with the day that isn't over", () => {
@@ -89,7 +89,7 @@ describe("the days without a snapshot", () => {
 
   it("begin with the day of the first time, whatever its hour", () => {
     const late = new Date("2026-03-01T23:30:00Z");
-    expect(daysWithout(noGoodTimes(), late, new Date("2026-03-03T00:10:00Z"))).toEqual([
+    expect(listDaysWithoutSnapshot(createEmptyGoodTimes(), late, new Date("2026-03-03T00:10:00Z"))).toEqual([
       { from: "2026-03-01", to: "2026-03-03" },
     ]);
   });

@@ -12,12 +12,14 @@ export type History = {
 type Period = { from: Date; until: Date };
 
 /** The users whose roles in a period are assumed. */
-export function assumedNames(histories: readonly History[], { from, until }: Period): string[] {
+export function listUsersWithAssumedRoles(histories: readonly History[], { from, until }: Period): string[] {
   return histories
     .filter(({ assumedUntilMs }) => assumedUntilMs > from.getTime())
     .flatMap(({ states }) => {
-      const known = states.findLast(({ sinceMs, holder }) => holder !== null && sinceMs < until.getTime());
-      return known?.holder == null ? [] : [known.holder.name];
+      const lastState = states.findLast(
+        ({ sinceMs, holder }) => holder !== null && sinceMs < until.getTime(),
+      );
+      return lastState?.holder == null ? [] : [lastState.holder.name];
     });
 }
 
@@ -35,11 +37,11 @@ export function withUnrecorded(history: History, roles: readonly string[], known
 }
 
 /** Finds who had which role in a period, and when. */
-export function heldRoles(histories: readonly History[], { from, until }: Period): Evidence["rolesHeld"] {
+export function listHeldRoles(histories: readonly History[], { from, until }: Period): Evidence["rolesHeld"] {
   const [firstMs, endMs] = [from.getTime(), until.getTime()];
   const toIso = (ms: number): string => new Date(ms).toISOString();
   return histories.flatMap(({ kind, states }) =>
-    spellsOf(states)
+    toRolePeriods(states)
       .filter(({ fromMs, untilMs }) => fromMs < endMs && untilMs > firstMs)
       .map(({ name, role, fromMs, untilMs }) => ({
         name,
@@ -52,15 +54,15 @@ export function heldRoles(histories: readonly History[], { from, until }: Period
 }
 
 /** The time of each role. A change of another role doesn't interrupt it. */
-function spellsOf(states: History["states"]) {
-  const found: { name: string; role: string; fromMs: number; untilMs: number }[] = [];
+function toRolePeriods(states: History["states"]) {
+  const periods: { name: string; role: string; fromMs: number; untilMs: number }[] = [];
   for (const [at, { sinceMs, holder }] of states.entries()) {
     const untilMs = states[at + 1]?.sinceMs ?? Number.POSITIVE_INFINITY;
     for (const role of new Set(holder?.roles)) {
-      const last = found.findLast((one) => one.role === role && one.untilMs === sinceMs);
-      if (last === undefined) found.push({ name: holder?.name ?? "", role, fromMs: sinceMs, untilMs });
+      const last = periods.findLast((period) => period.role === role && period.untilMs === sinceMs);
+      if (last === undefined) periods.push({ name: holder?.name ?? "", role, fromMs: sinceMs, untilMs });
       else last.untilMs = untilMs;
     }
   }
-  return found;
+  return periods;
 }

@@ -2,8 +2,8 @@ import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import type { Prisma } from "#core/engine/db/generated/client.ts";
 import { createTokenService, createTokenStore } from "#core/platform/tokens/index.ts";
 import { everywhere, openAccess, type TestAccess } from "#testing/fixtures/access-fixture.ts";
-import { assumedNames, heldRoles } from "./held-roles.ts";
-import { holdersOf, type RoleChange } from "./holders.ts";
+import { listHeldRoles, listUsersWithAssumedRoles } from "./held-roles.ts";
+import { listPermissionHolders, type RoleChange } from "./holders.ts";
 
 const march = (day: number) => new Date(Date.UTC(2020, 2, day));
 const period = { from: march(1), until: march(32) };
@@ -32,11 +32,11 @@ async function report(changes: RoleChange[] = []) {
     grantsOfUser: access.grantsOfUser,
   });
   const sources = { access, tokens, clusters: { list: async () => [] } };
-  const { now, histories } = await holdersOf(sources, changes, ["restore.run"], []);
+  const { now, histories } = await listPermissionHolders(sources, changes, ["restore.run"], []);
   return {
     now: now.map(({ roles }) => roles.join()),
-    ends: heldRoles(histories, period).map(({ until }) => until),
-    isAssumed: assumedNames(histories, period).length > 0,
+    ends: listHeldRoles(histories, period).map(({ until }) => until),
+    isAssumed: listUsersWithAssumedRoles(histories, period).length > 0,
   };
 }
 

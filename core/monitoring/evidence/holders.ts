@@ -27,42 +27,46 @@ type Holders = {
 };
 
 /** Finds users and tokens that have, or had, one of these permissions. */
-export async function holdersOf(
+export async function listPermissionHolders(
   deps: HolderSources,
   changes: readonly RoleChange[],
   permissions: readonly Permission[],
   removals: readonly Removal[],
 ): Promise<Holders> {
-  const wanted = roles.filter((role) => permissionsOfRole[role].some((one) => permissions.includes(one)));
+  const wanted = roles.filter((role) =>
+    permissionsOfRole[role].some((permission) => permissions.includes(permission)),
+  );
   const clusters = new Map<string | null, string>([
     ...removals.map(({ targetId, target }) => [targetId, `${target} (removed)`] as const),
     ...(await deps.clusters.list()).map(({ id, name }) => [id, name] as const),
   ]);
-  const scopeText = ({ clusterId, datacenter }: Grant): string => {
+  const formatGrantScope = ({ clusterId, datacenter }: Grant): string => {
     if (clusterId === null) return "all clusters";
     const name = clusters.get(clusterId) ?? clusterId;
     return datacenter === null ? name : `${datacenter} in ${name}`;
   };
-  const rolesOf = (grants: readonly Grant[]): string[] =>
+  const formatWantedRoles = (grants: readonly Grant[]): string[] =>
     grants
-      .filter(({ role }) => wanted.some((one) => one === role))
-      .map((grant) => `${grant.role}: ${scopeText(grant)}`);
+      .filter(({ role }) => wanted.some((wantedRole) => wantedRole === role))
+      .map((grant) => `${grant.role}: ${formatGrantScope(grant)}`);
   const users = await deps.access.users.list(null);
   const tokens = await deps.tokens.list({ kind: "system", name: "evidence" });
-  const recorded = recordedOf(changes, users, rolesOf);
+  const recorded = buildRecordedHistories(changes, users, formatWantedRoles);
   return {
     now: [
       ...users
         .filter(({ disabledAt }) => disabledAt === null)
-        .map(({ name, grants }) => ({ name, kind: "person" as const, roles: rolesOf(grants) })),
+        .map(({ name, grants }) => ({ name, kind: "person" as const, roles: formatWantedRoles(grants) })),
       ...tokens
         .filter(({ state }) => state === "active")
-        .map(({ name, grants }) => ({ name, kind: "token" as const, roles: rolesOf(grants) })),
+        .map(({ name, grants }) => ({ name, kind: "token" as const, roles: formatWantedRoles(grants) })),
     ].filter(({ roles }) => roles.length > 0),
     histories: [
-      ...users.filter(({ id }) => !recorded.has(id)).map((user) => unchanged(user, rolesOf)),
+      ...users
+        .filter(({ id }) => !recorded.has(id))
+        .map((user) => toUnchangedUserHistory(user, formatWantedRoles)),
       ...recorded.values(),
-      ...tokens.map((token) => historyOf(token, rolesOf)),
+      ...tokens.map((token) => toTokenHistory(token, formatWantedRoles)),
     ],
   };
 }
@@ -77,7 +81,7 @@ const record = z
 const recordedChange = z.object({ before: record, after: record });
 
 /** The history of each user by ID, from the audit log. */
-function recordedOf(
+function buildRecordedHistories(
   changes: readonly RoleChange[],
   users: readonly UserView[],
   rolesOf: RolesOf,
@@ -93,11 +97,13 @@ function recordedOf(
       id === null || before === null ? [] : [[before.name, id] as const],
     ),
   ]);
-  const toHolder = (found: z.output<typeof record>) =>
-    found === null ? null : { name: found.name, roles: found.disabled ? [] : rolesOf(found.grants) };
-  const withKnown = (history: History, found: z.output<typeof record>, atMs: number): History =>
-    found !== null && isFromProvider(found.name)
-      ? withUnrecorded(history, toHolder(found)?.roles ?? [], atMs)
+  const toHolder = (userRecord: z.output<typeof record>) =>
+    userRecord === null
+      ? null
+      : { name: userRecord.name, roles: userRecord.disabled ? [] : rolesOf(userRecord.grants) };
+  const withKnown = (history: History, userRecord: z.output<typeof record>, atMs: number): History =>
+    userRecord !== null && isFromProvider(userRecord.name)
+      ? withUnrecorded(history, toHolder(userRecord)?.roles ?? [], atMs)
       : history;
   const created = new Map(users.map(({ id, createdAt }) => [id, Date.parse(createdAt)]));
   const byId = new Map<string, History>();
@@ -121,7 +127,10 @@ function recordedOf(
 }
 
 /** A user without a recorded change. */
-const unchanged = ({ name, grants, disabledAt, createdAt }: UserView, rolesOf: RolesOf): History => ({
+const toUnchangedUserHistory = (
+  { name, grants, disabledAt, createdAt }: UserView,
+  rolesOf: RolesOf,
+): History => ({
   kind: "person",
   states: [
     { sinceMs: Date.parse(createdAt), holder: { name, roles: rolesOf(grants) } },
@@ -131,7 +140,10 @@ const unchanged = ({ name, grants, disabledAt, createdAt }: UserView, rolesOf: R
 });
 
 /** The roles of an API token never change. */
-function historyOf({ name, grants, createdAt, expiresAt, revokedAt }: TokenView, rolesOf: RolesOf): History {
+function toTokenHistory(
+  { name, grants, createdAt, expiresAt, revokedAt }: TokenView,
+  rolesOf: RolesOf,
+): History {
   const ends = [expiresAt, revokedAt].flatMap((at) => (at === null ? [] : [Date.parse(at)]));
   return {
     kind: "token",

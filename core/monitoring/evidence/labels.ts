@@ -1,14 +1,14 @@
 import type { Evidence } from "./contract.ts";
-import { nameOf } from "./verdict.ts";
+import { formatExceptionScope } from "./verdict.ts";
 
 /** A report always names the cluster, because it is read without the console, and maybe years later. */
-export const labelOf = (scope: { clusterName: string; datacenter: string | null }): string =>
-  scope.datacenter === null ? nameOf(scope) : `${scope.clusterName}/${scope.datacenter}`;
+export const formatEvidenceLabel = (scope: { clusterName: string; datacenter: string | null }): string =>
+  scope.datacenter === null ? formatExceptionScope(scope) : `${scope.clusterName}/${scope.datacenter}`;
 
 /** The report's JSON says `dc1 in production`, which programs may read. */
-export function labelledExceptions(report: Evidence): Evidence["exceptions"] {
+export function relabelExceptions(report: Evidence): Evidence["exceptions"] {
   const scopes = [...report.datacenters, ...report.losses, ...report.criticalAlerts];
-  const labels = new Map(scopes.map((scope) => [nameOf(scope), labelOf(scope)]));
+  const labels = new Map(scopes.map((scope) => [formatExceptionScope(scope), formatEvidenceLabel(scope)]));
   return report.exceptions.map((exception) => ({
     ...exception,
     where: exception.where.map(({ name, count }) => ({ name: labels.get(name) ?? name, count })),

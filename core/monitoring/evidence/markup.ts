@@ -17,8 +17,8 @@ const toText = (part: Part): string => {
 
 /** html`<p>${name}</p>`: escapes all values, except those created by this function. */
 export function html(texts: TemplateStringsArray, ...parts: readonly Part[]): Markup {
-  return { text: texts.reduce((all, text, at) => `${all}${toText(parts[at - 1] ?? "")}${text}`) };
+  return { text: texts.reduce((markup, text, at) => `${markup}${toText(parts[at - 1] ?? "")}${text}`) };
 }
 
 /** Marks a text as safe. Only for constants. */
-export const raw = (text: string): Markup => ({ text });
+export const markAsSafeHtml = (text: string): Markup => ({ text });

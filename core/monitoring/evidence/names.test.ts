@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { reportPeriod } from "./names.ts";
+import { resolveReportPeriod } from "./names.ts";
 
 it.each([
   ["2026-12-24", "2020-01-01", {}, "2026-07-01", "2026-09-30"],
@@ -12,5 +12,5 @@ it.each([
   ["2026-12-24", "2020-01-01", { to: "2026-05-31" }, "2026-04-01", "2026-05-31"],
   ["2026-12-24", "2026-11-02", { to: "2026-05-31" }, "2026-05-31", "2026-05-31"],
 ])("on %s, installed on %s, a report for %j is from %s to %s", (today, installed, given, from, to) => {
-  expect(reportPeriod(given, `${installed}T09:00:00.000Z`, Date.parse(today))).toEqual({ from, to });
+  expect(resolveReportPeriod(given, `${installed}T09:00:00.000Z`, Date.parse(today))).toEqual({ from, to });
 });

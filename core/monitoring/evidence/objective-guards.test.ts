@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { hourMs } from "#core/kernel/durations.ts";
-import { addGoodTime, longestGapsMinutes, noGoodTimes } from "./good-times.ts";
-import { changeTimesOf, judgeObjectives } from "./objectives.ts";
+import { addGoodTime, createEmptyGoodTimes, findLongestGapsMinutes } from "./good-times.ts";
+import { judgeObjectives, listRpoChangeTimes } from "./objectives.ts";
 
 /**
  * Judges the hours 0 to 30. Today's RPO is 12 hours.
@@ -12,13 +12,13 @@ function judge(history: string, snapshotHours: number[]) {
     minutes: Number(hours) * 60,
     sinceMs: Number(since) * hourMs,
   }));
-  const times = noGoodTimes(changeTimesOf(records));
+  const times = createEmptyGoodTimes(listRpoChangeTimes(records));
   for (const hour of snapshotHours) addGoodTime(times, hour * hourMs);
   const [since, end] = [new Date(0), new Date(30 * hourMs)];
   return judgeObjectives(records, 12 * 60, {
     since,
     end,
-    gapsMinutes: longestGapsMinutes(times, since, end),
+    gapsMinutes: findLongestGapsMinutes(times, since, end),
   });
 }
 

@@ -10,7 +10,7 @@ type Judged = Pick<Evidence["datacenters"][number], "objectives" | "objectiveAss
 const firstCheckMs = 5 * minuteMs;
 
 /** When the RPO changed, oldest first. If the clock was set back, the later record wins. */
-export const changeTimesOf = (records: readonly ObjectiveRecord[]): number[] =>
+export const listRpoChangeTimes = (records: readonly ObjectiveRecord[]): number[] =>
   records.map((_, at) => Math.min(...records.slice(at).map(({ sinceMs }) => sinceMs))).slice(1);
 
 /**
@@ -23,7 +23,7 @@ export function judgeObjectives(
   { since, end, gapsMinutes }: Coverage["judged"],
 ): Judged {
   const [sinceMs, endMs] = [since.getTime(), end.getTime()];
-  const changesMs = changeTimesOf(records);
+  const changesMs = listRpoChangeTimes(records);
   const objectives = gapsMinutes.flatMap((longestGapMinutes, at) => {
     const minutes = records[at]?.minutes ?? currentMinutes;
     const fromMs = Math.max(sinceMs, changesMs[at - 1] ?? sinceMs);

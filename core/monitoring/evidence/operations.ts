@@ -4,12 +4,12 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import { evidenceFile, evidenceInput } from "./contract.ts";
 import { type EvidenceSources, gatherEvidence } from "./gather.ts";
-import { reportPeriod } from "./names.ts";
-import { evidencePage } from "./page.ts";
+import { resolveReportPeriod } from "./names.ts";
+import { renderEvidencePage } from "./page.ts";
 
 export function createEvidenceOperations(deps: EvidenceSources & { clock: Clock }) {
-  const periodOf = async (given: Parameters<typeof reportPeriod>[0]) =>
-    reportPeriod(given, await deps.installedAt(), deps.clock.nowMs());
+  const readReportPeriod = async (requestedDays: Parameters<typeof resolveReportPeriod>[0]) =>
+    resolveReportPeriod(requestedDays, await deps.readInstallTime(), deps.clock.nowMs());
   return {
     "evidence.report": operation({
       api: ["GET /evidence", "Create an evidence report of a period, as one file"],
@@ -20,7 +20,7 @@ export function createEvidenceOperations(deps: EvidenceSources & { clock: Clock 
       audit: "read",
       auditAction: "evidence.report",
       target: async (_, input) => {
-        const { from, to } = await periodOf(input);
+        const { from, to } = await readReportPeriod(input);
         return {
           kind: "audit",
           id: null,
@@ -29,12 +29,14 @@ export function createEvidenceOperations(deps: EvidenceSources & { clock: Clock 
         };
       },
       judge: ({ sha256 }) => ({ outcome: "ok", detail: `SHA-256 ${sha256}` }),
-      run: async ({ caller }, given) => {
-        const input = { ...given, ...(await periodOf(given)) };
+      run: async ({ caller }, rawInput) => {
+        const input = { ...rawInput, ...(await readReportPeriod(rawInput)) };
         const now = new Date(deps.clock.nowMs());
-        const found = await gatherEvidence(deps, input, { madeBy: caller.name, now });
+        const evidence = await gatherEvidence(deps, input, { madeBy: caller.name, now });
         const content =
-          input.format === "json" ? `${JSON.stringify(found, null, 2)}\n` : await evidencePage(found);
+          input.format === "json"
+            ? `${JSON.stringify(evidence, null, 2)}\n`
+            : await renderEvidencePage(evidence);
         return {
           fileName: `backup-evidence-${input.from}-to-${input.to}.${input.format}`,
           sha256: createHash("sha256").update(content).digest("hex"),

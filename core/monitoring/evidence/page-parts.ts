@@ -3,20 +3,22 @@ import { html, type Markup } from "./markup.ts";
 
 export type Cell = string | number | Markup;
 
-export function table(heads: readonly string[], rows: readonly (readonly Cell[])[]): Markup {
+export function renderHtmlTable(heads: readonly string[], rows: readonly (readonly Cell[])[]): Markup {
   if (rows.length === 0) return html`<p class="n">None.</p>`;
   return html`<div class="t"><table><thead><tr>${heads.map((head) => html`<th>${head}</th>`)}</tr></thead>
 <tbody>${rows.map((row) => html`<tr>${row.map((cell) => html`<td>${cell}</td>`)}</tr>`)}</tbody></table></div>`;
 }
 
-export const day = (at: string): string => at.slice(0, 10);
-export const time = (at: string): string => at.slice(0, 16).replace("T", " ");
-export const bad = (count: number): Cell => (count === 0 ? 0 : html`<span class="bad">${count}</span>`);
-export const span = (minutes: number): string =>
+export const formatReportDay = (at: string): string => at.slice(0, 10);
+export const formatReportTime = (at: string): string => at.slice(0, 16).replace("T", " ");
+export const renderProblemCount = (count: number): Cell =>
+  count === 0 ? 0 : html`<span class="bad">${count}</span>`;
+export const formatReportMinutes = (minutes: number): string =>
   minutes < 120 ? `${minutes} min` : `${Math.round(minutes / 6) / 10} h`;
 
 /** The end of a period is the start of the day after it. */
-export const lastDay = (to: string): string => day(new Date(Date.parse(to) - 1).toISOString());
+export const formatLastDay = (to: string): string =>
+  formatReportDay(new Date(Date.parse(to) - 1).toISOString());
 
-export const chainWords = ({ state, archivesElsewhere }: Evidence["chain"]): string =>
+export const describeHashChain = ({ state, archivesElsewhere }: Evidence["chain"]): string =>
   archivesElsewhere === 0 ? state : `${state}, without ${archivesElsewhere} archive files on other hosts`;

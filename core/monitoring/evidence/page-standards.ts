@@ -1,34 +1,42 @@
 import { groupBy } from "#core/kernel/group-by.ts";
 import { formatShortList } from "#core/kernel/words.ts";
 import type { Evidence } from "./contract.ts";
-import { labelOf } from "./labels.ts";
+import { formatEvidenceLabel } from "./labels.ts";
 import { html, type Markup } from "./markup.ts";
-import { day, span, table, time } from "./page-parts.ts";
+import { formatReportDay, formatReportMinutes, formatReportTime, renderHtmlTable } from "./page-parts.ts";
 
 type Row = [what: string, where: string];
 
 /** What lowers or moves the bar that the result is measured against. Equal rows of a fleet are merged. */
-export function standardsPart({ datacenters, notNeeded }: Evidence): Markup | "" {
-  const rows = [...assumedRows(datacenters), ...changeRows(datacenters), ...notNeededRows(notNeeded)];
-  return rows.length === 0 ? "" : html`<h2>RPOs and safeguards</h2>${table(["Note", "Where"], rows)}`;
+export function renderStandardsSection({ datacenters, notNeeded }: Evidence): Markup | "" {
+  const rows = [
+    ...buildAssumedRpoRows(datacenters),
+    ...buildRpoChangeRows(datacenters),
+    ...buildNotNeededRows(notNeeded),
+  ];
+  return rows.length === 0
+    ? ""
+    : html`<h2>RPOs and safeguards</h2>${renderHtmlTable(["Note", "Where"], rows)}`;
 }
 
-function assumedRows(datacenters: Evidence["datacenters"]): Row[] {
+function buildAssumedRpoRows(datacenters: Evidence["datacenters"]): Row[] {
   const assumed = datacenters.flatMap(({ objectiveAssumedUntil: until, ...dc }) =>
-    until === null ? [] : { until, label: labelOf(dc) },
+    until === null ? [] : { until, label: formatEvidenceLabel(dc) },
   );
-  return [...groupBy(assumed, ({ until }) => day(until))].map(([until, group]) => [
+  return [...groupBy(assumed, ({ until }) => formatReportDay(until))].map(([until, group]) => [
     `No RPO is recorded before ${until}. The time until then is judged by the first known RPO.`,
     formatShortList(group.map(({ label }) => label)),
   ]);
 }
 
-function changeRows(datacenters: Evidence["datacenters"]): Row[] {
+function buildRpoChangeRows(datacenters: Evidence["datacenters"]): Row[] {
   const changes = datacenters.flatMap(({ objectives, ...dc }) =>
     objectives.flatMap(({ from, minutes }, position) => {
       const before = objectives[position - 1]?.minutes ?? minutes;
-      const text = `The RPO changed from ${span(before)} to ${span(minutes)} on ${day(from)}.`;
-      return before === minutes ? [] : { from, text, label: `${labelOf(dc)} at ${time(from).slice(-5)}` };
+      const text = `The RPO changed from ${formatReportMinutes(before)} to ${formatReportMinutes(minutes)} on ${formatReportDay(from)}.`;
+      return before === minutes
+        ? []
+        : { from, text, label: `${formatEvidenceLabel(dc)} at ${formatReportTime(from).slice(-5)}` };
     }),
   );
   changes.sort((a, b) => a.from.localeCompare(b.from));
@@ -38,22 +46,22 @@ function changeRows(datacenters: Evidence["datacenters"]): Row[] {
   ]);
 }
 
-const notNeededRows = (marks: Evidence["notNeeded"]): Row[] =>
+const buildNotNeededRows = (marks: Evidence["notNeeded"]): Row[] =>
   [...groupBy(marks, ({ safeguard }) => safeguard)].map(([safeguard, group]) => [
     `Marked as not needed: ${safeguard}`,
-    formatShortList(group.map(({ clusterName, at }) => `${clusterName} since ${day(at)}`)),
+    formatShortList(group.map(({ clusterName, at }) => `${clusterName} since ${formatReportDay(at)}`)),
   ]);
 
 /** The first page has no room for the reasons. */
-export function notNeededPart({ notNeeded }: Evidence): Markup | "" {
+export function renderNotNeededSection({ notNeeded }: Evidence): Markup | "" {
   if (notNeeded.length === 0) return "";
   return html`<h2>Safeguards marked as not needed</h2>
-${table(
+${renderHtmlTable(
   ["Cluster", "Safeguard", "Since", "By", "Reason"],
   notNeeded.map(({ clusterName, safeguard, at, byName, reason }) => [
     clusterName,
     safeguard,
-    time(at),
+    formatReportTime(at),
     byName,
     reason,
   ]),

@@ -3,12 +3,18 @@ import { withLabel } from "#core/kernel/datacenter-label.ts";
 import { formatAndList } from "#core/kernel/words.ts";
 import { editText } from "#core/platform/audit/contract.ts";
 import type { Evidence } from "./contract.ts";
-import { labelledExceptions, labelOf } from "./labels.ts";
-import { html, type Markup, raw } from "./markup.ts";
-import { datacenterPart, deletedTable } from "./page-datacenter.ts";
-import { chainWords, day, lastDay, table, time } from "./page-parts.ts";
-import { notNeededPart } from "./page-standards.ts";
-import { summaryPart } from "./page-summary.ts";
+import { formatEvidenceLabel, relabelExceptions } from "./labels.ts";
+import { html, type Markup, markAsSafeHtml } from "./markup.ts";
+import { renderDatacenterSection, renderDeletedTable } from "./page-datacenter.ts";
+import {
+  describeHashChain,
+  formatLastDay,
+  formatReportDay,
+  formatReportTime,
+  renderHtmlTable,
+} from "./page-parts.ts";
+import { renderNotNeededSection } from "./page-standards.ts";
+import { renderSummarySection } from "./page-summary.ts";
 
 /** The rules that the report supports. Only an auditor can decide about compliance. */
 const controls: readonly [control: string, figures: string][] = [
@@ -42,11 +48,11 @@ code{font:12px ui-monospace,monospace;overflow-wrap:anywhere}
 .verdict{font-size:13px;margin:12px 0}}`;
 
 /** Renders the report as a single file for screen and print. */
-export async function evidencePage(found: Evidence): Promise<string> {
-  const { from, to, gaps, exceptions, chain, reviewer, note } = found;
+export async function renderEvidencePage(evidence: Evidence): Promise<string> {
+  const { from, to, gaps, exceptions, chain, reviewer, note } = evidence;
   const datacenters: Markup[] = [];
-  for (const one of found.datacenters) {
-    datacenters.push(datacenterPart(one));
+  for (const datacenter of evidence.datacenters) {
+    datacenters.push(renderDatacenterSection(datacenter));
     await nextTurn();
   }
   return html`<!doctype html>
@@ -54,37 +60,37 @@ export async function evidencePage(found: Evidence): Promise<string> {
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width,initial-scale=1">
-<title>Backup evidence, ${day(from)} to ${lastDay(to)}</title>
-<style>${raw(css)}</style>
+<title>Backup evidence, ${formatReportDay(from)} to ${formatLastDay(to)}</title>
+<style>${markAsSafeHtml(css)}</style>
 </head>
 <body>
-${summaryPart(found)}
+${renderSummarySection(evidence)}
 ${gaps.length === 0 ? "" : html`<h2>Not covered</h2><ul>${gaps.map((gap) => html`<li>${gap}</li>`)}</ul>`}
-${exceptions.length === 0 ? "" : html`<h2>All exceptions</h2>${labelledExceptions(found).map(exceptionPart)}`}
-${notNeededPart(found)}
-${alertsPart(found)}
+${exceptions.length === 0 ? "" : html`<h2>All exceptions</h2>${relabelExceptions(evidence).map(renderException)}`}
+${renderNotNeededSection(evidence)}
+${renderAlertsSection(evidence)}
 <h2>Related controls</h2>
 <p class="n">These figures are evidence. They don't prove compliance.</p>
-${table(["Control", "Figures"], controls)}
+${renderHtmlTable(["Control", "Figures"], controls)}
 <h2>Changes to settings and permissions</h2>
-${table(
+${renderHtmlTable(
   ["Entry", "Time", "Change"],
-  found.changes.map((change) => [change.entry, time(change.at), changeCell(change)]),
+  evidence.changes.map((change) => [change.entry, formatReportTime(change.at), renderChangeCell(change)]),
 )}
-${holdersPart(found, found, "restore or delete snapshots", "An API token never has more permissions than the user who created it.")}
-${holdersPart(found, found.secrets, "download secrets", secretsNote)}
-${disclosuresPart(found)}
+${renderHoldersSection(evidence, evidence, "restore or delete snapshots", "An API token never has more permissions than the user who created it.")}
+${renderHoldersSection(evidence, evidence.secrets, "download secrets", secretsNote)}
+${renderDisclosuresSection(evidence)}
 ${datacenters}
-${found.deletedOthers.length === 0 ? "" : html`<h2>Deleted snapshots without a datacenter</h2>${deletedTable(found.deletedOthers)}`}
+${evidence.deletedOthers.length === 0 ? "" : html`<h2>Deleted snapshots without a datacenter</h2>${renderDeletedTable(evidence.deletedOthers)}`}
 <h2>Audit log</h2>
-${table(
+${renderHtmlTable(
   ["Hash chain", "Last entry", "Hash", "Checked"],
   [
     [
-      chainWords(chain),
+      describeHashChain(chain),
       chain.lastEntry ?? "none",
       html`<code>${chain.head ?? ""}</code>`,
-      time(chain.checkedAt),
+      formatReportTime(chain.checkedAt),
     ],
   ],
 )}
@@ -101,90 +107,92 @@ ${note === "" ? "" : html`<p>${note}</p>`}
 const secretsNote =
   "An archive contains all ACL tokens and keys of its datacenter. A backup token receives the archive of each snapshot that it takes. Snapkeep doesn't know who can read its disks or its destinations.";
 
-const exceptionPart = ({ text, where }: Evidence["exceptions"][number]): Markup =>
+const renderException = ({ text, where }: Evidence["exceptions"][number]): Markup =>
   html`<h3>${text}</h3><p>${where.map(({ name, count }) => (count === 1 ? name : `${name} (${count})`)).join(", ")}</p>`;
 
-function changeCell({ sentence, edits, silenced, reason }: Evidence["changes"][number]): Markup {
+function renderChangeCell({ sentence, edits, silenced, reason }: Evidence["changes"][number]): Markup {
   const lines = [
     ...edits.map(editText),
-    ...(silenced === null ? [] : [`Set from ${time(silenced.from)} until ${time(silenced.until)}`]),
+    ...(silenced === null
+      ? []
+      : [`Set from ${formatReportTime(silenced.from)} until ${formatReportTime(silenced.until)}`]),
     ...(reason === "" ? [] : [`Reason: ${reason}`]),
   ];
   return html`${sentence}.${lines.map((line) => html`<br><span class="n">${line}</span>`)}`;
 }
 
-function alertsPart({ losses, criticalAlerts }: Evidence): Markup {
-  const times = (one: { since: string; endedAt: string | null }) => [
-    time(one.since),
-    one.endedAt === null ? "still active" : time(one.endedAt),
+function renderAlertsSection({ losses, criticalAlerts }: Evidence): Markup {
+  const formatAlertTimes = (alert: { since: string; endedAt: string | null }) => [
+    formatReportTime(alert.since),
+    alert.endedAt === null ? "still active" : formatReportTime(alert.endedAt),
   ];
   return html`<h2>Losses</h2>
-${table(
+${renderHtmlTable(
   ["Datacenter", "Alert", "Raised", "Closed", "Marked as intended"],
-  losses.map((one) => [
-    labelOf(one),
-    withLabel(one.title, one, labelOf(one)),
-    ...times(one),
-    one.intended
+  losses.map((loss) => [
+    formatEvidenceLabel(loss),
+    withLabel(loss.title, loss, formatEvidenceLabel(loss)),
+    ...formatAlertTimes(loss),
+    loss.intended
       .map(({ byName, reason }) => `by ${byName}${reason === "" ? "" : `: ${reason}`}`)
       .join("; ") || "no",
   ]),
 )}
 <h2>Other critical alerts</h2>
-${table(
+${renderHtmlTable(
   ["Where", "Alert", "Count", "First raised", "Last closed"],
-  criticalAlerts.map((one) => [
-    labelOf(one),
-    withLabel(one.title, one, labelOf(one)),
-    one.count,
-    ...times(one),
+  criticalAlerts.map((alert) => [
+    formatEvidenceLabel(alert),
+    withLabel(alert.title, alert, formatEvidenceLabel(alert)),
+    alert.count,
+    ...formatAlertTimes(alert),
   ]),
 )}`;
 }
 
-function disclosuresPart({ disclosures }: Evidence): Markup {
+function renderDisclosuresSection({ disclosures }: Evidence): Markup {
   return html`<h2>Who downloaded or revealed secrets</h2>
 <p class="n">A restore into another datacenter copies secrets there. An interrupted download may have sent secrets, too. The audit log has each entry.</p>
-${table(
+${renderHtmlTable(
   ["Name", "Action", "Cluster", "Datacenter", "Completed", "Interrupted", "First", "Last"],
-  disclosures.map((one) => [
-    one.requestedBy === undefined
-      ? one.byName
-      : `${one.byName}, who approved requests by ${formatAndList(one.requestedBy)}`,
-    one.route === undefined ? one.action : `restore from ${one.route}`,
-    one.clusterName ?? "none",
-    one.datacenter ?? "unknown",
-    one.completed,
-    one.interrupted,
-    time(one.firstAt),
-    time(one.lastAt),
+  disclosures.map((disclosure) => [
+    disclosure.requestedBy === undefined
+      ? disclosure.byName
+      : `${disclosure.byName}, who approved requests by ${formatAndList(disclosure.requestedBy)}`,
+    disclosure.route === undefined ? disclosure.action : `restore from ${disclosure.route}`,
+    disclosure.clusterName ?? "none",
+    disclosure.datacenter ?? "unknown",
+    disclosure.completed,
+    disclosure.interrupted,
+    formatReportTime(disclosure.firstAt),
+    formatReportTime(disclosure.lastAt),
   ]),
 )}`;
 }
 
-function holdersPart(
+function renderHoldersSection(
   { from, to, madeAt }: Evidence,
   { rolesHeld, people: holders }: Evidence["secrets"],
   action: string,
   note: string,
 ): Markup {
-  const atEnd = to > madeAt ? "still active" : `after ${lastDay(to)}`;
+  const atEnd = to > madeAt ? "still active" : `after ${formatLastDay(to)}`;
   const kindWords = { token: "API token", person: "user" };
   return html`<h2>Who could ${action}</h2>
-<p class="n">From ${day(from)} to ${lastDay(to)}. ${note}</p>
-${table(
+<p class="n">From ${formatReportDay(from)} to ${formatLastDay(to)}. ${note}</p>
+${renderHtmlTable(
   ["Name", "Type", "Role", "From", "Until"],
   rolesHeld.map(({ name, kind, role, ...held }) => [
     name,
     kindWords[kind],
     role,
-    held.from === null ? `before ${day(from)}` : time(held.from),
-    held.until === null ? atEnd : time(held.until),
+    held.from === null ? `before ${formatReportDay(from)}` : formatReportTime(held.from),
+    held.until === null ? atEnd : formatReportTime(held.until),
   ]),
 )}
 <h2>Who can ${action} now</h2>
-<p class="n">As of ${time(madeAt)}.</p>
-${table(
+<p class="n">As of ${formatReportTime(madeAt)}.</p>
+${renderHtmlTable(
   ["Name", "Type", "Roles"],
   holders.map(({ name, kind, roles }) => [name, kindWords[kind], roles.join(", ")]),
 )}`;

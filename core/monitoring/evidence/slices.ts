@@ -10,7 +10,7 @@ export type SliceEnd = (span: Span) => Promise<Date | undefined>;
  * Divides a span into slices that have a limited number of rows in each of some tables, oldest first. Other work runs
  * between two slices, and no query for a slice takes long, whichever index on time the database chooses.
  */
-export async function* slicesOf(span: Span, ...ends: readonly SliceEnd[]): AsyncGenerator<Span> {
+export async function* splitIntoSlices(span: Span, ...ends: readonly SliceEnd[]): AsyncGenerator<Span> {
   for (let { from } = span; from < span.until; ) {
     let untilMs = span.until.getTime();
     for (const endOf of ends)
@@ -28,9 +28,9 @@ export async function collect<Row>(
   slices: AsyncIterable<Span>,
   read: (slice: Span) => Promise<readonly Row[]>,
 ): Promise<Row[]> {
-  const all: Row[] = [];
-  for await (const slice of slices) for (const row of await read(slice)) all.push(row);
-  return all;
+  const rows: Row[] = [];
+  for await (const slice of slices) for (const row of await read(slice)) rows.push(row);
+  return rows;
 }
 
 /** All times that a row can have. SQLite compares times as texts, which needs years of four digits. */

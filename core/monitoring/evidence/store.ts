@@ -10,7 +10,7 @@ import {
   toStoredTime,
 } from "#core/platform/audit/index.ts";
 import { interruptedDetail, secretActions } from "#core/platform/audit/names.ts";
-import { collect, type ScopeFilter, type SliceEnd, type Span, slicesOf } from "./slices.ts";
+import { collect, type ScopeFilter, type SliceEnd, type Span, splitIntoSlices } from "./slices.ts";
 
 export type EvidenceStore = ReturnType<typeof createEvidenceStore>;
 
@@ -69,7 +69,7 @@ const isComparedSql = (id: string): string =>
 
 /** The audit log has its times as text on both databases, because they are hashed. */
 const hasTextTimes = (table: string): boolean => table === "AuditEntry";
-const boundsIn = (table: string, { from, until }: Span) =>
+const toSqlBounds = (table: string, { from, until }: Span) =>
   [from, until].map((at) => (hasTextTimes(table) ? toStoredTime(at) : at));
 
 /** Reads the data of a period, in slices of time. Writes nothing. */
@@ -77,48 +77,48 @@ export function createEvidenceStore(db: Database) {
   const { prisma, dialect } = db;
   const approvals = createApprovalReader(db);
   const { jsonFlag, unindexed } = dialect;
-  const time = (column: string): string => dialect.jsonTime(`"row"."${column}"`);
-  const within = ({ from, until }: Span) => ({ gte: from, lt: until });
+  const toJsonTimeSql = (column: string): string => dialect.jsonTime(`"row"."${column}"`);
+  const toTimeFilter = ({ from, until }: Span) => ({ gte: from, lt: until });
 
   /** As one JSON text, which is many times faster than Prisma's objects. Only the time may choose the index. */
-  const reader =
+  const createSliceReader =
     <Row>(table: string, timeColumn: string, values: readonly string[], condition = "true") =>
     async (slice: Span, scope: ScopeFilter): Promise<Row[]> => {
-      const given = Object.entries(scope).filter(([, value]) => value !== undefined);
+      const scopeFilters = Object.entries(scope).filter(([, value]) => value !== undefined);
       const list = dialect.jsonList(dialect.jsonArray('"clusterId"', '"datacenter"', ...values));
-      const [found] = await prisma.$queryRawUnsafe<{ json: string }[]>(
+      const [resultRow] = await prisma.$queryRawUnsafe<{ json: string }[]>(
         `SELECT ${dialect.jsonText(list)} AS "json" FROM "${table}" AS "row"
         WHERE "${timeColumn}" >= ? AND "${timeColumn}" < ? AND ${condition}
-        ${given.map(([column]) => `AND ${unindexed(`"${column}"`)} = ?`).join(" ")}`,
-        ...boundsIn(table, slice),
-        ...given.map(([, value]) => value),
+        ${scopeFilters.map(([column]) => `AND ${unindexed(`"${column}"`)} = ?`).join(" ")}`,
+        ...toSqlBounds(table, slice),
+        ...scopeFilters.map(([, value]) => value),
       );
-      return parseTransientJson<Row[]>(found?.json ?? "[]");
+      return parseTransientJson<Row[]>(resultRow?.json ?? "[]");
     };
 
-  const sliceEnd =
+  const createSliceEndFinder =
     (table: string, column: string, rows = sliceRows.small): SliceEnd =>
     async (span) => {
-      const end = hasTextTimes(table) ? `"${column}"` : time(column);
-      const [found] = await prisma.$queryRawUnsafe<{ json: string }[]>(
+      const end = hasTextTimes(table) ? `"${column}"` : toJsonTimeSql(column);
+      const [resultRow] = await prisma.$queryRawUnsafe<{ json: string }[]>(
         `SELECT ${dialect.jsonText(dialect.jsonArray(end))} AS "json" FROM (SELECT "${column}" FROM "${table}"
         WHERE "${column}" >= ? AND "${column}" < ? ORDER BY "${column}" LIMIT 1 OFFSET ${rows}) AS "row"`,
-        ...boundsIn(table, span),
+        ...toSqlBounds(table, span),
       );
-      return found === undefined ? undefined : new Date(parseTransientJson<[string]>(found.json)[0]);
+      return resultRow === undefined ? undefined : new Date(parseTransientJson<[string]>(resultRow.json)[0]);
     };
   const ends = {
-    runs: sliceEnd("ScheduleRun", "dueAt"),
-    compared: sliceEnd("SnapshotChange", "takenAt"),
-    snapshots: sliceEnd("Snapshot", "takenAt"),
-    copies: sliceEnd("Copy", "takenAt"),
-    entries: sliceEnd("AuditEntry", "at", sliceRows.entries),
+    runs: createSliceEndFinder("ScheduleRun", "dueAt"),
+    compared: createSliceEndFinder("SnapshotChange", "takenAt"),
+    snapshots: createSliceEndFinder("Snapshot", "takenAt"),
+    copies: createSliceEndFinder("Copy", "takenAt"),
+    entries: createSliceEndFinder("AuditEntry", "at", sliceRows.entries),
     async alerts(span: Span) {
       const next = { orderBy: { since: "asc" }, skip: sliceRows.large, select: { since: true } } as const;
-      return (await prisma.alarm.findFirst({ where: { since: within(span) }, ...next }))?.since;
+      return (await prisma.alarm.findFirst({ where: { since: toTimeFilter(span) }, ...next }))?.since;
     },
-    drills: sliceEnd("Drill", "startedAt", sliceRows.large),
-    restores: sliceEnd("Restore", "startedAt", sliceRows.large),
+    drills: createSliceEndFinder("Drill", "startedAt", sliceRows.large),
+    restores: createSliceEndFinder("Restore", "startedAt", sliceRows.large),
   };
 
   /**
@@ -131,58 +131,63 @@ export function createEvidenceStore(db: Database) {
     outcomes: AuditOutcome[] = ["ok"],
     scope: ScopeFilter = {},
   ) {
-    const found = await collect(slicesOf(span, ends.entries), (slice) =>
+    const auditEntries = await collect(splitIntoSlices(span, ends.entries), (slice) =>
       prisma.auditEntry.findMany({
-        where: { ...scope, action: { in: [...actions] }, outcome: { in: outcomes }, at: within(slice) },
+        where: { ...scope, action: { in: [...actions] }, outcome: { in: outcomes }, at: toTimeFilter(slice) },
         omit: { hash: true, seal: true, userAgent: true },
       }),
     );
-    return found.sort((a, b) => a.entry - b.entry);
+    return auditEntries.sort((a, b) => a.entry - b.entry);
   }
 
   return {
     ends,
     entries,
     approvalsOf: approvals.ofEntries,
-    runs: reader<RunRow>("ScheduleRun", "dueAt", [
+    runs: createSliceReader<RunRow>("ScheduleRun", "dueAt", [
       '"clusterName"',
       '"state"',
       '"attempts"',
       '"times"',
       '"text"',
-      time("dueAt"),
-      time("finishedAt"),
+      toJsonTimeSql("dueAt"),
+      toJsonTimeSql("finishedAt"),
       jsonFlag(`"state" = 'verified' AND NOT ${isComparedSql('"row"."snapshotId"')} AND NOT coalesce(
         (SELECT ${isGoodSql("s")} FROM "Snapshot" AS "s" WHERE "s"."id" = "row"."snapshotId"), false)`),
     ]),
     /** Good snapshots, also deleted ones, that were compared with the previous one. */
-    compared: reader<ComparedRow>("SnapshotChange", "takenAt", [time("takenAt")], '"isTaken"'),
-    snapshots: reader<SnapshotRow>(
+    compared: createSliceReader<ComparedRow>(
+      "SnapshotChange",
+      "takenAt",
+      [toJsonTimeSql("takenAt")],
+      '"isTaken"',
+    ),
+    snapshots: createSliceReader<SnapshotRow>(
       "Snapshot",
       "takenAt",
       [
         '"clusterName"',
         '"state"',
-        time("takenAt"),
-        time("checkedAt"),
+        toJsonTimeSql("takenAt"),
+        toJsonTimeSql("checkedAt"),
         jsonFlag(`${isGoodSql("row")} AND NOT ${isComparedSql('"row"."id"')}`),
       ],
       `${unindexed('"state"')} IN ('verified', 'stale', 'corrupt')`,
     ),
-    copies: reader<CopyRow>(
+    copies: createSliceReader<CopyRow>(
       "Copy",
       "takenAt",
-      ['"destinationId"', '"state"', time("checkedAt")],
+      ['"destinationId"', '"state"', toJsonTimeSql("checkedAt")],
       `${unindexed('"state"')} IN ('good', 'damaged', 'gone', 'unreadable')`,
     ),
-    deletions: reader<DeletionRow>(
+    deletions: createSliceReader<DeletionRow>(
       "AuditEntry",
       "at",
       ['"actorName"', '"targetId"', '"entry"'],
       `"action" = 'snapshot.delete' AND "outcome" = 'ok'`,
     ),
     /** Downloads, reveals and restores that sent secrets, or may have. After a crash, only the intent names the user. */
-    disclosures: reader<DisclosureRow>(
+    disclosures: createSliceReader<DisclosureRow>(
       "AuditEntry",
       "at",
       [
@@ -202,48 +207,51 @@ export function createEvidenceStore(db: Database) {
     ),
     /** The time of the last compared good snapshot of a datacenter before a time. */
     async lastCompared(clusterId: string, datacenter: string, before: Date): Promise<Date | null> {
-      const found = await prisma.snapshotChange.findFirst({
+      const change = await prisma.snapshotChange.findFirst({
         where: { clusterId, datacenter, isTaken: true, takenAt: { lt: before } },
         orderBy: { takenAt: "desc" },
         select: { takenAt: true },
       });
-      return found?.takenAt ?? null;
+      return change?.takenAt ?? null;
     },
     objectiveHistory: createObjectiveHistory(db).read,
     schedules: () => prisma.schedule.findMany(),
     retentions: () => prisma.retention.findMany(),
     destinations: () => prisma.destination.findMany({ select: { id: true, name: true } }),
     drills: (slice: Span, scope: ScopeFilter) =>
-      prisma.drill.findMany({ where: { ...scope, startedAt: within(slice) }, orderBy: { startedAt: "asc" } }),
+      prisma.drill.findMany({
+        where: { ...scope, startedAt: toTimeFilter(slice) },
+        orderBy: { startedAt: "asc" },
+      }),
     restores: (slice: Span, scope: ScopeFilter) =>
       prisma.restore.findMany({
-        where: { ...scope, startedAt: within(slice) },
+        where: { ...scope, startedAt: toTimeFilter(slice) },
         orderBy: { startedAt: "asc" },
       }),
     /** The alerts that began in a slice, oldest first. */
     alerts: (slice: Span) =>
       prisma.alarm.findMany({
-        where: { since: within(slice) },
+        where: { since: toTimeFilter(slice) },
         orderBy: { since: "asc" },
         omit: { detail: true, actionJson: true, toldJson: true, reasons: true },
       }),
     /** With the days after the period, because an outcome follows its intent. */
     async partialRestores({ from, until }: Span, scope: ScopeFilter) {
-      const found = await entries(
+      const auditEntries = await entries(
         ["recovery.apply", "recovery.undo"],
         { from, until: new Date(until.getTime() + outcomeWithinMs) },
         ["intent", "ok", "failed", "unknown"],
         scope,
       );
       const plans: ({ id: string; selectionJson: string } | null)[] = [];
-      for (const id of new Set(found.flatMap(({ targetId }) => targetId ?? [])))
+      for (const id of new Set(auditEntries.flatMap(({ targetId }) => targetId ?? [])))
         plans.push(
           await prisma.recovery.findUnique({ where: { id }, select: { id: true, selectionJson: true } }),
         );
       return {
-        entries: found,
+        entries: auditEntries,
         plans: plans.filter((plan) => plan !== null),
-        approvalOf: await approvals.ofEntries(found),
+        approvalOf: await approvals.ofEntries(auditEntries),
       };
     },
     /** Since when entries and runs are here. */

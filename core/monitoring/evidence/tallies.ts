@@ -1,7 +1,7 @@
 import { minuteMs } from "#core/kernel/durations.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import type { Evidence } from "./contract.ts";
-import { type GoodTimes, noGoodTimes } from "./good-times.ts";
+import { createEmptyGoodTimes, type GoodTimes } from "./good-times.ts";
 import type { RunRow } from "./store.ts";
 
 type Datacenter = Evidence["datacenters"][number];
@@ -32,19 +32,19 @@ const newestShown = 10;
 
 /** @param changesOf when the RPO of a datacenter changed, by `toScopeKey` */
 export function createTallies(changesOf: (key: string) => number[] = () => []) {
-  const all = new Map<string, Tally>();
+  const talliesByKey = new Map<string, Tally>();
   return {
-    all: (): Tally[] => [...all.values()],
+    all: (): Tally[] => [...talliesByKey.values()],
     find: (clusterId: string | null, datacenter: string | null) =>
-      all.get(toScopeKey({ clusterId, datacenter })),
+      talliesByKey.get(toScopeKey({ clusterId, datacenter })),
     /** Finds or begins the tally of a datacenter. null for uploads that belong to none. */
     of(clusterId: string | null, datacenter: string | null, clusterName: string | null = null): Tally | null {
       if (clusterId === null || datacenter === null) return null;
       const key = toScopeKey({ clusterId, datacenter });
-      const found = all.get(key) ?? newTally(clusterId, datacenter, changesOf(key));
-      found.clusterName ??= clusterName;
-      all.set(key, found);
-      return found;
+      const tally = talliesByKey.get(key) ?? newTally(clusterId, datacenter, changesOf(key));
+      tally.clusterName ??= clusterName;
+      talliesByKey.set(key, tally);
+      return tally;
     },
   };
 }
@@ -53,7 +53,7 @@ const newTally = (clusterId: string, datacenter: string, changesMs: number[]): T
   clusterId,
   datacenter,
   clusterName: null,
-  good: noGoodTimes(changesMs),
+  good: createEmptyGoodTimes(changesMs),
   checked: 0,
   corrupt: 0,
   runs: { due: 0, done: 0, late: 0, failed: 0, stale: 0, missed: 0, skipped: 0 },
@@ -88,7 +88,7 @@ export function addRun({ runs, causes }: Tally, row: RunRow): void {
   causes.set(cause, (causes.get(cause) ?? 0) + times);
 }
 
-export const runsOf = ({ runs, causes }: Tally): Datacenter["runs"] => ({
+export const summarizeRuns = ({ runs, causes }: Tally): Datacenter["runs"] => ({
   ...runs,
   causes: [...causes]
     .map(([text, count]) => ({ text, count }))
@@ -98,8 +98,12 @@ export const runsOf = ({ runs, causes }: Tally): Datacenter["runs"] => ({
 
 /** Add the oldest first. */
 export function addDeletion(deleted: Datacenter["deleted"], byName: string, id: string): void {
-  const found = deleted.find((one) => one.byName === byName) ?? { byName, count: 0, newest: [] };
-  if (found.count === 0) deleted.push(found);
-  found.count += 1;
-  found.newest = [id, ...found.newest.slice(0, newestShown - 1)];
+  const deletion = deleted.find((candidate) => candidate.byName === byName) ?? {
+    byName,
+    count: 0,
+    newest: [],
+  };
+  if (deletion.count === 0) deleted.push(deletion);
+  deletion.count += 1;
+  deletion.newest = [id, ...deletion.newest.slice(0, newestShown - 1)];
 }

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { verdictOf } from "./verdict.ts";
+import { judgeReportPeriod } from "./verdict.ts";
 
 const snapshots = { good: 24, corrupt: 0, daysWithout: [] };
 const runs = { failed: 0, stale: 0, missed: 0, skipped: 0 };
@@ -25,7 +25,7 @@ function expectExceptions(change: object, kinds: string[]): void {
     chain: { state: "intact" },
     ...change,
   };
-  const { verdict, exceptions } = verdictOf(figures as Parameters<typeof verdictOf>[0]);
+  const { verdict, exceptions } = judgeReportPeriod(figures as Parameters<typeof judgeReportPeriod>[0]);
   expect(exceptions.map(({ kind }) => kind)).toEqual(kinds);
   expect(verdict).toBe(kinds.length === 0 ? "passed" : "exceptions");
 }

@@ -7,7 +7,7 @@ type Datacenter = Evidence["datacenters"][number];
 type NamedCount = { name: string; count: number };
 type Rule = { find: (figures: Figures) => NamedCount[]; text: (count: number, figures: Figures) => string };
 
-export const nameOf = ({
+export const formatExceptionScope = ({
   clusterName,
   datacenter,
 }: {
@@ -15,16 +15,19 @@ export const nameOf = ({
   datacenter: string | null;
 }): string => (datacenter === null ? clusterName || "Snapkeep" : `${datacenter} in ${clusterName}`);
 
-const inEach =
-  (count: (one: Datacenter) => number | boolean): Rule["find"] =>
+const countPerDatacenter =
+  (count: (datacenter: Datacenter) => number | boolean): Rule["find"] =>
   ({ datacenters }) =>
-    datacenters.map((one) => ({ name: nameOf(one), count: Number(count(one)) }));
+    datacenters.map((datacenter) => ({
+      name: formatExceptionScope(datacenter),
+      count: Number(count(datacenter)),
+    }));
 
 /** A datacenter that was removed before the period is only listed for its deletions. */
 const wasCovered = ({ snapshots }: Datacenter): boolean => snapshots.good + snapshots.daysWithout.length > 0;
 
 /** If no RPO is known, a day without a snapshot counts. */
-export const missedObjective = ({ objectives, snapshots }: Datacenter): boolean =>
+export const hasMissedRpo = ({ objectives, snapshots }: Datacenter): boolean =>
   objectives.length === 0 ? snapshots.daysWithout.length > 0 : objectives.some(({ isMet }) => !isMet);
 
 export const isProven = ({ drills, restores }: Datacenter): boolean =>
@@ -42,24 +45,26 @@ const rules: Record<ExceptionKind, Rule> = {
       `The hash chain of the audit log ${chain.state === "broken" ? "is broken" : "couldn't be checked"}.`,
   },
   "no-snapshot": {
-    find: inEach((one) => wasCovered(one) && one.snapshots.good === 0),
+    find: countPerDatacenter((datacenter) => wasCovered(datacenter) && datacenter.snapshots.good === 0),
     text: (count) => `${pluralize(count, "datacenter")} had no good snapshot.`,
   },
   objective: {
-    find: inEach((one) => one.snapshots.good > 0 && missedObjective(one)),
+    find: countPerDatacenter((datacenter) => datacenter.snapshots.good > 0 && hasMissedRpo(datacenter)),
     text: (count) => `${pluralize(count, "datacenter")} missed the recovery point objective.`,
   },
   losses: {
-    find: ({ losses }) => losses.map((one) => ({ name: nameOf(one), count: 1 })),
+    find: ({ losses }) => losses.map((loss) => ({ name: formatExceptionScope(loss), count: 1 })),
     text: (count) => `${pluralize(count, "loss", "losses")} of records raised an alert.`,
   },
   damaged: {
-    find: inEach(({ snapshots, copies }) => copies.reduce((sum, { bad }) => sum + bad, snapshots.corrupt)),
+    find: countPerDatacenter(({ snapshots, copies }) =>
+      copies.reduce((sum, { bad }) => sum + bad, snapshots.corrupt),
+    ),
     text: (count) =>
       `${pluralize(count, "archive or copy is", "archives or copies are")} damaged or missing.`,
   },
   restores: {
-    find: inEach(
+    find: countPerDatacenter(
       ({ restores, partialRestores }) =>
         restores.filter(({ state }) => failedStates.includes(state)).length +
         partialRestores.filter(({ outcome }) => failedStates.includes(outcome ?? "")).length,
@@ -68,33 +73,35 @@ const rules: Record<ExceptionKind, Rule> = {
       `${pluralize(count, "restore or rollback", "restores or rollbacks")} failed or had an unknown result.`,
   },
   rollbacks: {
-    find: inEach(
-      ({ restores }) => restores.filter((one) => one.rollbackOf !== null && one.state === "succeeded").length,
+    find: countPerDatacenter(
+      ({ restores }) =>
+        restores.filter((restore) => restore.rollbackOf !== null && restore.state === "succeeded").length,
     ),
     text: (count) => `${pluralize(count, "restore was", "restores were")} rolled back.`,
   },
   drills: {
-    find: inEach(
+    find: countPerDatacenter(
       ({ drills }) => drills.filter(({ state }) => state === "failed" || state === "differs").length,
     ),
     text: (count) => `${pluralize(count, "restore drill")} failed or found differences.`,
   },
   unproven: {
-    find: inEach((one) => one.snapshots.good > 0 && !isProven(one)),
+    find: countPerDatacenter((datacenter) => datacenter.snapshots.good > 0 && !isProven(datacenter)),
     text: (count) => `${pluralize(count, "datacenter")} had no passed drill and no successful restore.`,
   },
   alerts: {
-    find: ({ criticalAlerts }) => criticalAlerts.map((one) => ({ name: nameOf(one), count: one.count })),
+    find: ({ criticalAlerts }) =>
+      criticalAlerts.map((alert) => ({ name: formatExceptionScope(alert), count: alert.count })),
     text: (count) => `${pluralize(count, "critical alert was", "critical alerts were")} active.`,
   },
   runs: {
-    find: inEach(({ runs }) => runs.failed + runs.stale + runs.missed + runs.skipped),
+    find: countPerDatacenter(({ runs }) => runs.failed + runs.stale + runs.missed + runs.skipped),
     text: (count) => `${pluralize(count, "scheduled run")} produced no good snapshot.`,
   },
 };
 
 /** Judges a period by the figures of its report, so that each exception can be looked up there. */
-export function verdictOf(figures: Figures): Pick<Evidence, "verdict" | "exceptions"> {
+export function judgeReportPeriod(figures: Figures): Pick<Evidence, "verdict" | "exceptions"> {
   const exceptions = exceptionKinds.flatMap((kind) => {
     const counts = new Map<string, number>();
     for (const { name, count } of rules[kind].find(figures))

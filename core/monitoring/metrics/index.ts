@@ -100,7 +100,7 @@ export const datacenterMetrics: Record<string, { help: string; of: Of }> = {
  */
 export async function renderMetrics(
   datacenters: readonly DatacenterMetrics[],
-  own: SnapkeepMetrics,
+  snapkeepMetrics: SnapkeepMetrics,
 ): Promise<{ text: string; contentType: string }> {
   const registry = new Registry();
   const registers = [registry];
@@ -121,7 +121,7 @@ export async function renderMetrics(
   });
   for (const { cluster, datacenter, verdict } of datacenters)
     verdicts.set({ cluster, datacenter, verdict }, 1);
-  const single = (name: string, help: string, value: number | null) => {
+  const addSingleGauge = (name: string, help: string, value: number | null) => {
     if (value !== null) new Gauge({ name, help, registers }).set(value);
   };
   const by = (name: string, help: string, label: string, values: Record<string, number>) => {
@@ -133,11 +133,11 @@ export async function renderMetrics(
     help: "Snapkeep version and commit; always 1",
     labelNames: ["version", "commit"],
     registers,
-  }).set({ version: own.version, commit: own.commit ?? "" }, 1);
+  }).set({ version: snapkeepMetrics.version, commit: snapkeepMetrics.commit ?? "" }, 1);
   addActive(registry, 1);
-  by("snapkeep_jobs_running", "Running jobs", "kind", own.jobs);
+  by("snapkeep_jobs_running", "Running jobs", "kind", snapkeepMetrics.jobs);
   // Without notices, because rules fire for any value above 0.
-  by("snapkeep_alarms", "Active alerts", "severity", own.alarms);
+  by("snapkeep_alarms", "Active alerts", "severity", snapkeepMetrics.alarms);
   const conditions = new Gauge({
     name: "snapkeep_condition",
     help: "1 for each active alert or notice, by its name in the API",
@@ -150,27 +150,34 @@ export async function renderMetrics(
     labelNames: [...datacenterLabels, "condition", "severity"],
     registers,
   });
-  const labelsOf = ({
+  const toConditionLabels = ({
     clusterName: cluster,
     datacenter,
     condition,
     severity,
-  }: (typeof own.conditions)[number]) => ({ cluster, datacenter: datacenter ?? "", condition, severity });
-  for (const alert of own.conditions) conditions.set(labelsOf(alert), 1);
-  for (const alert of own.conditions) if (alert.silence) silenced.set(labelsOf(alert), 1);
+  }: (typeof snapkeepMetrics.conditions)[number]) => ({
+    cluster,
+    datacenter: datacenter ?? "",
+    condition,
+    severity,
+  });
+  for (const alert of snapkeepMetrics.conditions) conditions.set(toConditionLabels(alert), 1);
+  for (const alert of snapkeepMetrics.conditions)
+    if (alert.silence) silenced.set(toConditionLabels(alert), 1);
   // Several alerts can have the same labels. One that isn't silenced must still reach Prometheus.
-  for (const alert of own.conditions) if (!alert.silence) silenced.remove(labelsOf(alert));
+  for (const alert of snapkeepMetrics.conditions)
+    if (!alert.silence) silenced.remove(toConditionLabels(alert));
   const responses = new Counter({
     name: "snapkeep_http_responses_total",
     help: "HTTP responses since startup by status class",
     labelNames: ["class"],
     registers,
   });
-  for (const [key, value] of Object.entries(own.http)) responses.inc({ class: key }, value);
-  single("snapkeep_store_free_bytes", "Free disk space for archives", own.storeFreeBytes);
-  single("snapkeep_store_disk_bytes", "Size of the archive disk", own.storeDiskBytes);
-  single("snapkeep_store_bytes", "Total size of all archives", own.storedBytes);
-  single("snapkeep_store_archives", "Number of archives", own.stored);
+  for (const [key, value] of Object.entries(snapkeepMetrics.http)) responses.inc({ class: key }, value);
+  addSingleGauge("snapkeep_store_free_bytes", "Free disk space for archives", snapkeepMetrics.storeFreeBytes);
+  addSingleGauge("snapkeep_store_disk_bytes", "Size of the archive disk", snapkeepMetrics.storeDiskBytes);
+  addSingleGauge("snapkeep_store_bytes", "Total size of all archives", snapkeepMetrics.storedBytes);
+  addSingleGauge("snapkeep_store_archives", "Number of archives", snapkeepMetrics.stored);
   return { text: await registry.metrics(), contentType: registry.contentType };
 }
 

@@ -7,8 +7,8 @@ import { pluralize } from "#core/kernel/words.ts";
 import { type ApprovalService, changedSinceRequest } from "#core/platform/approvals/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Settings } from "./protection.ts";
-import { earlierStates, stateOf } from "./request-state.ts";
-import { type Weakening, weakenings } from "./weakenings.ts";
+import { hashRequestState, listLegacyRequestStates } from "./request-state.ts";
+import { findWeakenings, type Weakening } from "./weakenings.ts";
 
 type AnyOperation = Operation<z.ZodType, z.ZodType, ActContext>;
 type Declared = Pick<AnyOperation, "audit" | "name" | "permission"> & { whileWaiting?: unknown };
@@ -31,36 +31,39 @@ export function createApprovalGuard(deps: {
   clock: Clock;
 }) {
   const { readSettings, approvals, clock } = deps;
-  const requiringApproval = async (): Promise<string[]> =>
-    (await deps.clusters.list()).filter((one) => one.restoreApproval === "second-person").map(({ id }) => id);
+  const listClusterIdsNeedingApproval = async (): Promise<string[]> =>
+    (await deps.clusters.list())
+      .filter((cluster) => cluster.restoreApproval === "second-person")
+      .map(({ id }) => id);
 
-  async function effectOf(run: () => Promise<unknown>) {
+  async function runAndCompareSettings(run: () => Promise<unknown>) {
     const before = await readSettings();
     const output = await run();
     const after = await readSettings();
-    const found = weakenings(before, after, new Date(clock.nowMs()));
-    const texts = found.map(({ text }) => text);
-    return { output, before, after, found, state: stateOf(before, after, texts) };
+    const foundWeakenings = findWeakenings(before, after, new Date(clock.nowMs()));
+    const texts = foundWeakenings.map(({ text }) => text);
+    return { output, before, after, found: foundWeakenings, state: hashRequestState(before, after, texts) };
   }
 
   /** @throws AppError `conflict`, which ends the transaction, unless the change does what was approved. */
   async function runApproved(operation: AnyOperation, context: ActContext, input: object, approved: string) {
-    const { output, before, state } = await effectOf(() => operation.run(context, input));
-    if (![state, ...earlierStates(operation.name, input, before)].includes(approved))
+    const { output, before, state } = await runAndCompareSettings(() => operation.run(context, input));
+    if (![state, ...listLegacyRequestStates(operation.name, input, before)].includes(approved))
       throw changedSinceRequest();
     return output;
   }
 
   async function runOrHold(operation: AnyOperation, context: ActContext, input: object) {
-    const guarded = await requiringApproval();
+    const guarded = await listClusterIdsNeedingApproval();
     if (guarded.length === 0) return operation.run(context, input);
     const later: (() => unknown)[] = [];
     const trying = { ...context, afterCommit: (work: () => unknown) => void later.push(work) };
     return withSavepoint(context.tx, async (rollBack) => {
-      const { output, after, found, state } = await effectOf(() => operation.run(trying, input));
+      const { output, after, found, state } = await runAndCompareSettings(() => operation.run(trying, input));
       const weaker = found.filter(({ clusterId }) => guarded.includes(clusterId));
-      const asked = weaker.length === 0 ? null : { ...requestFor(weaker, after), operation: operation.name };
-      if (asked === null || !(await approvals.mustWait(asked, context.caller))) {
+      const approvalRequest =
+        weaker.length === 0 ? null : { ...buildApprovalRequest(weaker, after), operation: operation.name };
+      if (approvalRequest === null || !(await approvals.mustWait(approvalRequest, context.caller))) {
         for (const work of later) context.afterCommit(work);
         return output;
       }
@@ -68,10 +71,10 @@ export function createApprovalGuard(deps: {
       context.subject.changes = null;
       if (operation.whileWaiting === undefined)
         throw createConflictError(
-          `This would ${asked.text}, which needs approval. Change that setting first.`,
+          `This would ${approvalRequest.text}, which needs approval. Change that setting first.`,
         );
       const stored = { ...input, ...operation.hiddenInRequest };
-      const id = await approvals.request(context, { ...asked, input: stored, state });
+      const id = await approvals.request(context, { ...approvalRequest, input: stored, state });
       return operation.whileWaiting(id, input);
     });
   }
@@ -92,9 +95,9 @@ export function createApprovalGuard(deps: {
   return {
     /** The same operations, but their changes wait for approval if they weaken the protection of a datacenter. */
     around<All extends Record<string, Declared>>(operations: All): All {
-      const entries = Object.entries(operations).map(([name, one]) => [
+      const entries = Object.entries(operations).map(([name, operation]) => [
         name,
-        canChangeSettings(one) ? { ...one, run: guard(one as AnyOperation) } : one,
+        canChangeSettings(operation) ? { ...operation, run: guard(operation as AnyOperation) } : operation,
       ]);
       return Object.fromEntries(entries) as All;
     },
@@ -102,9 +105,9 @@ export function createApprovalGuard(deps: {
 }
 
 /** A request belongs to one cluster, and its text has everything that is weakened. */
-function requestFor(weaker: readonly Weakening[], after: Settings) {
-  const [clusterId = "", ...others] = new Set(weaker.map((one) => one.clusterId));
-  const [datacenter = "", ...more] = new Set(weaker.map((one) => one.datacenter));
+function buildApprovalRequest(weaker: readonly Weakening[], after: Settings) {
+  const [clusterId = "", ...others] = new Set(weaker.map((weakening) => weakening.clusterId));
+  const [datacenter = "", ...more] = new Set(weaker.map((weakening) => weakening.datacenter));
   const endsApprovals = !after.clusters.some(
     ({ id, requiresApproval }) => id === clusterId && requiresApproval,
   );

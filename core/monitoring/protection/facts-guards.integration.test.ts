@@ -47,10 +47,10 @@ beforeAll(async () => {
 afterAll(() => fixture.close());
 
 const factOf = async (name: string) =>
-  (await protection.factsOf([status]))[0]?.find((one) => one.name === name);
+  (await protection.readSafeguards([status]))[0]?.find((one) => one.name === name);
 
 it('a new cluster lacks all five safeguards, and "not needed" applies only to the marked one', async () => {
-  const states = async () => (await protection.factsOf([status])).flat().map(({ state }) => state);
+  const states = async () => (await protection.readSafeguards([status])).flat().map(({ state }) => state);
   expect(await states()).toEqual(Array(5).fill("gap"));
   const by = { byName: "ada", reason: "a lab" };
   await protection.mark({ ...dc1, fact: "drill" }, by, fixture.prisma);

@@ -8,7 +8,7 @@ import {
   retention,
   schedule,
 } from "#testing/data/protection-settings.ts";
-import { factsOf, type State } from "./facts.ts";
+import { judgeSafeguards, type State } from "./facts.ts";
 import type { Protection } from "./protection.ts";
 
 const nowMs = Date.parse("2027-03-01T12:00:00Z");
@@ -103,7 +103,7 @@ it.each<[string, Partial<Protection>, Partial<State>, string[]]>([
     ["A channel can't send notifications"],
   ],
 ])("finds the missing safeguards if %s", (_, settings, now, titles) => {
-  const facts = factsOf({ ...protection, ...settings }, { ...state, ...now }, {});
+  const facts = judgeSafeguards({ ...protection, ...settings }, { ...state, ...now }, {});
   expect(facts.filter((fact) => fact.state !== "ok").map(({ title }) => title)).toEqual(titles);
 });
 
@@ -114,6 +114,6 @@ it.each<[Partial<Protection>, string]>([
   [{ destinations: [destination({ enabled: false })] }, "All destinations are disabled"],
   [{ destinations: [destination({ id: "local" })] }, "All copies are on the Snapkeep host"],
 ])("a safeguard that is set up but doesn't count says why (%#)", (settings, reason) => {
-  const facts = factsOf({ ...protection, ...settings }, { ...state, latestOffHost: null }, {});
+  const facts = judgeSafeguards({ ...protection, ...settings }, { ...state, latestOffHost: null }, {});
   expect(facts.map(({ detail }) => detail)).toContainEqual(expect.stringContaining(reason));
 });

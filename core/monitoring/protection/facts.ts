@@ -35,15 +35,15 @@ type FactContent = {
   action?: NonNullable<Fact["action"]>;
 };
 
-const linkTo = (href: string, permission: Permission) => (label: string, form?: GapForm) =>
+const createLinkFactory = (href: string, permission: Permission) => (label: string, form?: GapForm) =>
   ({ kind: "link", label, href, permission, ...(form && { form }) }) as const;
-const toSchedules = linkTo("/schedules", "schedule.manage");
-const toDestinations = linkTo("/destinations", "destination.manage");
-const toChannels = linkTo("/alerts", "alert.manage");
+const toSchedules = createLinkFactory("/schedules", "schedule.manage");
+const toDestinations = createLinkFactory("/destinations", "destination.manage");
+const toChannels = createLinkFactory("/alerts", "alert.manage");
 
 /** Reading a cron expression takes longer than all five facts, and a fleet has few different ones. */
 const knownWords = new Map<string, string>();
-function timetableWords({ cron, timeZone }: { cron: string; timeZone: string }): string {
+function describeTimetable({ cron, timeZone }: { cron: string; timeZone: string }): string {
   const words = knownWords.get(cron) ?? describeCron(cron);
   knownWords.set(cron, words);
   return /\d:\d/.test(words) ? `${words} (${timeZone})` : words;
@@ -57,13 +57,13 @@ const frequencies: readonly (readonly [RegExp, string])[] = [
   [/^\d+ \d+ \* \* \*$/, "Daily"],
   [/^\d+ \d+ \* \* \w+$/, "Weekly"],
 ];
-function frequencyOf(cron: string): string {
+function formatFrequency(cron: string): string {
   const plain = cron.trim().replace(/\s+/g, " ");
-  const found = frequencies.find(([pattern]) => pattern.test(plain));
-  return found === undefined ? "Custom" : plain.replace(...found);
+  const frequency = frequencies.find(([pattern]) => pattern.test(plain));
+  return frequency === undefined ? "Custom" : plain.replace(...frequency);
 }
 
-function scheduleFact({ schedule }: Protection, { latestRun }: State): FactContent {
+function judgeScheduleSafeguard({ schedule }: Protection, { latestRun }: State): FactContent {
   if (schedule === null)
     return { title: "No schedule", short: "None", action: toSchedules("Add schedule…", "schedule") };
   if (!schedule.enabled)
@@ -72,13 +72,13 @@ function scheduleFact({ schedule }: Protection, { latestRun }: State): FactConte
       short: "Disabled",
       action: toSchedules("Enable schedule…", "schedule"),
     };
-  const common = { detail: timetableWords(schedule), at: latestRun?.dueAt };
-  const action = linkTo("/schedules", "snapshot.read")("View runs");
+  const common = { detail: describeTimetable(schedule), at: latestRun?.dueAt };
+  const action = createLinkFactory("/schedules", "snapshot.read")("View runs");
   if (latestRun?.state === "failed" || latestRun?.state === "retrying")
     return { title: "The latest scheduled run failed", short: "Failing", ...common, action };
   if (latestRun?.state === "missed")
     return { title: "The latest scheduled run was missed", short: "Missed", ...common, action };
-  return { title: "Snapshots are scheduled", short: frequencyOf(schedule.cron), ...common };
+  return { title: "Snapshots are scheduled", short: formatFrequency(schedule.cron), ...common };
 }
 
 function copyFact({ destinations }: Protection, state: State): FactContent {
@@ -114,25 +114,25 @@ function copyFact({ destinations }: Protection, state: State): FactContent {
   return { title, short: "None", detail, action: toDestinations("Add destination…", "destination") };
 }
 
-function retentionFact({ retention }: Protection): FactContent {
+function judgeRetentionSafeguard({ retention }: Protection): FactContent {
   if (!retention?.enabled)
     return {
       title: "Retention is off",
       short: "Off",
       action: toSchedules("Turn on retention…", "retention"),
     };
-  const kept = keptWords(retention);
+  const ruleTexts = keptWords(retention);
   return {
     title: "Retention is on",
-    short: kept.at(-1) ?? "On",
-    detail: kept.length === 0 ? "" : `Snapshots kept: ${kept.join(", ")}`,
+    short: ruleTexts.at(-1) ?? "On",
+    detail: ruleTexts.length === 0 ? "" : `Snapshots kept: ${ruleTexts.join(", ")}`,
   };
 }
 
-function drillFact(_: Protection, { lastProven, lastGood, nowMs }: State): FactContent {
+function judgeDrillSafeguard(_: Protection, { lastProven, lastGood, nowMs }: State): FactContent {
   const action =
     lastGood === null
-      ? linkTo("/drills", "snapshot.read")("Restore drills")
+      ? createLinkFactory("/drills", "snapshot.read")("Restore drills")
       : ({ kind: "drill", label: "Run drill", snapshotId: lastGood.id, permission: "drill.run" } as const);
   if (lastProven === null) return { title: "No successful restore test yet", short: "Never", action };
   const at = new Date(lastProven.at);
@@ -153,13 +153,13 @@ const kindWords: Partial<Record<ChannelKind, string>> = {
   pagerduty: "PagerDuty",
   webhook: "Webhook",
 };
-const kindsOf = (channels: readonly ChannelSettings[], note = ""): string =>
+const formatChannelKinds = (channels: readonly ChannelSettings[], note = ""): string =>
   [...new Set(channels.map(({ kind }) => `${kindWords[kind] ?? kind}${note}`))].join(", ");
 const getAll = (channels: readonly ChannelSettings[]): boolean =>
   criticalAlerts.every((alert) => channels.some(({ alerts }) => alerts.has(alert)));
 
 /** Why the channels that a datacenter has don't close its gap. */
-function whyUntold(channels: readonly ChannelSettings[]): string {
+function explainMissingNotifications(channels: readonly ChannelSettings[]): string {
   if (channels.length === 0) return "";
   const alerting = channels.filter(({ kind }) => kind !== "heartbeat" && kind !== "consul");
   if (alerting.length === 0) return "Only a heartbeat is set up, which gets no alerts";
@@ -168,43 +168,52 @@ function whyUntold(channels: readonly ChannelSettings[]): string {
     : "All channels are disabled";
 }
 
-function notifiedFact({ channels }: Protection, { lastDeliveries }: State): FactContent {
-  const told = channels.filter(
-    ({ enabled, alerts }) => enabled && criticalAlerts.some((one) => alerts.has(one)),
+function judgeNotificationSafeguard({ channels }: Protection, { lastDeliveries }: State): FactContent {
+  const criticalChannels = channels.filter(
+    ({ enabled, alerts }) => enabled && criticalAlerts.some((criticalAlert) => alerts.has(criticalAlert)),
   );
-  if (told.length === 0)
+  if (criticalChannels.length === 0)
     return {
       title: "Critical alerts aren't sent anywhere",
       short: "None",
-      detail: whyUntold(channels),
+      detail: explainMissingNotifications(channels),
       action: toChannels("Add channel…", "channel"),
     };
   const action = toChannels("View channels");
-  if (!getAll(told))
-    return { title: "Some critical alerts have no channel", short: "Partial", detail: kindsOf(told), action };
-  const broken = told.filter(({ id, recipient }) => recipient === null || lastDeliveries.get(id)?.hasFailed);
-  const working = told.filter((one) => !broken.includes(one));
+  if (!getAll(criticalChannels))
+    return {
+      title: "Some critical alerts have no channel",
+      short: "Partial",
+      detail: formatChannelKinds(criticalChannels),
+      action,
+    };
+  const broken = criticalChannels.filter(
+    ({ id, recipient }) => recipient === null || lastDeliveries.get(id)?.hasFailed,
+  );
+  const working = criticalChannels.filter((channel) => !broken.includes(channel));
   if (getAll(working)) {
     const untested = working.filter(({ id }) => !lastDeliveries.has(id));
-    const tested = working.filter((one) => !untested.includes(one));
-    const detail = [kindsOf(tested), kindsOf(untested, " (untested)")].filter(Boolean).join(", ");
-    return { title: "Notifications are on", short: kindsOf(working), detail };
+    const tested = working.filter((channel) => !untested.includes(channel));
+    const detail = [formatChannelKinds(tested), formatChannelKinds(untested, " (untested)")]
+      .filter(Boolean)
+      .join(", ");
+    return { title: "Notifications are on", short: formatChannelKinds(working), detail };
   }
   const at = broken.map(({ id }) => lastDeliveries.get(id)).find((last) => last?.hasFailed)?.at;
   const title = at === undefined ? "A channel can't send notifications" : "The last notification failed";
-  return { title, short: "Failing", detail: kindsOf(broken), at, action };
+  return { title, short: "Failing", detail: formatChannelKinds(broken), at, action };
 }
 
 const finders: Record<FactName, (protection: Protection, state: State) => FactContent> = {
-  schedule: scheduleFact,
+  schedule: judgeScheduleSafeguard,
   copy: copyFact,
-  retention: retentionFact,
-  drill: drillFact,
-  notified: notifiedFact,
+  retention: judgeRetentionSafeguard,
+  drill: judgeDrillSafeguard,
+  notified: judgeNotificationSafeguard,
 };
 
 /** The five facts. A mark only changes the state of a gap, never its words. */
-export function factsOf(
+export function judgeSafeguards(
   protection: Protection,
   state: State,
   marks: Partial<Record<FactName, NotNeeded>>,

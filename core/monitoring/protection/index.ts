@@ -3,4 +3,4 @@ export { createProtectionOperations } from "./operations.ts";
 export { createProtectionService, type ProtectionService } from "./service.ts";
 export { createSettingsReader } from "./settings.ts";
 export { createProtectionStore } from "./store.ts";
-export { weakenings } from "./weakenings.ts";
+export { findWeakenings } from "./weakenings.ts";

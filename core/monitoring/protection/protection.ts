@@ -77,7 +77,7 @@ export type Protection = {
 };
 
 /** The settings that apply to a datacenter, whichever row they come from. null: its cluster doesn't exist. */
-export function protectionOf(settings: Settings, dc: Datacenter): Protection | null {
+export function resolveProtection(settings: Settings, dc: Datacenter): Protection | null {
   const cluster = settings.clusters.find(({ id }) => id === dc.clusterId);
   if (cluster === undefined) return null;
   const covers = ({ clusterId, datacenter }: Scope): boolean =>

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { destination, retention, schedule, settingsWith } from "#testing/data/protection-settings.ts";
 import type { Settings } from "./protection.ts";
-import { earlierStates, stateOf, versionsOf } from "./request-state.ts";
+import { encodeRowVersions, hashRequestState, listLegacyRequestStates } from "./request-state.ts";
 
 const row = (id: string, updatedMs = 0) => ({ id, updatedAt: new Date(updatedMs).toISOString() });
 
@@ -13,11 +13,11 @@ describe("the versions of rows", () => {
     ["differ if a row was added", [row("a"), row("b"), row("c")], false],
     ["differ if all rows were deleted", [], false],
   ])("%s", (_, rows, isSame) => {
-    expect(versionsOf(rows) === versionsOf([row("a"), row("b")])).toBe(isSame);
+    expect(encodeRowVersions(rows) === encodeRowVersions([row("a"), row("b")])).toBe(isSame);
   });
 
   it("are never empty, like the state of a request from an old version", () => {
-    expect(versionsOf([])).toBe("none");
+    expect(encodeRowVersions([])).toBe("none");
   });
 });
 
@@ -36,7 +36,11 @@ it.each<[string, Partial<Settings>, string[], boolean]>([
 ])("a request to remove a schedule and its rules is judged again if %s", (_, meanwhile, texts, isValid) => {
   function stateWith(more: Partial<Settings>, weakened: string[]): string {
     const before = settingsWith({ schedules: [schedule()], retentions: [retention()], ...more });
-    return stateOf(before, { ...before, schedules: [], retentions: before.retentions.slice(1) }, weakened);
+    return hashRequestState(
+      before,
+      { ...before, schedules: [], retentions: before.retentions.slice(1) },
+      weakened,
+    );
   }
   expect(stateWith(meanwhile, texts) === stateWith({}, ["one", "other"])).toBe(isValid);
 });
@@ -46,7 +50,9 @@ it.each([
   ["turn off the live check", "stop checking for deletions between snapshots"],
 ])("a request of 1.2.0 to %s can still be approved", (released, current) => {
   const settings = settingsWith({});
-  expect(stateOf(settings, settings, [current])).toBe(stateOf(settings, settings, [released]));
+  expect(hashRequestState(settings, settings, [current])).toBe(
+    hashRequestState(settings, settings, [released]),
+  );
 });
 
 const at = "@2027-01-01T00:00:00.000Z";
@@ -64,6 +70,6 @@ it.each<[string, object, string, boolean]>([
   "an earlier version's request for %s of %o with the state '%s' is valid: %s",
   (name, input, state, isValid) => {
     const now = settingsWith({ schedules: [schedule()], destinations: [destination()] });
-    expect(earlierStates(name, input, now).includes(state)).toBe(isValid);
+    expect(listLegacyRequestStates(name, input, now).includes(state)).toBe(isValid);
   },
 );

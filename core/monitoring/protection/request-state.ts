@@ -2,10 +2,10 @@ import { createHash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import type { Settings, Stored } from "./protection.ts";
 
-const rowsOf = (settings: Settings): Stored[] => Object.values(settings).flat();
+const flattenSettingRows = (settings: Settings): Stored[] => Object.values(settings).flat();
 
 /** Another row or another version is another text. Never empty: only requests of old versions have an empty state. */
-export const versionsOf = (rows: readonly Stored[]): string =>
+export const encodeRowVersions = (rows: readonly Stored[]): string =>
   rows
     .map(({ id, updatedAt }) => `${id}@${updatedAt}`)
     .sort()
@@ -26,17 +26,17 @@ const asHashed = (text: string): string =>
  * Identifies what a request asks for: the versions of the rows that it changes, and what it weakens. An approval only
  * applies while both are the same, so it does what its text says. Changes to other rows don't end it.
  */
-export function stateOf(before: Settings, after: Settings, texts: readonly string[]): string {
-  const next = new Map(rowsOf(after).map((row) => [row.id, row]));
-  const changed = rowsOf(before).filter(
+export function hashRequestState(before: Settings, after: Settings, texts: readonly string[]): string {
+  const next = new Map(flattenSettingRows(after).map((row) => [row.id, row]));
+  const changed = flattenSettingRows(before).filter(
     (row) => !isDeepStrictEqual(row, { ...next.get(row.id), updatedAt: row.updatedAt }),
   );
-  const asked = JSON.stringify([versionsOf(changed), [...new Set(texts.map(asHashed))].sort()]);
-  return `effect ${createHash("sha256").update(asked).digest("hex")}`;
+  const hashInput = JSON.stringify([encodeRowVersions(changed), [...new Set(texts.map(asHashed))].sort()]);
+  return `effect ${createHash("sha256").update(hashInput).digest("hex")}`;
 }
 
 /** The states that earlier versions stored for a request of this operation, if the settings are as they were. */
-export function earlierStates(
+export function listLegacyRequestStates(
   operation: string,
   input: { id?: string; clusterId?: string },
   now: Settings,
@@ -44,9 +44,9 @@ export function earlierStates(
   const isAsked = ({ id }: Stored) => id === input.id;
   const clusterId = input.clusterId ?? [...now.schedules, ...now.retentions].find(isAsked)?.clusterId;
   const [schedules = "", retentions = ""] = [now.schedules, now.retentions].map((rows) =>
-    versionsOf(rows.filter((row) => row.clusterId === clusterId)),
+    encodeRowVersions(rows.filter((row) => row.clusterId === clusterId)),
   );
   if (operation.startsWith("schedules.")) return [schedules, `${schedules} ${retentions}`];
   if (operation.startsWith("retention.")) return [retentions];
-  return [versionsOf(rowsOf(now).filter(isAsked))];
+  return [encodeRowVersions(flattenSettingRows(now).filter(isAsked))];
 }

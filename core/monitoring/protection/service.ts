@@ -3,9 +3,9 @@ import type { Tx } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { Fact, NotNeeded } from "./contract.ts";
-import { factsOf, type State } from "./facts.ts";
+import { judgeSafeguards, type State } from "./facts.ts";
 import type { FactName } from "./names.ts";
-import { type Protection, protectionOf, type Settings } from "./protection.ts";
+import { type Protection, resolveProtection, type Settings } from "./protection.ts";
 import type { ProtectionStore } from "./store.ts";
 
 export type ProtectionService = ReturnType<typeof createProtectionService>;
@@ -25,20 +25,24 @@ export function createProtectionService(deps: {
 
   /** Copies in a destination on hold don't count, nor do those of a datacenter that no longer gets any. */
   async function readCopies(wanted: readonly { status: Status; protection: Protection | null }[], now: Date) {
-    const all = await copies.destinations();
-    const lost = await Promise.all(all.map((one) => lostWith(one.kind, drivers.knownConfigOf(one))));
-    const offHost = all.filter((_, at) => lost[at] === null);
-    const names = new Map(offHost.filter((one) => !isOnHold(one)).map(({ id, name }) => [id, name]));
+    const destinations = await copies.destinations();
+    const lost = await Promise.all(
+      destinations.map((destination) => lostWith(destination.kind, drivers.knownConfigOf(destination))),
+    );
+    const offHost = destinations.filter((_, at) => lost[at] === null);
+    const names = new Map(
+      offHost.filter((destination) => !isOnHold(destination)).map(({ id, name }) => [id, name]),
+    );
     const copied = wanted.filter(({ protection }) =>
       protection?.destinations.some(({ id }) => names.has(id)),
     );
-    const found = await store.latestCopies(
+    const latestCopies = await store.latestCopies(
       copied.map(({ status }) => status),
       [...names.keys()],
       now,
     );
     const latest = new Map(
-      found.map((row) => [
+      latestCopies.map((row) => [
         toScopeKey(row),
         { takenAt: row.takenAt, destinationName: names.get(row.destinationId) ?? "" },
       ]),
@@ -51,24 +55,27 @@ export function createProtectionService(deps: {
      * The five facts of each datacenter, in the order of `statuses`. The number of queries doesn't depend on theirs. A
      * datacenter whose cluster was just removed has none.
      */
-    async factsOf(statuses: readonly Status[]): Promise<Fact[][]> {
+    async readSafeguards(statuses: readonly Status[]): Promise<Fact[][]> {
       const now = new Date(clock.nowMs());
       const settings = await deps.readSettings();
-      const all = statuses.map((status) => ({ status, protection: protectionOf(settings, status) }));
-      const scheduled = all.flatMap(({ status: { datacenter }, protection }) =>
+      const protectedDatacenters = statuses.map((status) => ({
+        status,
+        protection: resolveProtection(settings, status),
+      }));
+      const scheduled = protectedDatacenters.flatMap(({ status: { datacenter }, protection }) =>
         protection?.schedule?.enabled ? [{ scheduleId: protection.schedule.id, datacenter }] : [],
       );
       const runs = new Map((await store.latestRuns(scheduled, now)).map((run) => [toScopeKey(run), run]));
       const lastDeliveries = await store.lastDeliveries(settings.channels.map(({ id }) => id));
-      const { offHostIds, latest } = await readCopies(all, now);
+      const { offHostIds, latest } = await readCopies(protectedDatacenters, now);
       const marks = await store.marks();
-      return all.map(({ status, protection }) => {
-        const its = {
+      return protectedDatacenters.map(({ status, protection }) => {
+        const latestActivity = {
           latestRun: runs.get(toScopeKey(status)) ?? null,
           latestOffHost: latest.get(toScopeKey(status)) ?? null,
         };
-        const state = { ...status, ...its, nowMs: now.getTime(), offHostIds, lastDeliveries };
-        return protection === null ? [] : factsOf(protection, state, marks[status.clusterId] ?? {});
+        const state = { ...status, ...latestActivity, nowMs: now.getTime(), offHostIds, lastDeliveries };
+        return protection === null ? [] : judgeSafeguards(protection, state, marks[status.clusterId] ?? {});
       });
     },
 
@@ -78,11 +85,11 @@ export function createProtectionService(deps: {
       by: Omit<NotNeeded, "at"> | null,
       tx: Tx,
     ): Promise<boolean> {
-      const all = await store.marks(tx);
-      const { [fact]: before, ...others } = all[clusterId] ?? {};
+      const marksByCluster = await store.marks(tx);
+      const { [fact]: before, ...others } = marksByCluster[clusterId] ?? {};
       const at = new Date(clock.nowMs()).toISOString();
       await store.putMarks(
-        { ...all, [clusterId]: by === null ? others : { ...others, [fact]: { ...by, at } } },
+        { ...marksByCluster, [clusterId]: by === null ? others : { ...others, [fact]: { ...by, at } } },
         tx,
       );
       return before !== undefined;

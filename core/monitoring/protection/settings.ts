@@ -12,11 +12,11 @@ import type { Database } from "#core/engine/db/index.ts";
 import { type DriverConfig, locationWords } from "#core/engine/storage/contract.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import {
-  alertsOf,
   type ChannelRecord,
-  channelHost,
   createAlertStore,
-  knownChannelConfig,
+  formatChannelTarget,
+  listSubscribedAlerts,
+  tryDecryptChannelConfig,
 } from "#core/monitoring/alerts/index.ts";
 import type { ChannelConfig } from "#core/monitoring/channels/contract.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
@@ -50,7 +50,7 @@ export function createSettingsReader(deps: {
     drillSchedules: (await drills.schedules(null)).map(toSchedule),
     retentions: (await retention.list()).map((row) => ({
       ...pick(row, "clusterId", "datacenter", ...ruleNames, "leastDays", "timeZone", "enabled"),
-      ...stored(row),
+      ...toRowVersion(row),
     })),
     destinations: (await copies.destinations()).map((row) => ({
       ...toDestination(row, drivers.knownConfigOf(row)),
@@ -58,7 +58,7 @@ export function createSettingsReader(deps: {
       // Snapkeep doesn't back up PostgreSQL.
       getsDatabase: db.dialect.database === "sqlite" && getsDatabase(row),
     })),
-    channels: (await alerts.channels()).map((row) => toChannel(row, knownChannelConfig(box, row))),
+    channels: (await alerts.channels()).map((row) => toChannel(row, tryDecryptChannelConfig(box, row))),
   });
 }
 
@@ -66,7 +66,7 @@ export function createSettingsReader(deps: {
 const pick = <Row, Name extends keyof Row>(row: Row, ...names: Name[]): Pick<Row, Name> =>
   Object.fromEntries(names.map((name) => [name, row[name]])) as Pick<Row, Name>;
 
-const stored = ({ id, updatedAt }: { id: string; updatedAt: Date }): Stored => ({
+const toRowVersion = ({ id, updatedAt }: { id: string; updatedAt: Date }): Stored => ({
   id,
   updatedAt: updatedAt.toISOString(),
 });
@@ -79,7 +79,7 @@ const toCluster = (cluster: ClusterView): ClusterSettings => ({
 
 const toSchedule = (row: Omit<ScheduleSettings, "updatedAt"> & { updatedAt: Date }): ScheduleSettings => ({
   ...pick(row, "clusterId", "datacenter", "cron", "timeZone", "enabled"),
-  ...stored(row),
+  ...toRowVersion(row),
 });
 
 const toDestination = (
@@ -87,33 +87,33 @@ const toDestination = (
   config: DriverConfig | null,
 ): Omit<DestinationSettings, "getsDatabase" | "recoveryKit"> => ({
   ...pick(row, "name", "clusterId", "datacenter", "enabled", "giveUpDays", "checkDays"),
-  ...stored(row),
+  ...toRowVersion(row),
   ...keepingOf(row),
   location: config && locationWords(config),
-  lock: lockOf(config),
+  lock: toObjectLock(config),
 });
 
 function toChannel(row: ChannelRecord, config: ChannelConfig | null): ChannelSettings {
-  const alerts = alertsOf(row);
+  const alerts = listSubscribedAlerts(row);
   return {
     ...pick(row, "name", "kind", "clusterId", "enabled"),
-    ...stored(row),
+    ...toRowVersion(row),
     // A channel for all clusters gets the alerts of all datacenters. Only a heartbeat can be limited to a name.
     datacenter: row.clusterId === null && alerts.size > 0 ? null : row.datacenter,
-    recipient: config && recipientOf(config),
-    host: config === null ? "" : channelHost(config),
+    recipient: config && toRecipientKey(config),
+    host: config === null ? "" : formatChannelTarget(config),
     alerts,
   };
 }
 
-function lockOf(config: DriverConfig | null): Lock | null {
+function toObjectLock(config: DriverConfig | null): Lock | null {
   if (config?.kind !== "s3") return null;
   const days = config.lockBy === "rules" ? "rules" : config.lockDays;
   return days === 0 ? null : { days, isFinal: config.lockMode === "COMPLIANCE" };
 }
 
 /** Without passwords, tokens and certificates, so that they can be renewed at once. */
-function recipientOf(config: ChannelConfig): string {
+function toRecipientKey(config: ChannelConfig): string {
   if (config.kind === "email") return `email ${config.host} ${config.to}`;
   if (config.kind === "consul") return `consul ${config.address ?? ""} ${config.service}`;
   const url = new URL(config.url);

@@ -30,14 +30,14 @@ export function createProtectionStore({ prisma, dialect }: Database) {
   return {
     marks: readMarks,
     /** The marks of one cluster, with the names that users read. */
-    async notNeededIn(clusterId: string) {
+    async listNotNeededSafeguards(clusterId: string) {
       const clusterMarks = (await readMarks())[clusterId];
       return factNames.flatMap((name) => {
         const mark = clusterMarks?.[name];
         return mark === undefined ? [] : { safeguard: factLabels[name], ...mark };
       });
     },
-    putMarks: (all: Marks, tx: Tx) => writeSetting(tx, marksKey, JSON.stringify(all)),
+    putMarks: (marks: Marks, tx: Tx) => writeSetting(tx, marksKey, JSON.stringify(marks)),
 
     /** The latest runs that have a result, up to a time. A wrong clock may have left later ones. */
     latestRuns: async (

@@ -10,8 +10,8 @@ import {
   type DestinationSettings,
   type Lock,
   type Protection,
-  protectionOf,
   type RetentionSettings,
+  resolveProtection,
   type ScheduleSettings,
   type Settings,
 } from "./protection.ts";
@@ -27,22 +27,27 @@ type Texts = (string | false)[];
  * row they come from. Nothing makes up for a weakening: otherwise one user could add a channel or a destination of
  * their own, and then remove the real one.
  */
-export function weakenings(before: Settings, after: Settings, now: Date): Weakening[] {
-  const rows = [before, after].flatMap((one) => [
-    ...one.schedules,
-    ...one.drillSchedules,
-    ...one.retentions,
-    ...one.destinations,
-    ...one.channels,
+export function findWeakenings(before: Settings, after: Settings, now: Date): Weakening[] {
+  const rows = [before, after].flatMap((settings) => [
+    ...settings.schedules,
+    ...settings.drillSchedules,
+    ...settings.retentions,
+    ...settings.destinations,
+    ...settings.channels,
   ]);
   const remaining = new Set([...after.destinations, ...after.channels].map(({ id }) => id));
   return before.clusters.flatMap(({ id: clusterId }) => {
-    const named = rows.filter((row) => (row.clusterId ?? clusterId) === clusterId);
-    return [...new Set(["", ...named.flatMap((row) => row.datacenter ?? [])])].flatMap((datacenter) => {
+    const clusterRows = rows.filter((row) => (row.clusterId ?? clusterId) === clusterId);
+    return [...new Set(["", ...clusterRows.flatMap((row) => row.datacenter ?? [])])].flatMap((datacenter) => {
       const dc = { clusterId, datacenter };
-      const found = compare(protectionOf(before, dc), protectionOf(after, dc), remaining, now);
-      return (Object.keys(found) as (keyof Protection)[]).flatMap((topic) =>
-        (found[topic] ?? []).flatMap((text) => (text === false ? [] : [{ ...dc, topic, text }])),
+      const textsByTopic = compare(
+        resolveProtection(before, dc),
+        resolveProtection(after, dc),
+        remaining,
+        now,
+      );
+      return (Object.keys(textsByTopic) as (keyof Protection)[]).flatMap((topic) =>
+        (textsByTopic[topic] ?? []).flatMap((text) => (text === false ? [] : [{ ...dc, topic, text }])),
       );
     });
   });
@@ -57,32 +62,36 @@ function compare(
 ): Partial<Record<keyof Protection, Texts>> {
   if (before === null || after === null) return { cluster: ["remove the cluster"] };
   return {
-    cluster: [...ofCluster(before.cluster, after.cluster), ...ofObjective(before, after, now)],
-    schedule: ofSchedule(snapshotWords, before.schedule, after.schedule, now),
-    drillSchedule: ofSchedule(drillWords, before.drillSchedule, after.drillSchedule, now),
-    retention: ofRetention(before.retention, after.retention),
+    cluster: [
+      ...findClusterWeakenings(before.cluster, after.cluster),
+      ...findRpoWeakenings(before, after, now),
+    ],
+    schedule: findScheduleWeakenings(snapshotWords, before.schedule, after.schedule, now),
+    drillSchedule: findScheduleWeakenings(drillWords, before.drillSchedule, after.drillSchedule, now),
+    retention: findRetentionWeakenings(before.retention, after.retention),
     destinations: [
       ...before.destinations.flatMap((old) => {
         const next = after.destinations.find(({ id }) => id === old.id);
-        if (next !== undefined) return [...ofDestination(old, next), ofLockByRules(next, before, after)];
+        if (next !== undefined)
+          return [...findDestinationWeakenings(old, next), findRuleLockWeakening(next, before, after)];
         return [
           remaining.has(old.id)
             ? `copy fewer snapshots to ${old.name}`
             : `remove the destination ${old.name}`,
         ];
       }),
-      ...after.destinations.map((next) => ofLocalArchives(before.destinations, next)),
+      ...after.destinations.map((next) => findLocalArchiveWeakening(before.destinations, next)),
     ],
     channels: before.channels.flatMap((old) => {
       if (!old.enabled) return [];
       const next = after.channels.find(({ id }) => id === old.id);
-      if (next !== undefined) return ofChannel(old, next);
-      return [remaining.has(old.id) ? fewerAlerts(old) : `remove the channel ${old.name}`];
+      if (next !== undefined) return findChannelWeakenings(old, next);
+      return [remaining.has(old.id) ? describeFewerAlerts(old) : `remove the channel ${old.name}`];
     }),
   };
 }
 
-function ofCluster(before: ClusterSettings, after: ClusterSettings): Texts {
+function findClusterWeakenings(before: ClusterSettings, after: ClusterSettings): Texts {
   const added = after.addresses.filter((address) => !before.addresses.includes(address));
   const { removalPercent, tlsServerName } = after;
   return [
@@ -103,13 +112,13 @@ function ofCluster(before: ClusterSettings, after: ClusterSettings): Texts {
   ];
 }
 
-function ofObjective(before: Protection, after: Protection, now: Date): Texts {
+function findRpoWeakenings(before: Protection, after: Protection, now: Date): Texts {
   const old = objectiveOf(before.cluster, before.schedule, now);
   const next = objectiveOf(after.cluster, after.schedule, now);
-  return [next > old && `${rewordedTexts.raiseRpo} ${durationText(old)} to ${durationText(next)}`];
+  return [next > old && `${rewordedTexts.raiseRpo} ${formatMinutes(old)} to ${formatMinutes(next)}`];
 }
 
-function durationText(minutes: number): string {
+function formatMinutes(minutes: number): string {
   if (minutes % 1_440 === 0) return pluralize(minutes / 1_440, "day");
   return minutes % 60 === 0 ? pluralize(minutes / 60, "hour") : pluralize(minutes, "minute");
 }
@@ -117,7 +126,7 @@ function durationText(minutes: number): string {
 const snapshotWords = { name: "the schedule", work: "take snapshots" };
 const drillWords = { name: "the drill schedule", work: "run drills" };
 
-function ofSchedule(
+function findScheduleWeakenings(
   { name, work }: typeof snapshotWords,
   before: ScheduleSettings | null,
   after: ScheduleSettings | null,
@@ -132,28 +141,30 @@ function ofSchedule(
   return [isRarer && `${work} less often: ${after.cron} instead of ${before.cron}`];
 }
 
-function ofRetention(before: RetentionSettings | null, after: RetentionSettings | null): Texts {
+function findRetentionWeakenings(before: RetentionSettings | null, after: RetentionSettings | null): Texts {
   if (!after?.enabled) return [];
   return [
-    before?.enabled ? fewerKept("keep fewer snapshots", before, after) : "delete old snapshots automatically",
+    before?.enabled
+      ? describeFewerKept("keep fewer snapshots", before, after)
+      : "delete old snapshots automatically",
   ];
 }
 
-function fewerKept(start: string, before: Rules, after: Rules): string | false {
+function describeFewerKept(start: string, before: Rules, after: Rules): string | false {
   const fewer = [...ruleNames, "leastDays" as const].filter((name) => after[name] < before[name]);
   const words = fewer.map((name) => `${name} ${after[name]} instead of ${before[name]}`);
   return fewer.length > 0 && `${start}: ${words.join(", ")}`;
 }
 
 /** A disabled destination counts, too: it still has copies. */
-function ofDestination(before: DestinationSettings, after: DestinationSettings): Texts {
+function findDestinationWeakenings(before: DestinationSettings, after: DestinationSettings): Texts {
   const { name, location } = before;
   return [
     before.enabled && !after.enabled && `disable the destination ${name}`,
     // Settings that were lost with their key protect nothing, so they can be entered again at once.
     location !== null && after.location !== location && `move the destination ${name} to ${after.location}`,
-    ...ofLock(name, before.lock, after.lock),
-    ofKeeping(before, after),
+    ...findLockWeakenings(name, before.lock, after.lock),
+    findCopyRetentionWeakening(before, after),
     after.checkDays > before.checkDays &&
       `check copies in ${name} every ${after.checkDays} days instead of every ${pluralize(before.checkDays, "day")}`,
     // The text names the kit, so that an approval applies to no other one.
@@ -164,9 +175,12 @@ function ofDestination(before: DestinationSettings, after: DestinationSettings):
   ];
 }
 
-function ofKeeping({ name, ...before }: DestinationSettings, after: DestinationSettings): string | false {
+function findCopyRetentionWeakening(
+  { name, ...before }: DestinationSettings,
+  after: DestinationSettings,
+): string | false {
   if (before.rules !== null && after.rules !== null)
-    return fewerKept(`keep fewer copies in ${name}`, before.rules, after.rules);
+    return describeFewerKept(`keep fewer copies in ${name}`, before.rules, after.rules);
   if (after.rules !== null) return `use separate retention rules for copies in ${name}`;
   if (before.rules !== null) return `delete copies in ${name} together with their snapshots`;
   return (
@@ -176,21 +190,26 @@ function ofKeeping({ name, ...before }: DestinationSettings, after: DestinationS
 }
 
 /** A lock by the rules is longer for some copies and shorter for others, so neither kind replaces the other. */
-function ofLock(name: string, before: Lock | null, after: Lock | null): Texts {
+function findLockWeakenings(name: string, before: Lock | null, after: Lock | null): Texts {
   if (before === null) return [];
   if (after === null) return [`turn off Object Lock in ${name}`];
-  const words = ({ days }: Lock) =>
+  const describeLockDuration = ({ days }: Lock) =>
     days === "rules" ? "by the retention rules" : `for ${pluralize(days, "day")}`;
   const isShorter =
     before.days === "rules" || after.days === "rules" ? before.days !== after.days : after.days < before.days;
   return [
-    isShorter && `lock copies in ${name} ${words(after)} instead of ${words(before)}`,
+    isShorter &&
+      `lock copies in ${name} ${describeLockDuration(after)} instead of ${describeLockDuration(before)}`,
     before.isFinal && !after.isFinal && `lock copies in ${name} in governance instead of compliance mode`,
   ];
 }
 
 /** Without retention, there is no date to lock copies until. */
-const ofLockByRules = ({ name, lock, rules }: DestinationSettings, before: Protection, after: Protection) =>
+const findRuleLockWeakening = (
+  { name, lock, rules }: DestinationSettings,
+  before: Protection,
+  after: Protection,
+) =>
   lock?.days === "rules" &&
   rules === null &&
   before.retention?.enabled === true &&
@@ -198,7 +217,10 @@ const ofLockByRules = ({ name, lock, rules }: DestinationSettings, before: Prote
   `turn off the retention rules by which copies in ${name} are locked`;
 
 /** Also for a destination that is new, enabled again, or now includes the datacenter. */
-function ofLocalArchives(before: readonly DestinationSettings[], after: DestinationSettings): string | false {
+function findLocalArchiveWeakening(
+  before: readonly DestinationSettings[],
+  after: DestinationSettings,
+): string | false {
   const old = before.find(({ id, enabled }) => id === after.id && enabled);
   const { enabled, giveUpDays, name, location } = after;
   const where = before.some(({ id }) => id === after.id) ? name : `${name} at ${location}`;
@@ -210,20 +232,20 @@ function ofLocalArchives(before: readonly DestinationSettings[], after: Destinat
   );
 }
 
-const fewerAlerts = ({ name }: ChannelSettings): string => `send fewer alerts to the channel ${name}`;
+const describeFewerAlerts = ({ name }: ChannelSettings): string => `send fewer alerts to the channel ${name}`;
 
 /** Alerts about Snapkeep itself need a channel for all clusters, and those about a token one for its whole cluster. */
-const breadthOf = ({ clusterId, datacenter }: ChannelSettings): number =>
+const rankScopeBreadth = ({ clusterId, datacenter }: ChannelSettings): number =>
   Number(clusterId === null) + Number(datacenter === null);
 
-function ofChannel(before: ChannelSettings, after: ChannelSettings): Texts {
+function findChannelWeakenings(before: ChannelSettings, after: ChannelSettings): Texts {
   const { name, recipient, alerts } = before;
   if (!after.enabled) return [`disable the channel ${name}`];
-  const isNarrower = alerts.size > 0 && breadthOf(after) < breadthOf(before);
+  const isNarrower = alerts.size > 0 && rankScopeBreadth(after) < rankScopeBreadth(before);
   return [
     recipient !== null &&
       after.recipient !== recipient &&
       `give the channel ${name} another recipient (${after.kind}, ${after.host})`,
-    (isNarrower || [...alerts].some((alert) => !after.alerts.has(alert))) && fewerAlerts(before),
+    (isNarrower || [...alerts].some((alert) => !after.alerts.has(alert))) && describeFewerAlerts(before),
   ];
 }

@@ -53,7 +53,7 @@ export function createOwnWrites({ restores, partialRestores }: WriteStores, plan
       return { keys, configEntries };
     },
 
-    async *writtenIn(dc: Datacenter, since: Date, until: Date) {
+    async *readRestoredItems(dc: Datacenter, since: Date, until: Date) {
       for (const { id } of await partialRestores.inEffectIn(dc, since, until)) yield* writtenItems(plans, id);
     },
 

@@ -1,5 +1,5 @@
 import type { ActSubject, Caller, RequestContext } from "#core/kernel/operation.ts";
-import { weakenings } from "#core/monitoring/protection/index.ts";
+import { findWeakenings } from "#core/monitoring/protection/index.ts";
 import { createLocalPlans } from "../commands/local-plans.ts";
 import { allOrNone } from "../execution/all-or-none.ts";
 import { named } from "../execution/named.ts";
@@ -50,7 +50,7 @@ export function createTakeOver({ executing, services, caller, requestHere }: Dep
         execute: (name, input) => run(plans[name], caller, input, requestHere()),
       });
       // `lossesIn` has its own words for the cluster.
-      const weaker = weakenings(before, await readSettings(), new Date(clock.nowMs()));
+      const weaker = findWeakenings(before, await readSettings(), new Date(clock.nowMs()));
       const texts = weaker.filter(({ topic }) => topic !== "cluster").map(({ text }) => text);
       reductions = [...new Set([...texts, ...lossesIn(changes)])];
       if (!isWanted(found())) throw rolledBack;
@@ -61,7 +61,7 @@ export function createTakeOver({ executing, services, caller, requestHere }: Dep
 
 const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
 
-/** A new key or lock for a destination needs no confirmation. `weakenings` finds those that reduce protection. */
+/** A new key or lock for a destination needs no confirmation. `findWeakenings` finds those that reduce protection. */
 const connectionFields = ["location", "config"];
 
 /** The values that an operation has replaced, from its audit entry, which has no secrets. */

@@ -13,7 +13,7 @@ import { buildManualTopicHref } from "#core/kernel/manual.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
-import { onePerCause } from "#core/monitoring/alerts/names.ts";
+import { mergeAlertsByCause } from "#core/monitoring/alerts/names.ts";
 import { isHeartbeat } from "../_lib/channel-words.ts";
 import { channelsQuery } from "../queries.ts";
 import css from "./alerts.module.css";
@@ -22,7 +22,7 @@ import { SilenceButton } from "./silence-button.tsx";
 
 /** The open alerts: when they started, who was notified, and the action that helps. */
 export function OpenPanel({ alerts }: { alerts: readonly AlertView[] }) {
-  const open = onePerCause(alerts.filter(({ endedAt }) => endedAt === null));
+  const open = mergeAlertsByCause(alerts.filter(({ endedAt }) => endedAt === null));
   // The count in the navigation leaves notices out, too.
   const notices = open.filter(({ severity }) => severity === "notice").length;
   if (open.length === 0) return <NothingOpen />;

@@ -8,11 +8,11 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { SilenceView } from "#core/monitoring/alerts/contract.ts";
-import { titleWithLabel } from "#core/monitoring/alerts/names.ts";
+import { formatLabelledTitle } from "#core/monitoring/alerts/names.ts";
 import { endSilence } from "../actions.ts";
 
 function scopeWords({ scope, places: [first] }: SilenceView): string {
-  return first === undefined ? scope : titleWithLabel({ ...first, title: scope }, datacenterLabel);
+  return first === undefined ? scope : formatLabelledTitle({ ...first, title: scope }, datacenterLabel);
 }
 
 export function SilenceNote({ silence }: { silence: SilenceView }) {

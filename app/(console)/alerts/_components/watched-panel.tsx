@@ -12,7 +12,7 @@ import { unknownText } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import { pluralize } from "#core/kernel/words.ts";
 import type { ChannelList, ChannelView } from "#core/monitoring/alerts/contract.ts";
-import { worstFirst } from "#core/monitoring/channels/names.ts";
+import { compareBySeverity } from "#core/monitoring/channels/names.ts";
 import { hears, isHeartbeat } from "../_lib/channel-words.ts";
 import { channelsQuery } from "../queries.ts";
 
@@ -23,7 +23,7 @@ export function WatchedPanel() {
   const { data } = useQuery(channelsQuery);
   if (data === undefined) return null;
   const channels = data.channels.filter(({ enabled, kind }) => enabled && !isHeartbeat(kind));
-  const conditions = [...data.conditions].sort(worstFirst);
+  const conditions = [...data.conditions].sort(compareBySeverity);
   const isLimited = channels.some(({ clusterId }) => clusterId !== null);
   return (
     <Fold title="What is monitored" sub={pluralize(conditions.length, "alert type")}>

@@ -1,6 +1,6 @@
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { everywhere, type Scope } from "#core/kernel/scope.ts";
-import { commonScope } from "#core/monitoring/alerts/names.ts";
+import { findCommonScope } from "#core/monitoring/alerts/names.ts";
 
 export type NamedScope = Scope & { clusterName: string };
 export type AlertRef = NamedScope & { id: string };
@@ -27,6 +27,6 @@ export function scopeChoices({ clusterId, clusterName, datacenter }: NamedScope)
 }
 
 export const scopeOfAlerts = (alerts: readonly AlertRef[]): NamedScope => ({
-  ...commonScope(alerts),
+  ...findCommonScope(alerts),
   clusterName: alerts[0]?.clusterName ?? "",
 });

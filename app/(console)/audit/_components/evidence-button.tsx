@@ -7,7 +7,7 @@ import { lazy } from "react";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
-import { reportPeriod } from "#core/monitoring/evidence/names.ts";
+import { resolveReportPeriod } from "#core/monitoring/evidence/names.ts";
 import { filteredDays } from "../_lib/filtered-days.ts";
 import { parseTime } from "../_lib/time-range.ts";
 import { auditFacetsQuery } from "../queries.ts";
@@ -28,7 +28,9 @@ export function EvidenceButton({ url }: { url: AuditUrl }) {
         Evidence report…
       </Button>
       <DialogSlot dialog={dialog}>
-        {(common) => <EvidenceDialog period={reportPeriod(days, installedAt, url.nowMs)} {...common} />}
+        {(common) => (
+          <EvidenceDialog period={resolveReportPeriod(days, installedAt, url.nowMs)} {...common} />
+        )}
       </DialogSlot>
     </>
   );

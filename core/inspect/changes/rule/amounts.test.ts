@@ -38,8 +38,10 @@ it.each<[string, Summary[], string, number]>([
 });
 
 it("ten deleted keys or one role stand out, and writes are judged separately from deletions", () => {
-  const { lostIn, writtenIn } = createRoutine(thrice("a/b/", 50, "added"));
+  const { lostIn, readRestoredItems } = createRoutine(thrice("a/b/", 50, "added"));
   const leads = [summary(0, "a/b/", 9), summary(0, "a/b/", 10), summary(0, "acl-role", 1)].map(lostIn);
   expect(leads.map((one) => one.leads)).toEqual([false, true, true]);
-  expect([100, 101].map((count) => writtenIn(summary(0, "a/b/", count, "changed")).count)).toEqual([0, 101]);
+  expect([100, 101].map((count) => readRestoredItems(summary(0, "a/b/", count, "changed")).count)).toEqual([
+    0, 101,
+  ]);
 });

@@ -44,7 +44,7 @@ export const createRoutine = (history: readonly Summary[]) => ({
   /** The removals that are losses. */
   lostIn: createJudge(history, "removedFrom", (counts) => counts.removed),
   /** The additions and changes that aren't routine. */
-  writtenIn: createJudge(history, "mostlyIn", (counts) => counts.added + counts.changed),
+  readRestoredItems: createJudge(history, "mostlyIn", (counts) => counts.added + counts.changed),
 });
 
 type Counts = Pick<PathChange, "added" | "changed" | "removed">;

@@ -9,7 +9,7 @@ import {
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { compareSnapshots } from "./compare-snapshots.ts";
 import type { TakenSnapshot } from "./history-store.ts";
-import { newerStaleOf } from "./standing.ts";
+import { pickNewerStaleSnapshot } from "./standing.ts";
 import { findComplete, isRefilled, type WreckDeps } from "./wrecks.ts";
 
 export type AccidentDeps = IndexDeps &
@@ -37,7 +37,7 @@ async function findBeforeLoss(
 }
 
 /** An outage or the leader's index can lead to an offer of the latest snapshot. Until the next one, only live data can tell. */
-export async function showsAccidentNow(
+export async function isAccidentVisibleLive(
   deps: AccidentDeps,
   dc: Datacenter,
   snapshotId: string,
@@ -84,7 +84,7 @@ export async function hasOwnWrites(
     );
   // A stale snapshot is offered in its place, and has later writes.
   for (const outage of await deps.store.between(dc, snapshot.takenAt, until))
-    if (newerStaleOf(await deps.store.snapshotsOf(outage)) !== null) return true;
+    if (pickNewerStaleSnapshot(await deps.store.readOutageSnapshots(outage)) !== null) return true;
   return comparison.hasWrites();
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { endingOf } from "./ending.ts";
+import { judgeOutageEnding } from "./ending.ts";
 import { withEarlier } from "./standing.ts";
 
 const snapshot = (id: string, raftIndex: number) => ({
@@ -47,7 +47,7 @@ it.each<[string, string[], Story, string]>([
   "decides what an outage offers if %s",
   (_, oldIds, { stale = [], version = "1.21.4", ...facts }, expected) => {
     const snapshots = { good: snapshot("good", 100), stale: stale.map((index) => snapshot("stale", index)) };
-    const { offer, snapshotId, forkIndex, mayHaveDropped } = endingOf(
+    const { offer, snapshotId, forkIndex, mayHaveDropped } = judgeOutageEnding(
       { ...outage, wasLeaderless: true, ...facts },
       oldIds,
       snapshots,

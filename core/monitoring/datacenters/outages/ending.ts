@@ -1,12 +1,12 @@
 import type { OfferKind } from "../names.ts";
 import {
-  forkOf,
+  computeForkIndex,
+  judgeSurvivors,
   mayDropEntries,
-  newerStaleOf,
-  newestOf,
   type OutageSnapshots,
+  pickMostAdvancedSnapshot,
+  pickNewerStaleSnapshot,
   type Survivor,
-  standingOf,
   withEarlier,
 } from "./standing.ts";
 
@@ -32,20 +32,20 @@ export type Ending = {
  * its ID without its raft folder, and an orderly replacement leaves few old ones. `proofs.ts` finds the rest.
  * @param oldIds the servers that have a leader now, and that were servers of this datacenter before
  */
-export function endingOf(
+export function judgeOutageEnding(
   { serverIds, survivors, wasLeaderless }: OutageFacts,
   oldIds: readonly string[],
   snapshots: OutageSnapshots,
   consulVersion: string | null,
 ): Ending {
-  const snapshotId = newestOf(snapshots)?.id ?? null;
-  const hasNewerStale = newerStaleOf(snapshots) !== null;
+  const snapshotId = pickMostAdvancedSnapshot(snapshots)?.id ?? null;
+  const hasNewerStale = pickNewerStaleSnapshot(snapshots) !== null;
   const nothing: Ending = { offer: null, snapshotId, forkIndex: null, mayHaveDropped: false };
   // Without a newer stale snapshot, `rebuilt.ts` already offers the right one.
   if (oldIds.length === 0) return hasNewerStale ? { ...nothing, offer: "new_servers" } : nothing;
   const returned = oldIds.map((id) => withEarlier({ id, httpAddress: null, index: null }, survivors));
-  const standing = standingOf(returned, snapshots);
-  const forked = { ...nothing, forkIndex: forkOf(returned, snapshots) };
+  const standing = judgeSurvivors(returned, snapshots);
+  const forked = { ...nothing, forkIndex: computeForkIndex(returned, snapshots) };
   if (standing === "behind") return { ...forked, offer: "behind" };
   // A majority needs no peers.json.
   if (2 * serverIds.filter((id) => oldIds.includes(id)).length > serverIds.length) return nothing;

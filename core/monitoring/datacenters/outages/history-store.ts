@@ -16,7 +16,7 @@ export type TakenSnapshot = Pick<RaftSnapshot, "id" | "raftIndex" | "serverIds">
 const staleRowsMax = 100;
 /** More snapshots of a datacenter than these never run at once. */
 const overlappingMax = 10;
-export const only = ({ clusterId, datacenter }: Datacenter) => ({ clusterId, datacenter });
+export const toDatacenterWhere = ({ clusterId, datacenter }: Datacenter) => ({ clusterId, datacenter });
 const raftColumns = {
   id: true,
   takenAt: true,
@@ -33,9 +33,9 @@ export function createHistoryStore({ prisma }: Database) {
     | { id: string }
     | { OR: ({ state: "stale" } | { mode: "file" })[]; takenAt: { gt: Date } };
 
-  async function raftSnapshots(outage: OutageKey, filter: SnapshotFilter): Promise<RaftSnapshot[]> {
+  async function listRaftSnapshots(outage: OutageKey, filter: SnapshotFilter): Promise<RaftSnapshot[]> {
     const rows = await prisma.snapshot.findMany({
-      where: { ...only(outage), state: { in: ["verified", "stale"] }, ...filter },
+      where: { ...toDatacenterWhere(outage), state: { in: ["verified", "stale"] }, ...filter },
       orderBy: [{ raftIndex: "desc" }, { takenAt: "desc" }],
       take: staleRowsMax,
       select: raftColumns,
@@ -53,9 +53,9 @@ export function createHistoryStore({ prisma }: Database) {
   }
 
   const restorable = async (outage: OutageKey, id: string): Promise<RaftSnapshot | null> =>
-    (await raftSnapshots(outage, { id }))[0] ?? null;
+    (await listRaftSnapshots(outage, { id }))[0] ?? null;
 
-  async function lastGood(outage: OutageKey, side: "<=" | ">"): Promise<RaftSnapshot | null> {
+  async function findLatestGoodSnapshot(outage: OutageKey, side: "<=" | ">"): Promise<RaftSnapshot | null> {
     const [row] = await prisma.$queryRawUnsafe<{ id: string }[]>(
       `SELECT "id" FROM "Snapshot" WHERE "clusterId" = ? AND "datacenter" = ? AND "state" = 'verified' AND "mode" <> 'file'
         AND "takenAt" ${side} ? AND ${notReplacedSql('"id"')} ORDER BY "takenAt" DESC, "id" DESC LIMIT 1`,
@@ -66,12 +66,12 @@ export function createHistoryStore({ prisma }: Database) {
     return row === undefined ? null : restorable(outage, row.id);
   }
 
-  async function takenSnapshots(
+  async function listTakenSnapshots(
     dc: Datacenter,
     filter: { id: string } | { seenAt: { lt: Date } },
   ): Promise<TakenSnapshot[]> {
     const rows = await prisma.snapshot.findMany({
-      where: { ...only(dc), state: "verified", NOT: { mode: "file" }, ...filter },
+      where: { ...toDatacenterWhere(dc), state: "verified", NOT: { mode: "file" }, ...filter },
       orderBy: { seenAt: "desc" },
       take: overlappingMax,
       select: { id: true, takenAt: true, seenAt: true, durationMs: true, raftIndex: true, metaJson: true },
@@ -88,17 +88,17 @@ export function createHistoryStore({ prisma }: Database) {
 
   return {
     taken: async (dc: Datacenter, id: string): Promise<TakenSnapshot | undefined> =>
-      (await takenSnapshots(dc, { id }))[0],
+      (await listTakenSnapshots(dc, { id }))[0],
     /** The latest snapshot that had ended by this running time. Of two that overlap, either can have the later data. */
     async endedBefore(dc: Datacenter, untilMs: number): Promise<TakenSnapshot | undefined> {
-      const started = await takenSnapshots(dc, { seenAt: { lt: new Date(untilMs) } });
+      const started = await listTakenSnapshots(dc, { seenAt: { lt: new Date(untilMs) } });
       return started.find(({ seenMs, durationMs }) => seenMs + durationMs <= untilMs);
     },
     /** Whether a restore or a rollback that hasn't failed ran at any time from the start of a snapshot on. */
     async hasRestoreBetween(dc: Datacenter, { id, takenAt }: TakenSnapshot, until: Date): Promise<boolean> {
       const restores = await prisma.restore.findMany({
         where: {
-          ...only(dc),
+          ...toDatacenterWhere(dc),
           state: { in: ["running", "interrupted", "succeeded", "unknown"] },
           firstByteSentAt: { not: null },
           OR: [{ safetySnapshotId: id }, { finishedAt: null }, { finishedAt: { gte: takenAt } }],
@@ -119,11 +119,13 @@ export function createHistoryStore({ prisma }: Database) {
         select: { clusterId: true, datacenter: true, snapshotId: true, appliedAt: true },
       }),
     restorable,
-    goodAfter: (outage: OutageKey) => lastGood(outage, ">"),
-    async snapshotsOf(outage: OutageKey & { serverIds: readonly string[] }): Promise<OutageSnapshots> {
-      const good = await lastGood(outage, "<=");
+    goodAfter: (outage: OutageKey) => findLatestGoodSnapshot(outage, ">"),
+    async readOutageSnapshots(
+      outage: OutageKey & { serverIds: readonly string[] },
+    ): Promise<OutageSnapshots> {
+      const good = await findLatestGoodSnapshot(outage, "<=");
       const oldIds = [...outage.serverIds, ...(good?.serverIds ?? [])];
-      const stale = await raftSnapshots(outage, {
+      const stale = await listRaftSnapshots(outage, {
         // A user can also upload the stale snapshot. Only its servers prove that a file is from here.
         OR: oldIds.length === 0 ? [{ state: "stale" }] : [{ state: "stale" }, { mode: "file" }],
         takenAt: { gt: new Date(good?.takenAt ?? 0) },
@@ -157,7 +159,7 @@ export function createHistoryStore({ prisma }: Database) {
      */
     async isRestored(outage: OutageKey, offeredId: string): Promise<boolean> {
       const restores = await prisma.restore.findMany({
-        where: { ...only(outage), state: "succeeded", firstByteSentAt: { gte: outage.since } },
+        where: { ...toDatacenterWhere(outage), state: "succeeded", firstByteSentAt: { gte: outage.since } },
         select: { id: true, snapshotId: true, returnOf: true },
       });
       const rolledBackIds = restores.map(({ returnOf }) => returnOf);
@@ -171,8 +173,9 @@ export function createHistoryStore({ prisma }: Database) {
       });
       return (
         position !== null &&
-        (await prisma.snapshot.count({ where: { ...only(outage), id: { in: restoredIds }, ...position } })) >
-          0
+        (await prisma.snapshot.count({
+          where: { ...toDatacenterWhere(outage), id: { in: restoredIds }, ...position },
+        })) > 0
       );
     },
   };

@@ -49,8 +49,9 @@ export function createLeaderWatch({ store, clock }: OfferDeps) {
       const { raftIndex, indexAskedMs, sinceMs } = reading;
       const isLow = ({ snapshot, soundIndex }: Watched): boolean =>
         indexAskedMs !== undefined && (raftIndex ?? 0) < Math.min(snapshot?.raftIndex ?? 0, soundIndex);
-      const known = watches.get(toScopeKey(reading));
-      const watched = known?.sinceMs === sinceMs && !isLow(known) ? known : await load(reading);
+      const cachedWatch = watches.get(toScopeKey(reading));
+      const watched =
+        cachedWatch?.sinceMs === sinceMs && !isLow(cachedWatch) ? cachedWatch : await load(reading);
       const { snapshot, knownMs, lowChecks } = watched;
       if (snapshot === undefined || indexAskedMs === undefined || !isLow(watched)) {
         lowChecks.clear();

@@ -4,7 +4,7 @@ import type { SeenClock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { type Datacenter, type Scope, toScopeKey } from "#core/kernel/scope.ts";
 import type { OutageOffer, Proof } from "../contract.ts";
-import { newerStaleOf } from "./standing.ts";
+import { pickNewerStaleSnapshot } from "./standing.ts";
 import { isOpen, type Outage, type OutageStore } from "./store.ts";
 
 export type OfferDeps = { store: OutageStore; clock: SeenClock };
@@ -19,7 +19,7 @@ export const isExpired = ({ endedSeenAt }: Outage, clock: SeenClock): boolean =>
  * What these outages still offer. An offer lasts until its snapshot is restored, or for three days. The latest snapshot
  * comes first: a value that was restored from an older one would look like a hotfix, and stay.
  */
-export async function offersOf(
+export async function listOpenOffers(
   { store, clock }: OfferDeps,
   outages: readonly Outage[],
 ): Promise<OutageOffer[]> {
@@ -37,16 +37,16 @@ export async function offersOf(
 const toDatacenter = (scope?: Scope): Datacenter | undefined =>
   scope && { clusterId: scope.clusterId ?? "", datacenter: scope.datacenter ?? "" };
 
-const recentlyOffered = ({ store, clock }: OfferDeps, scope?: Scope): Promise<Outage[]> =>
+const listRecentlyOfferedOutages = ({ store, clock }: OfferDeps, scope?: Scope): Promise<Outage[]> =>
   store.offeredAfter(new Date(clock.seenMs() - lossKeptMs), toDatacenter(scope));
 
 /** The partial restores since a time from a snapshot that is offered, or recently was. */
-export async function restoresFromOffers(
+export async function listRestoresFromOffers(
   deps: OfferDeps,
   since: Date,
 ): Promise<(Datacenter & { appliedAt: Date | null })[]> {
   const restores = await deps.store.partialRestoresSince(since);
-  const outages = restores.length === 0 ? [] : await recentlyOffered(deps);
+  const outages = restores.length === 0 ? [] : await listRecentlyOfferedOutages(deps);
   return outages.flatMap(({ clusterId, datacenter, snapshotId }) =>
     restores
       .filter(
@@ -58,14 +58,17 @@ export async function restoresFromOffers(
 }
 
 /** The snapshots that an outage offers, or may offer once it has ended. */
-export async function heldByOutages(deps: OfferDeps, scope?: Scope): Promise<Set<string | undefined>> {
+export async function listOutageSnapshotIds(
+  deps: OfferDeps,
+  scope?: Scope,
+): Promise<Set<string | undefined>> {
   const outages = await deps.store.list(toDatacenter(scope));
   const heldIds = new Set<string | undefined>(
-    (await offersOf(deps, outages)).map(({ snapshotId }) => snapshotId),
+    (await listOpenOffers(deps, outages)).map(({ snapshotId }) => snapshotId),
   );
   for (const outage of outages.filter(isOpen)) {
-    const snapshots = await deps.store.snapshotsOf(outage);
-    heldIds.add(snapshots.good?.id).add(newerStaleOf(snapshots)?.id);
+    const snapshots = await deps.store.readOutageSnapshots(outage);
+    heldIds.add(snapshots.good?.id).add(pickNewerStaleSnapshot(snapshots)?.id);
   }
   return heldIds;
 }
@@ -80,8 +83,8 @@ export const keepsSnapshots = (proof: Proof | null | undefined): boolean => proo
 export const withOutageHolds =
   (readLossHolds: ReadHolds, deps: OfferDeps): ReadHolds =>
   async (scope) => {
-    const heldIds = await heldByOutages(deps, scope);
-    for (const { snapshotId, proof } of await recentlyOffered(deps, scope))
+    const heldIds = await listOutageSnapshotIds(deps, scope);
+    for (const { snapshotId, proof } of await listRecentlyOfferedOutages(deps, scope))
       if (keepsSnapshots(proof)) heldIds.add(proof?.snapshotId).add(snapshotId ?? undefined);
     const lossHoldOf = await readLossHolds(scope);
     return (dc, snapshot) => {

@@ -35,13 +35,13 @@ const recurringAfter = 2;
 export const possibleCauses =
   "Possible causes are peers.json, deleted raft folders, a reverted virtual machine, a restore from the command line, or a move to new servers with consul kv import.";
 
-export const proofText = ({ raftIndex, laterIndex }: Proof): string =>
+export const describeWentBackProof = ({ raftIndex, laterIndex }: Proof): string =>
   laterIndex < raftIndex
     ? `Its raft index fell from ${formatCount(raftIndex)} to ${formatCount(laterIndex)}.`
     : `Its records no longer match what it had written up to raft index ${formatCount(raftIndex)}.`;
 
 /** The datacenter went back further than in an outage whose offer is closed, so that outage doesn't explain it. */
-const wentFurther = (
+const hasGoneBackFurther = (
   { isClosed, forkIndex }: Outage,
   { highestFork = Number.POSITIVE_INFINITY }: Sighting,
 ): boolean => isClosed && highestFork < (forkIndex ?? 0);
@@ -55,7 +55,7 @@ export async function isExplained(
 ): Promise<boolean> {
   if (
     (await store.withFindings(dc)).some(
-      (outage) => outage.proof?.snapshotId === snapshot.id && !wentFurther(outage, later),
+      (outage) => outage.proof?.snapshotId === snapshot.id && !hasGoneBackFurther(outage, later),
     )
   )
     return true;
@@ -67,7 +67,7 @@ export async function isExplained(
 }
 
 /** The offers that one sighting leads to count as one time. */
-const recentTimes = (findings: readonly Outage[], seenMs: number): number =>
+const countRecentSightings = (findings: readonly Outage[], seenMs: number): number =>
   findings.filter(
     ({ proof, endedSeenAt }) =>
       proof?.followsOutage === false &&
@@ -76,7 +76,7 @@ const recentTimes = (findings: readonly Outage[], seenMs: number): number =>
   ).length;
 
 /** A stale or uploaded snapshot from the outage has all writes of the contradicted one, and more. A good one can be a wreck. */
-async function snapshotToOffer(
+async function findSnapshotToOffer(
   { store }: OfferDeps,
   snapshot: TakenSnapshot,
   outage?: Outage,
@@ -97,12 +97,12 @@ export async function saveProof(
   const findings = await store.withFindings(dc);
   const newer = findings.find(({ proof }) => proof !== null && later.newerIds?.includes(proof.snapshotId));
   const outages = (await store.between(dc, snapshot.takenAt, later.takenAt)).filter(
-    (outage) => newer === undefined && outage.proof === null && !wentFurther(outage, later),
+    (outage) => newer === undefined && outage.proof === null && !hasGoneBackFurther(outage, later),
   );
   const outage = outages.findLast(({ offer }) => offer !== null) ?? outages[0];
   const { followsOutage, isRecurring } = newer?.proof ?? {
     followsOutage: outage !== undefined,
-    isRecurring: outage === undefined && recentTimes(findings, clock.seenMs()) >= recurringAfter,
+    isRecurring: outage === undefined && countRecentSightings(findings, clock.seenMs()) >= recurringAfter,
   };
   const proof: Proof = {
     snapshotId: snapshot.id,
@@ -114,7 +114,7 @@ export async function saveProof(
     showsAccident: later.showsAccident,
     newestSnapshotId: newer?.proof?.newestSnapshotId ?? newer?.snapshotId ?? undefined,
   };
-  const snapshotId = await snapshotToOffer(deps, snapshot, outage);
+  const snapshotId = await findSnapshotToOffer(deps, snapshot, outage);
   // If the servers were known to be behind this snapshot, a dismissed offer stays dismissed.
   const isKnown = outage?.offer === "behind" && outage.snapshotId === snapshotId;
   const forkIndex = (outage ?? newer)?.forkIndex ?? null;
@@ -127,7 +127,7 @@ export async function saveProof(
     await audit.write(
       subject,
       "ok",
-      `${proofText(proof)} Snapshot ${snapshotId} was taken before that${proof.showsAccident ? ", but lacks deleted records" : ""}. ${possibleCauses}`,
+      `${describeWentBackProof(proof)} Snapshot ${snapshotId} was taken before that${proof.showsAccident ? ", but lacks deleted records" : ""}. ${possibleCauses}`,
       tx,
     );
   });

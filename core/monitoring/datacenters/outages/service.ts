@@ -10,13 +10,13 @@ import type { Aftermath, AlertOffer } from "#core/monitoring/alerts/index.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { troubleOf } from "#core/platform/clusters/names.ts";
-import { type Quorum, survivorsOf } from "../quorum.ts";
+import { listSurvivors, type Quorum } from "../quorum.ts";
 import { readQuorum } from "../read-quorum.ts";
 import type { Situation } from "../situation.ts";
 import { findAbandoned } from "./abandoned.ts";
-import { type AccidentDeps, showsAccidentNow } from "./accidents.ts";
-import { heldByOutages, offersOf, restoresFromOffers } from "./offers.ts";
-import { possibleCauses, proofText } from "./proofs.ts";
+import { type AccidentDeps, isAccidentVisibleLive } from "./accidents.ts";
+import { listOpenOffers, listOutageSnapshotIds, listRestoresFromOffers } from "./offers.ts";
+import { describeWentBackProof, possibleCauses } from "./proofs.ts";
 import { isOpen, type Outage } from "./store.ts";
 import { createOutageTracker, type TrackerDeps } from "./tracker.ts";
 import { judgeHistory } from "./went-back.ts";
@@ -42,9 +42,11 @@ export function createOutages(deps: Deps) {
   const asking = new Map<string, Promise<void>>();
   let isStopped = false;
 
-  function quorumOf(health: Health, maxAgeMs = quorumKeptMs): Quorum | null {
-    const asked = health.state === "no_leader" ? quorums.get(toScopeKey(health)) : undefined;
-    return asked?.since === health.since && clock.monotonicMs() - asked.atMs < maxAgeMs ? asked.quorum : null;
+  function getCachedQuorum(health: Health, maxAgeMs = quorumKeptMs): Quorum | null {
+    const cachedAnswer = health.state === "no_leader" ? quorums.get(toScopeKey(health)) : undefined;
+    return cachedAnswer?.since === health.since && clock.monotonicMs() - cachedAnswer.atMs < maxAgeMs
+      ? cachedAnswer.quorum
+      : null;
   }
 
   async function ask(health: Health): Promise<void> {
@@ -54,7 +56,7 @@ export function createOutages(deps: Deps) {
       clock.nowMs(),
     );
     quorums.set(toScopeKey(health), { quorum, since: health.since, atMs: clock.monotonicMs() });
-    if (!isStopped) await tracker.addSurvivors(health, survivorsOf(quorum));
+    if (!isStopped) await tracker.addSurvivors(health, listSurvivors(quorum));
   }
 
   /** Callers join a request that is running. */
@@ -72,7 +74,7 @@ export function createOutages(deps: Deps) {
       if (health.state === "unreachable") quorums.delete(toScopeKey(health));
     const due = deps.health
       .lastReadings()
-      .filter((health) => health.state === "no_leader" && quorumOf(health, askEveryMs) === null);
+      .filter((health) => health.state === "no_leader" && getCachedQuorum(health, askEveryMs) === null);
     // Neither the next round nor a stop waits for servers that don't respond.
     for (const health of due)
       askServers(health).catch((error: unknown) => log.warn({ err: error }, "servers could not be asked"));
@@ -84,7 +86,7 @@ export function createOutages(deps: Deps) {
     failure: "outages could not be tracked",
   });
 
-  async function detailsOf(health: Health, outages: readonly Outage[]): Promise<Situation["outage"]> {
+  async function readOutageDetails(health: Health, outages: readonly Outage[]): Promise<Situation["outage"]> {
     const unsaved = troubleOf(health) && {
       ...health,
       since: new Date(health.since ?? 0),
@@ -92,13 +94,15 @@ export function createOutages(deps: Deps) {
       survivors: [],
     };
     const open = outages.find(isOpen) ?? unsaved;
-    return open === null ? undefined : { ...(await store.snapshotsOf(open)), survivors: open.survivors };
+    return open === null
+      ? undefined
+      : { ...(await store.readOutageSnapshots(open)), survivors: open.survivors };
   }
 
-  async function offersForAlerts(outages: readonly Outage[]): Promise<AlertOffer[]> {
+  async function listAlertOffers(outages: readonly Outage[]): Promise<AlertOffer[]> {
     const offers: AlertOffer[] = [];
     for (const outage of outages)
-      for (const { kind, proof, ...snapshot } of await offersOf(deps, [outage]))
+      for (const { kind, proof, ...snapshot } of await listOpenOffers(deps, [outage]))
         offers.push({
           ...snapshot,
           clusterId: outage.clusterId,
@@ -108,7 +112,7 @@ export function createOutages(deps: Deps) {
           isCertain: kind === "behind",
           isRecurring: proof?.isRecurring ?? false,
           showsAccident: proof?.showsAccident ?? false,
-          proofText: proof === undefined ? null : `${proofText(proof)} ${possibleCauses}`,
+          proofText: proof === undefined ? null : `${describeWentBackProof(proof)} ${possibleCauses}`,
         });
     return offers;
   }
@@ -125,15 +129,15 @@ export function createOutages(deps: Deps) {
       const byDatacenter = groupBy(await store.list(only), toScopeKey);
       return async (health) => {
         const outages = byDatacenter.get(toScopeKey(health)) ?? [];
-        const [offer, ...others] = await offersOf(deps, outages);
+        const [offer, ...others] = await listOpenOffers(deps, outages);
         const nextOffer = others.find(({ snapshotId }) => snapshotId !== offer?.snapshotId);
         const outage =
-          only !== undefined || health.state === "ok" ? await detailsOf(health, outages) : undefined;
+          only !== undefined || health.state === "ok" ? await readOutageDetails(health, outages) : undefined;
         return {
           offer,
           nextOffer,
           outage,
-          quorum: quorumOf(health),
+          quorum: getCachedQuorum(health),
           isBackBelow: tracker.isBackBelow(health),
         };
       };
@@ -148,21 +152,21 @@ export function createOutages(deps: Deps) {
       tracker.onSnapshot(dc);
       await judgeHistory(deps, dc, snapshotId, tracker.prove);
     },
-    offers: async (): Promise<AlertOffer[]> => offersForAlerts(await store.list()),
-    heldIn: (dc: Datacenter) => heldByOutages(deps, dc),
-    async aftermathOf(dc: Datacenter, since: Date): Promise<Aftermath> {
+    offers: async (): Promise<AlertOffer[]> => listAlertOffers(await store.list()),
+    heldIn: (dc: Datacenter) => listOutageSnapshotIds(deps, dc),
+    async readAftermath(dc: Datacenter, since: Date): Promise<Aftermath> {
       await tracker.update();
       // An alert can begin a little after its outage.
       const recent = await store.between(dc, new Date(since.getTime() - minuteMs), new Date(clock.nowMs()));
       return {
-        offers: await offersForAlerts(await store.list(dc)),
+        offers: await listAlertOffers(await store.list(dc)),
         hasClosedOffer: recent.some(({ isClosed }) => isClosed),
         isInDoubt: tracker.isInDoubt(dc),
         mayHaveDropped: recent.some(({ mayHaveDropped, offer }) => mayHaveDropped && offer === null),
       };
     },
     /** The raft index from which a datacenter went on instead of continuing an offered snapshot, if that is known. */
-    forkOf: async (dc: Datacenter, offeredId: string): Promise<number | null> =>
+    findForkIndex: async (dc: Datacenter, offeredId: string): Promise<number | null> =>
       (await store.list(dc)).findLast(({ snapshotId }) => snapshotId === offeredId)?.forkIndex ?? null,
     abandonedBefore: (dc: Datacenter, snapshotId: string) => findAbandoned(deps, dc, snapshotId),
     /** Whether a snapshot that is or was offered shows an accident. */
@@ -170,13 +174,13 @@ export function createOutages(deps: Deps) {
       (await store.withFindings(dc)).some(
         ({ snapshotId, proof }) => proof?.showsAccident && [snapshotId, proof.snapshotId].includes(offeredId),
       ) ||
-      (live !== undefined && showsAccidentNow(deps, dc, offeredId, live, clock.seenMs())),
+      (live !== undefined && isAccidentVisibleLive(deps, dc, offeredId, live, clock.seenMs())),
     /** The time of the latest proof whose offer is still open. */
     async wentBackAt(dc: Datacenter): Promise<Date | null> {
       const times = (await store.list(dc)).flatMap(({ proof }) => (proof ? Date.parse(proof.foundAt) : []));
       return times.length === 0 ? null : new Date(Math.max(...times));
     },
-    restoresFromOffers: (since: Date) => restoresFromOffers(deps, since),
+    restoresFromOffers: (since: Date) => listRestoresFromOffers(deps, since),
     withFindings: store.withFindings,
     async dismiss(dc: Datacenter, snapshotId: string, tx: Tx): Promise<void> {
       if (!(await store.dismiss(dc, snapshotId, tx)))

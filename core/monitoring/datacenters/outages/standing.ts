@@ -22,21 +22,22 @@ export type Survivor = { id: string; httpAddress: string | null; index: number |
 /** Whether some servers have all writes that Snapkeep has in a snapshot. */
 export type Standing = "current" | "behind" | "unknown";
 
-export function newerStaleOf({ good, stale: [highest] }: OutageSnapshots): RaftSnapshot | null {
+export function pickNewerStaleSnapshot({ good, stale: [highest] }: OutageSnapshots): RaftSnapshot | null {
   return highest !== undefined && highest.raftIndex > (good?.raftIndex ?? 0) ? highest : null;
 }
 
-export const newestOf = (snapshots: OutageSnapshots): RaftSnapshot | null =>
-  newerStaleOf(snapshots) ?? snapshots.good;
+export const pickMostAdvancedSnapshot = (snapshots: OutageSnapshots): RaftSnapshot | null =>
+  pickNewerStaleSnapshot(snapshots) ?? snapshots.good;
 
-const takenAtAddress = (snapshots: readonly RaftSnapshot[], address: string | null): RaftSnapshot[] =>
+const filterTakenFromAddress = (snapshots: readonly RaftSnapshot[], address: string | null): RaftSnapshot[] =>
   snapshots.filter(({ takenFrom }) => address !== null && takenFrom === address);
 
 /** One current survivor is enough, because raft prefers the longer log in an election. */
-export function standingOf(survivors: readonly Survivor[], snapshots: OutageSnapshots): Standing {
-  const neededIndex = newestOf(snapshots)?.raftIndex ?? 0;
+export function judgeSurvivors(survivors: readonly Survivor[], snapshots: OutageSnapshots): Standing {
+  const neededIndex = pickMostAdvancedSnapshot(snapshots)?.raftIndex ?? 0;
   const indexes = survivors.flatMap(
-    ({ index, httpAddress }) => index ?? takenAtAddress(snapshots.stale, httpAddress)[0]?.raftIndex ?? [],
+    ({ index, httpAddress }) =>
+      index ?? filterTakenFromAddress(snapshots.stale, httpAddress)[0]?.raftIndex ?? [],
   );
   if (indexes.some((index) => index >= neededIndex)) return "current";
   return indexes.length > 0 && indexes.length === survivors.length ? "behind" : "unknown";
@@ -46,9 +47,9 @@ export function standingOf(survivors: readonly Survivor[], snapshots: OutageSnap
  * The highest index of these servers, or null if one is unknown. Of a server's stale snapshots, the lowest counts: with
  * a fork that is too high, a later hotfix would look like an old value.
  */
-export function forkOf(survivors: readonly Survivor[], { stale }: OutageSnapshots): number | null {
+export function computeForkIndex(survivors: readonly Survivor[], { stale }: OutageSnapshots): number | null {
   const indexes = survivors.flatMap(
-    ({ index, httpAddress }) => index ?? takenAtAddress(stale, httpAddress).at(-1)?.raftIndex ?? [],
+    ({ index, httpAddress }) => index ?? filterTakenFromAddress(stale, httpAddress).at(-1)?.raftIndex ?? [],
   );
   return indexes.length > 0 && indexes.length === survivors.length ? Math.max(...indexes) : null;
 }

@@ -4,12 +4,12 @@ import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { createTurns } from "#core/kernel/turns.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { troubleOf } from "#core/platform/clusters/names.ts";
-import { endingOf } from "./ending.ts";
+import { judgeOutageEnding } from "./ending.ts";
 import type { TakenSnapshot } from "./history-store.ts";
 import { createLeaderWatch } from "./leader-watch.ts";
 import { isExpired } from "./offers.ts";
 import { isExplained, type ProofDeps, type Sighting, saveProof } from "./proofs.ts";
-import { newestOf, type RaftSnapshot, type Survivor, withEarlier } from "./standing.ts";
+import { pickMostAdvancedSnapshot, type RaftSnapshot, type Survivor, withEarlier } from "./standing.ts";
 import { isOpen, type Outage } from "./store.ts";
 
 export type Reading = Pick<
@@ -47,11 +47,12 @@ export function createOutageTracker(deps: TrackerDeps) {
     // Without operator:read, only the next good snapshot shows which servers have the leader.
     const ids = (await store.goodAfter(outage))?.serverIds ?? (reading.servers && reading.serverIds);
     if (ids === undefined) return;
-    const snapshots = await store.snapshotsOf(outage);
-    const serverIds = outage.serverIds.length > 0 ? outage.serverIds : (newestOf(snapshots)?.serverIds ?? []);
+    const snapshots = await store.readOutageSnapshots(outage);
+    const serverIds =
+      outage.serverIds.length > 0 ? outage.serverIds : (pickMostAdvancedSnapshot(snapshots)?.serverIds ?? []);
     const formerIds = [...serverIds, ...(await store.formerAmong(ids, outage))];
     const oldIds = ids.filter((id) => formerIds.includes(id));
-    const ending = endingOf({ ...outage, serverIds }, oldIds, snapshots, reading.consulVersion);
+    const ending = judgeOutageEnding({ ...outage, serverIds }, oldIds, snapshots, reading.consulVersion);
     // An open outage keeps its snapshots.
     if (ending.offer === null && doubtful.has(toScopeKey(outage))) return;
     // After an earlier outage has gone back, the servers' indexes are from another history than the snapshot's.
@@ -71,13 +72,13 @@ export function createOutageTracker(deps: TrackerDeps) {
    * A leader can come and go between two health checks. A good snapshot from that time ends one outage, and is the one
    * that the survivors of the next outage may be behind.
    */
-  async function goodBetween(since: Date, reading: Reading): Promise<RaftSnapshot | null> {
+  async function findGoodSnapshotSince(since: Date, reading: Reading): Promise<RaftSnapshot | null> {
     const good = await store.goodAfter({ ...reading, since });
     return good !== null && good.takenAt < (reading.checkedAt ?? "") ? good : null;
   }
 
   async function begin(reading: Reading): Promise<void> {
-    const good = await goodBetween(new Date(reading.sinceMs), reading);
+    const good = await findGoodSnapshotSince(new Date(reading.sinceMs), reading);
     const since = new Date(good?.takenAt ?? reading.sinceMs);
     await store.begin({ ...reading, since }, (good ?? reading).serverIds);
   }
@@ -88,8 +89,8 @@ export function createOutageTracker(deps: TrackerDeps) {
       await store.setLeaderless(outage);
   }
 
-  async function followOutages(all: readonly Reading[]): Promise<void> {
-    const readings = new Map(all.map((reading) => [toScopeKey(reading), reading]));
+  async function followOutages(healthReadings: readonly Reading[]): Promise<void> {
+    const readings = new Map(healthReadings.map((reading) => [toScopeKey(reading), reading]));
     const troubled = [...readings.values()].filter((reading) => troubleOf(reading) !== null);
     if (troubled.length === 0 && !mayHaveRows) return;
     const outages = await store.list();
@@ -101,7 +102,8 @@ export function createOutageTracker(deps: TrackerDeps) {
       if (isRemoved) await store.remove(outage);
       else if (isExpired(outage, clock)) await store.close(outage);
       else if (isOpen(outage) && reading !== undefined) {
-        const hasEnded = reading.state === "ok" || (await goodBetween(outage.since, reading)) !== null;
+        const hasEnded =
+          reading.state === "ok" || (await findGoodSnapshotSince(outage.since, reading)) !== null;
         if (hasEnded) await settle(outage, reading);
         else {
           openKeys.add(toScopeKey(outage));
@@ -112,7 +114,7 @@ export function createOutageTracker(deps: TrackerDeps) {
     for (const reading of troubled) if (!openKeys.has(toScopeKey(reading))) await begin(reading);
   }
 
-  async function prove(dc: Datacenter, snapshot: TakenSnapshot, later: Sighting): Promise<void> {
+  async function recordProof(dc: Datacenter, snapshot: TakenSnapshot, later: Sighting): Promise<void> {
     if (await isExplained(deps, dc, snapshot, later)) return;
     // The outage ends first, because only it knows the fork.
     const reading = health.lastReadings().find((candidate) => toScopeKey(candidate) === toScopeKey(dc));
@@ -136,7 +138,7 @@ export function createOutageTracker(deps: TrackerDeps) {
     if (below?.isCertain === false) doubtful.add(toScopeKey(reading));
     else doubtful.delete(toScopeKey(reading));
     if (below?.isCertain && (await clusters.exists(reading.clusterId)))
-      await prove(reading, below.snapshot, sighting);
+      await recordProof(reading, below.snapshot, sighting);
   }
 
   async function update(): Promise<void> {
@@ -158,7 +160,7 @@ export function createOutageTracker(deps: TrackerDeps) {
   return {
     update: (): Promise<void> => inTurn(update),
     prove: (dc: Datacenter, snapshot: TakenSnapshot, later: Sighting): Promise<void> =>
-      inTurn(() => prove(dc, snapshot, later)),
+      inTurn(() => recordProof(dc, snapshot, later)),
     onSnapshot: leaders.onSnapshot,
     isBackBelow: leaders.isBackBelow,
     isInDoubt: (dc: Datacenter): boolean => doubtful.has(toScopeKey(dc)),

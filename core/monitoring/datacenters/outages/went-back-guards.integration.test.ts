@@ -6,7 +6,7 @@ import { replay, type State, toHistory, type Write } from "#testing/data/raft-hi
 import { restoreRow } from "#testing/fixtures/approval-fixture.ts";
 import { daysAgo, dc1, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
 import { allIds, openTracker, snapshotOf } from "#testing/fixtures/outage-rows.ts";
-import { offersOf } from "./offers.ts";
+import { listOpenOffers } from "./offers.ts";
 import { judgeHistory } from "./went-back.ts";
 
 const openFixture = prepareDeletionFixtures();
@@ -148,7 +148,7 @@ const webLoss = [lossOf("web")];
 
 /** The offers in their order. `!` marks a snapshot that shows an accident. */
 async function offersIn(scene: Scene): Promise<string> {
-  const offers = await offersOf(scene, await scene.store.list());
+  const offers = await listOpenOffers(scene, await scene.store.list());
   return offers.map(({ snapshotId, proof }) => `${snapshotId}${proof?.showsAccident ? "!" : ""}`).join(" ");
 }
 

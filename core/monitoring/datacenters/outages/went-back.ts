@@ -27,11 +27,11 @@ export async function judgeHistory(
   const taken = await store.taken(dc, snapshotId);
   const previous = taken && (await store.endedBefore(dc, taken.seenMs));
   if (taken === undefined || previous === undefined) return;
-  const countsOf = async ({ id }: TakenSnapshot) => (await deps.countsOf(id)) ?? {};
-  const now = await countsOf(taken);
+  const readCountsOrEmpty = async ({ id }: TakenSnapshot) => (await deps.countsOf(id)) ?? {};
+  const now = await readCountsOrEmpty(taken);
   const direct = await compareSnapshots(deps, previous, taken);
   // Finding a wreck reads the counts of a month, which an ordinary snapshot doesn't need.
-  if (!direct?.wentBack && !isRefilled(await countsOf(previous), now)) return;
+  if (!direct?.wentBack && !isRefilled(await readCountsOrEmpty(previous), now)) return;
 
   const isWreck = (await findComplete(deps, dc, taken)) !== null;
   const later = { ...taken, isWreck, hasData: !isWreck && now.keys !== 0 };
@@ -40,7 +40,7 @@ export async function judgeHistory(
   async function judge(snapshot: TakenSnapshot, newer: readonly TakenSnapshot[]): Promise<void> {
     const comparison = snapshot === previous ? direct : await compareSnapshots(deps, snapshot, later);
     const sighting = { ...later, highestFork: comparison?.highestFork, newerIds: newer.map(({ id }) => id) };
-    const { keys } = await countsOf(snapshot);
+    const { keys } = await readCountsOrEmpty(snapshot);
     const beforeId = await findBeforeAccident(deps, dc, snapshot, later);
     if (beforeId === null) {
       const isRepaired =

@@ -7,9 +7,9 @@ import { pluralize } from "#core/kernel/words.ts";
 import { groupNamesMax, type PickGroup, pickGroup } from "#core/monitoring/datacenters/contract.ts";
 import {
   type createDatacenterOperations,
-  named,
-  namesInside,
   say,
+  stripFolderPrefix,
+  toNamePhrase,
 } from "#core/monitoring/datacenters/index.ts";
 import { selectionsMax } from "#core/restore/partial/contract.ts";
 import type { Services } from "../../services.ts";
@@ -36,11 +36,11 @@ function changedGroup({ keyId, text, isUtf8, isFolder, count, names }: ChangedPa
   const byPrefix = isUtf8 ? [{ prefix: text }] : [];
   return {
     id: `changed:${keyId}`,
-    title: named(text),
+    title: toNamePhrase(text),
     count,
     countText: pluralize(count, "key"),
     note: "",
-    names: isFolder ? namesInside(text, names) : [],
+    names: isFolder ? stripFolderPrefix(text, names) : [],
     isPreselected: false,
     selections: isFolder ? byPrefix : [{ keyId }],
   };

@@ -6,7 +6,7 @@ import { createDatacenterLabeler, type LabelOf } from "#core/kernel/datacenter-l
 import { formatUtcShort } from "#core/kernel/time-words.ts";
 import { formatAndList, formatShortList } from "#core/kernel/words.ts";
 import { type AlertView, alertList } from "#core/monitoring/alerts/contract.ts";
-import { sentences, withoutStop } from "#core/monitoring/datacenters/index.ts";
+import { joinSentences, withoutStop } from "#core/monitoring/datacenters/index.ts";
 import type { Services } from "../../services.ts";
 
 const namesMax = 3;
@@ -114,7 +114,7 @@ export function answerOf(
   return { ...nothing, tone: "good", title, detail: next };
 }
 
-const joined = (all: readonly string[]): string => sentences(...all);
+const joined = (all: readonly string[]): string => joinSentences(...all);
 
 function wordsOf(datacenters: readonly ScheduledDatacenter[], nameOf: LabelOf, now: number) {
   const names = (some: readonly ScheduledDatacenter[]): string =>
