@@ -6,7 +6,7 @@ import type {
 } from "#core/engine/archive/contents-index/index.ts";
 import { ContentsQueryError } from "#core/engine/archive/contents-index/index.ts";
 import { credentialRule } from "#core/engine/archive/redaction/index.ts";
-import { isElsewhere, isOneOfSeveral, namespaceWords } from "#core/inspect/contents/names.ts";
+import { formatNamespace, isElsewhere, isOneOfSeveral } from "#core/inspect/contents/names.ts";
 import { formatCount, pluralize } from "#core/kernel/words.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { openContents } from "./contents.ts";
@@ -93,7 +93,7 @@ export async function listMatches(
 /** The partition and namespace of a key in Enterprise, unless they are the default. */
 function namespaceText(entry: KvEntry | undefined): string {
   if (entry === undefined || !(isElsewhere(entry) || isOneOfSeveral(entry.keyId))) return "";
-  return `  (${visible(namespaceWords(entry))})`;
+  return `  (${visible(formatNamespace(entry))})`;
 }
 
 async function* matchesOf(index: ContentsIndex, pattern: string): AsyncGenerator<readonly KvEntry[]> {

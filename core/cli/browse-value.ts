@@ -1,6 +1,6 @@
 import { isSameNamespace, keyIdIn, type WantedKey } from "#core/engine/archive/contents-index/index.ts";
 import { verifyArchive } from "#core/engine/archive/index.ts";
-import { namespaceWords } from "#core/inspect/contents/names.ts";
+import { formatNamespace } from "#core/inspect/contents/names.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { type ExitCode, exitCodes, UsageError } from "./exit.ts";
 import { complainOfFindings } from "./findings-text.ts";
@@ -33,7 +33,7 @@ export async function writeValue(
         if (!wantedKey.key.equals(key)) return;
         const match = { partition, namespace, value: value && Buffer.from(value), valueBytes };
         if (wantedKey.ns === null || isSameNamespace(wantedKey.ns, match))
-          namespaces.set(namespaceWords(match), match);
+          namespaces.set(formatNamespace(match), match);
       },
     },
   });
@@ -56,7 +56,7 @@ function requireSingleMatch([firstMatch, ...otherMatches]: readonly KeyMatch[], 
   if (otherMatches.length === 0) return firstMatch;
   const id = key.toString("base64url");
   const choices = [firstMatch, ...otherMatches].map(
-    (match) => `  --get-id ${keyIdIn(id, match)}  ${visible(namespaceWords(match))}`,
+    (match) => `  --get-id ${keyIdIn(id, match)}  ${visible(formatNamespace(match))}`,
   );
   throw new UsageError(`Key ${name} exists ${choices.length} times. Choose one:\n${choices.join("\n")}`);
 }

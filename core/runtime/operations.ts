@@ -104,7 +104,7 @@ function createFeatureOperations(deps: OperationDeps) {
     ...createMarkOperations({ ...deps, store: deps.stores.lossRows }),
     ...createLossOperations(deps),
     ...createComparisonOperations(deps),
-    ...createPartialRestoreOperations({ ...deps, findLoss: deps.stores.lossRows.recordsOf }),
+    ...createPartialRestoreOperations({ ...deps, findLoss: deps.stores.lossRows.findLostRecords }),
     ...createDifferenceOperations(deps),
     ...createDrillOperations(deps),
     ...createRestoreOperations(deps),

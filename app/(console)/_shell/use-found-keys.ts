@@ -3,7 +3,7 @@ import { useEffect, useMemo } from "react";
 import { apiPagesQuery } from "#app/_client/api-query.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { FoundKeys } from "#core/inspect/changes/contract.ts";
-import { bestKeysFirst } from "#core/inspect/changes/names.ts";
+import { createKeyHitComparator } from "#core/inspect/changes/names.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import { pluralize } from "#core/kernel/words.ts";
@@ -36,7 +36,7 @@ export function useFoundKeys(words: string, datacenters: readonly DatacenterHeal
       data?.pages.flatMap(({ rows }) => rows) ?? [],
       (row) => `${toScopeKey(row)} ${row.keyId}`,
     );
-    return [...byKey.values()].flatMap((same) => same.slice(0, 1)).sort(bestKeysFirst(q));
+    return [...byKey.values()].flatMap((same) => same.slice(0, 1)).sort(createKeyHitComparator(q));
   }, [data, q]);
   const rows = useMemo(() => all.slice(0, limit), [all]);
   const hasMore = all.length > limit || data?.pages.some((page) => page.hasMore);

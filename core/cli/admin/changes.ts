@@ -1,5 +1,5 @@
 import type { LiveState, Loss, MissingPath, SnapshotChange } from "#core/inspect/changes/contract.ts";
-import { lossWords, shownNames } from "#core/inspect/changes/names.ts";
+import { formatLossCounts, formatRecordNames } from "#core/inspect/changes/names.ts";
 import { createLabelerForClusters } from "#core/kernel/datacenter-label.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import { pluralize } from "#core/kernel/words.ts";
@@ -111,8 +111,14 @@ const lossColumns = ["Datacenter", "Missing", "First seen, UTC", "Last in", "Fol
 function lossCellsOf({ parts, firstSeenAt, snapshot }: Loss, label: string): string[][] {
   return parts.map((part) => {
     const location =
-      part.place === null ? shownNames(part).slice(0, 3).join(", ") : part.place.text || "all keys";
-    return [visible(label), lossWords([part]), timeOf(firstSeenAt), snapshot.snapshotId, visible(location)];
+      part.place === null ? formatRecordNames(part).slice(0, 3).join(", ") : part.place.text || "all keys";
+    return [
+      visible(label),
+      formatLossCounts([part]),
+      timeOf(firstSeenAt),
+      snapshot.snapshotId,
+      visible(location),
+    ];
   });
 }
 

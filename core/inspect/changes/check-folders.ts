@@ -2,8 +2,8 @@ import { overlapsVault } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { FolderCheck } from "./contract.ts";
-import { type IndexAccess, openIndexOf } from "./earlier-snapshots.ts";
-import { watchedPrefixes } from "./names.ts";
+import { type IndexAccess, openSnapshotIndex } from "./earlier-snapshots.ts";
+import { toWatchedPrefixes } from "./names.ts";
 import type { ChangeStore } from "./store.ts";
 
 /**
@@ -22,13 +22,13 @@ export function createFolderCheck(deps: IndexAccess & { store: ChangeStore }) {
     const vaultFolders = new Set<string>();
     for (const datacenter of datacenters) {
       const [latest] = await store.goodOf(datacenter, 1);
-      const index = latest === undefined ? null : await openIndexOf(deps, latest);
+      const index = latest === undefined ? null : await openSnapshotIndex(deps, latest);
       if (index === null) {
         emptyFolders.clear();
         continue;
       }
       for (const folder of folders)
-        for (const prefix of await prefixesWithKeys(index, folder)) {
+        for (const prefix of await findPrefixesWithKeys(index, folder)) {
           emptyFolders.delete(folder);
           if (await overlapsVault(index, prefix)) vaultFolders.add(folder);
         }
@@ -37,9 +37,9 @@ export function createFolderCheck(deps: IndexAccess & { store: ChangeStore }) {
   };
 }
 
-async function prefixesWithKeys({ kv }: ContentsIndex, folder: string): Promise<string[]> {
+async function findPrefixesWithKeys({ kv }: ContentsIndex, folder: string): Promise<string[]> {
   const prefixes: string[] = [];
-  for (const prefix of watchedPrefixes([folder]))
+  for (const prefix of toWatchedPrefixes([folder]))
     if ((await kv.stats(prefix)).keys > 0) prefixes.push(prefix);
   return prefixes;
 }

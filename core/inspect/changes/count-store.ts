@@ -24,19 +24,22 @@ const isUsual = `(change."removalId" IS NULL OR EXISTS (SELECT 1 FROM "Loss"
     AND ("Loss"."endedAt" IS NULL OR "Loss"."markedBy" IS NOT NULL)))`;
 const newestChangeFirst = `ORDER BY change."takenAt" DESC, change."id" DESC`;
 
-const countedSql = (dialect: SqlDialect, condition: string) => `
+const buildCountsSql = (dialect: SqlDialect, condition: string) => `
   SELECT ${dialect.jsonText(dialect.jsonList(dialect.jsonArray('"id"', dialect.jsonTime('"takenAt"'), '"countsJson"')))} AS "json" FROM (
     SELECT change."id", change."takenAt", change."countsJson" FROM "SnapshotChange" change
     WHERE change."clusterId" = ? AND change."datacenter" = ? AND ${isCounted} AND ${condition} ${newestChangeFirst}`;
 
 /** For each datacenter of a JSON list, its latest kept snapshot and the counts of the latest one in a period. */
-function latestWithSampleSql({ elements, json, jsonArray, jsonList, jsonText }: SqlDialect): string {
-  const latest = (value: string, condition: string) =>
+function buildLatestWithSampleSql({ elements, json, jsonArray, jsonList, jsonText }: SqlDialect): string {
+  const buildLatestSubquery = (value: string, condition: string) =>
     `(SELECT ${value} FROM "SnapshotChange" change WHERE change."clusterId" = "dc"."value" ->> 'clusterId'
       AND change."datacenter" = "dc"."value" ->> 'datacenter' AND ${isCounted} AND ${condition} ${newestChangeFirst} LIMIT 1)`;
-  const kept = json(latest(jsonArray('change."id"', '"countsJson"'), isKept));
-  const sample = latest('"countsJson"', `"takenAt" >= ? AND "takenAt" <= ? AND "removalId" IS NULL`);
-  return `SELECT ${jsonText(jsonList(jsonArray(json('"dc"."value"'), kept, sample)))} AS "json" FROM ${elements("?", "dc")}`;
+  const latestKeptSql = json(buildLatestSubquery(jsonArray('change."id"', '"countsJson"'), isKept));
+  const sample = buildLatestSubquery(
+    '"countsJson"',
+    `"takenAt" >= ? AND "takenAt" <= ? AND "removalId" IS NULL`,
+  );
+  return `SELECT ${jsonText(jsonList(jsonArray(json('"dc"."value"'), latestKeptSql, sample)))} AS "json" FROM ${elements("?", "dc")}`;
 }
 
 type CountRow = [id: string, takenAt: string, countsJson: string];
@@ -50,12 +53,12 @@ function toCounted([id, takenAt, countsJson]: CountRow): CountedSnapshot[] {
 /** Reads the numbers of records that were stored with the summaries. */
 export function createCountStore({ prisma, dialect }: Database) {
   /** As one text, because there can be a snapshot for every minute of a month. */
-  async function rowsOf(text: string, params: readonly unknown[]): Promise<CountRow[]> {
-    const [found] = await prisma.$queryRawUnsafe<{ json: string }[]>(`${text}) AS "counted"`, ...params);
-    return parseTransientJson(found?.json ?? "[]");
+  async function queryCountRows(text: string, params: readonly unknown[]): Promise<CountRow[]> {
+    const [row] = await prisma.$queryRawUnsafe<{ json: string }[]>(`${text}) AS "counted"`, ...params);
+    return parseTransientJson(row?.json ?? "[]");
   }
-  const counted = async (text: string, params: readonly unknown[]) =>
-    (await rowsOf(text, params)).flatMap(toCounted);
+  const queryCountedSnapshots = async (text: string, params: readonly unknown[]) =>
+    (await queryCountRows(text, params)).flatMap(toCounted);
 
   return {
     /**
@@ -63,8 +66,8 @@ export function createCountStore({ prisma, dialect }: Database) {
      * @param restoreId the latest restore. Snapshots that it explains are included.
      */
     history: (dc: Datacenter, { since, until, restoreId }: { since: Date; until: Date; restoreId: string }) =>
-      counted(
-        countedSql(
+      queryCountedSnapshots(
+        buildCountsSql(
           dialect,
           `change."takenAt" >= ? AND change."takenAt" < ? AND (${isUsual} OR change."removalId" = ?)`,
         ),
@@ -72,7 +75,7 @@ export function createCountStore({ prisma, dialect }: Database) {
       ),
     /** The latest of these snapshots up to a time. */
     latestUntil: (dc: Datacenter, until: Date) =>
-      counted(`${countedSql(dialect, `change."takenAt" <= ? AND ${isUsual}`)} LIMIT 1`, [
+      queryCountedSnapshots(`${buildCountsSql(dialect, `change."takenAt" <= ? AND ${isUsual}`)} LIMIT 1`, [
         dc.clusterId,
         dc.datacenter,
         until,
@@ -82,9 +85,9 @@ export function createCountStore({ prisma, dialect }: Database) {
       // The first one is usually wanted, and a full page would search the summaries of a whole year.
       for (let offset = 0, size = 1; ; offset += size, size = keptPage) {
         const params = [clusterId, datacenter, size, offset];
-        const found = await rowsOf(`${countedSql(dialect, isKept)} LIMIT ? OFFSET ?`, params);
-        yield* found.flatMap(toCounted);
-        if (found.length < size) return;
+        const countRows = await queryCountRows(`${buildCountsSql(dialect, isKept)} LIMIT ? OFFSET ?`, params);
+        yield* countRows.flatMap(toCounted);
+        if (countRows.length < size) return;
       }
     },
     /** The first of these in each datacenter, with the counts of a snapshot from a period, if it has both. */
@@ -95,25 +98,25 @@ export function createCountStore({ prisma, dialect }: Database) {
       const list = JSON.stringify(
         datacenters.map(({ clusterId, datacenter }) => ({ clusterId, datacenter })),
       );
-      const [found] = await prisma.$queryRawUnsafe<{ json: string }[]>(
-        latestWithSampleSql(dialect),
+      const [row] = await prisma.$queryRawUnsafe<{ json: string }[]>(
+        buildLatestWithSampleSql(dialect),
         since,
         until,
         list,
       );
-      const all = parseTransientJson<[Datacenter, [string, string] | null, string | null][]>(
-        found?.json ?? "[]",
+      const datacenterRows = parseTransientJson<[Datacenter, [string, string] | null, string | null][]>(
+        row?.json ?? "[]",
       );
-      return all.flatMap(([dc, kept, sampleJson]) => {
-        if (kept === null) return [];
-        const counts = storedCounts.readOr(kept[1], null);
+      return datacenterRows.flatMap(([dc, latestKept, sampleJson]) => {
+        if (latestKept === null) return [];
+        const counts = storedCounts.readOr(latestKept[1], null);
         const sample = storedCounts.readOr(sampleJson, null);
-        return counts === null || sample === null ? [] : [{ dc, id: kept[0], counts, sample }];
+        return counts === null || sample === null ? [] : [{ dc, id: latestKept[0], counts, sample }];
       });
     },
-    async countsOf(id: string): Promise<RecordCounts | null> {
-      const found = await prisma.snapshotChange.findUnique({ where: { id }, select: { countsJson: true } });
-      return storedCounts.readOr(found?.countsJson ?? null, null);
+    async readRecordCounts(id: string): Promise<RecordCounts | null> {
+      const row = await prisma.snapshotChange.findUnique({ where: { id }, select: { countsJson: true } });
+      return storedCounts.readOr(row?.countsJson ?? null, null);
     },
   };
 }

@@ -25,7 +25,7 @@ type EarlierSnapshots = {
 export type IndexAccess = { archives: ArchiveStore; contents: Pick<ContentsService, "openExisting"> };
 
 /** Returns null if the index can't be read. */
-export const openIndexOf = (
+export const openSnapshotIndex = (
   { archives, contents }: IndexAccess,
   { id, stateSha256 }: Good,
 ): Promise<ContentsIndex | null> =>
@@ -37,23 +37,24 @@ export const openIndexOf = (
  */
 export function createEarlierSnapshots(deps: IndexAccess & { store: ChangeStore }) {
   const { store } = deps;
-  const open = (snapshot: Good) => () => openIndexOf(deps, snapshot);
+  const open = (snapshot: Good) => () => openSnapshotIndex(deps, snapshot);
 
   return async (filter: ChangeFilter & Datacenter): Promise<EarlierSnapshots | null> => {
     const removals = await store.removals(filter, removalsMax);
     const good = await store.goodOf(filter, removals.length === 0 ? 1 : snapshotsMax);
     const latest = good[0];
     if (latest === undefined) return null;
-    const found = new Map<Good, KeyPath[]>();
+    const keyPathsBySnapshot = new Map<Good, KeyPath[]>();
     let isCutOff = false;
     for (const { beforeAt, removedFromJson } of removals) {
       // If the previous snapshot was deleted, an older one may have the keys, too.
       const source = good.find(({ takenAt }) => beforeAt !== null && takenAt <= beforeAt);
       const keyPaths = toPaths(removedFromJson).map(({ added, changed, removed, ...keyPath }) => keyPath);
-      if (source !== undefined) found.set(source, [...(found.get(source) ?? []), ...keyPaths]);
+      if (source !== undefined)
+        keyPathsBySnapshot.set(source, [...(keyPathsBySnapshot.get(source) ?? []), ...keyPaths]);
       else isCutOff ||= good.length === snapshotsMax;
     }
-    const earlier = [...found].map(([source, keyPaths]) => ({
+    const earlier = [...keyPathsBySnapshot].map(([source, keyPaths]) => ({
       source,
       keyPaths,
       open: open(source),

@@ -4,7 +4,7 @@ import type { ContentsIndex, KvChild } from "#core/engine/archive/contents-index
 const pagesMax = 10;
 
 /** The folders directly below a prefix, among its first 10,000 entries. */
-export async function foldersBelow({ kv }: ContentsIndex, prefix: string): Promise<KvChild[]> {
+export async function listChildFolders({ kv }: ContentsIndex, prefix: string): Promise<KvChild[]> {
   const folders: KvChild[] = [];
   let after: string | undefined;
   for (let page = 0; page < pagesMax; page += 1) {

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
-import { type Sized, steadyGrowthOf } from "./growth-rule.ts";
+import { detectSteadyGrowth, type Sized } from "./growth-rule.ts";
 
 /** The days on which the alert is open at some time, with hourly snapshots. */
 async function alertDays(days: number, megabytesAt: (day: number) => number): Promise<number[]> {
@@ -10,7 +10,7 @@ async function alertDays(days: number, megabytesAt: (day: number) => number): Pr
   };
   const found = new Set<number>();
   for (let atMs = 0; atMs < days * dayMs; atMs += hourMs)
-    if ((await steadyGrowthOf(await sizeAt(atMs), sizeAt)) !== null) found.add(Math.floor(atMs / dayMs));
+    if ((await detectSteadyGrowth(await sizeAt(atMs), sizeAt)) !== null) found.add(Math.floor(atMs / dayMs));
   return [...found];
 }
 const between = (day: number, from: number, to: number): number =>

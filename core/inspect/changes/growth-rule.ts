@@ -18,7 +18,7 @@ const hasGrown = (from: Sized, to: Sized): boolean =>
  * Finds an archive that is three times as large as the ones just before it.
  * @param sizes newest first
  */
-export function jumpOf([bytes, ...before]: readonly number[]): SizeChange | null {
+export function detectSizeJump([bytes, ...before]: readonly number[]): SizeChange | null {
   if (bytes === undefined || before.length < sizesNeeded) return null;
   const earlierBytes = before.toSorted((a, b) => a - b)[Math.floor(before.length / 2)] ?? bytes;
   const isJump = bytes > earlierBytes * 3 && bytes - earlierBytes >= moreBytesLeast;
@@ -30,7 +30,7 @@ export function jumpOf([bytes, ...before]: readonly number[]): SizeChange | null
  * a single import doesn't count, and so that the alert ends after the growth does.
  * @param sizeAt finds the latest archive up to a time, or the first one if all are later
  */
-export async function steadyGrowthOf(
+export async function detectSteadyGrowth(
   now: Sized,
   sizeAt: (atMs: number) => Promise<Sized | null>,
 ): Promise<SizeChange | null> {

@@ -43,11 +43,11 @@ const lossNouns: Record<LossKind, readonly [one: string, many: string]> = {
 };
 
 /** `keys and nodes`. */
-export const kindWords = (kinds: readonly LossKind[]): string =>
+export const formatRecordTypes = (kinds: readonly LossKind[]): string =>
   formatAndList(kinds.map((kind) => lossNouns[kind][1]));
 
 /** `602 keys and 1 ACL policy`. Never contains names, so it can be sent to notification channels. */
-export function lossWords(parts: readonly { kind: LossKind; count: number }[]): string {
+export function formatLossCounts(parts: readonly { kind: LossKind; count: number }[]): string {
   const words = lossKinds.flatMap((kind) => {
     const count = parts.reduce((sum, part) => sum + (part.kind === kind ? part.count : 0), 0);
     return count === 0 ? [] : [`${count.toLocaleString("en-US")} ${lossNouns[kind][count === 1 ? 0 : 1]}`];
@@ -58,13 +58,13 @@ export function lossWords(parts: readonly { kind: LossKind; count: number }[]): 
 type Named = { names: readonly string[]; descriptions?: readonly string[] | undefined };
 
 /** The names of missing records as users read them: a token has its description. */
-export const shownNames = ({ names, descriptions }: Named): string[] =>
+export const formatRecordNames = ({ names, descriptions }: Named): string[] =>
   names.map((name, at) => tokenLabel(name, descriptions?.[at] ?? ""));
 
 type Hit = { text: string; missing: object | null };
 
 /** The order of found keys. A key that all datacenters have must not hide the one in which it is gone. */
-export const bestKeysFirst =
+export const createKeyHitComparator =
   (q: string) =>
   (a: Hit, b: Hit): number =>
     Number(b.text.startsWith(q)) - Number(a.text.startsWith(q)) ||
@@ -74,6 +74,6 @@ export const bestKeysFirst =
  * The key prefixes that watched folders stand for. `consul kv` drops a leading slash, but a transaction can write a key
  * that has one, so both spellings count. A lone slash doesn't become all keys.
  */
-export const watchedPrefixes = (folders: readonly string[]): string[] => [
+export const toWatchedPrefixes = (folders: readonly string[]): string[] => [
   ...new Set(folders.flatMap((folder) => [folder, folder.trim().replace(/^\/+/, "") || folder])),
 ];

@@ -24,7 +24,7 @@ const storedKinds = defineStoredJson("the changes in a snapshot", z.array(kindCh
 /** Also reads the rows of earlier versions, which have all counts. */
 export const parseKinds = (json: string): KindChanges[] => storedKinds.readOr(json, []);
 
-export const totalsOf = (kinds: readonly KindChanges[]) => ({
+export const sumChanges = (kinds: readonly KindChanges[]) => ({
   added: kinds.reduce((sum, { added }) => sum + added, 0),
   changed: kinds.reduce((sum, { changed }) => sum + changed, 0),
   removed: kinds.reduce((sum, { removed }) => sum + removed, 0),
@@ -34,8 +34,8 @@ const storedPaths = defineStoredJson("the changed folders of a snapshot", z.arra
 
 export const toPaths = (json: string): PathChange[] => storedPaths.readOr(json, []);
 
-/** @param kept the snapshots that still exist */
-export function toChange(row: ChangeRecord, kept: ReadonlySet<string>): SnapshotChange {
+/** @param keptIds the snapshots that still exist */
+export function toChange(row: ChangeRecord, keptIds: ReadonlySet<string>): SnapshotChange {
   const kinds = parseKinds(row.kindsJson);
   return {
     snapshotId: row.id,
@@ -46,12 +46,12 @@ export function toChange(row: ChangeRecord, kept: ReadonlySet<string>): Snapshot
       row.beforeId === null || row.beforeAt === null
         ? null
         : { snapshotId: row.beforeId, takenAt: row.beforeAt.toISOString() },
-    ...totalsOf(kinds),
+    ...sumChanges(kinds),
     kinds,
     mostlyIn: toPaths(row.mostlyInJson),
     removedFrom: toPaths(row.removedFromJson),
     // The column can also name a restore that explains the missing records.
     removalId: row.removalId?.startsWith("m-") ? row.removalId : null,
-    isComparable: row.beforeId !== null && kept.has(row.beforeId) && kept.has(row.id),
+    isComparable: row.beforeId !== null && keptIds.has(row.beforeId) && keptIds.has(row.id),
   };
 }

@@ -29,8 +29,8 @@ export function createChangeService(
 
   async function toChanges(rows: readonly ChangeRecord[]): Promise<SnapshotChange[]> {
     const ids = rows.flatMap(({ id, beforeId }) => (beforeId === null ? [id] : [id, beforeId]));
-    const kept = await store.goodAmong(ids);
-    return rows.map((row) => toChange(row, kept));
+    const keptIds = await store.goodAmong(ids);
+    return rows.map((row) => toChange(row, keptIds));
   }
 
   return {
@@ -38,24 +38,24 @@ export function createChangeService(
     checkFolders: createFolderCheck(deps),
     suggestFolders: createFolderSuggestions(deps),
     async get(id: string): Promise<SnapshotChange | null> {
-      const found = await store.find(id);
-      return found === null ? null : ((await toChanges([found]))[0] ?? null);
+      const changeRecord = await store.find(id);
+      return changeRecord === null ? null : ((await toChanges([changeRecord]))[0] ?? null);
     },
 
     async page(input: z.output<typeof changesInput>, reach: Reach): Promise<ChangesPage> {
       const { clusterId, datacenter, cursor, limit } = input;
-      const filter = { clusterId, datacenter, reach, since: sinceOf(input.since, clock.nowMs()) };
-      const found = await store.page(filter, readTimeCursor(cursor), limit);
-      const { rows, nextCursor } = toTimePage(found, limit, ({ takenAt }) => takenAt);
+      const filter = { clusterId, datacenter, reach, since: parseSince(input.since, clock.nowMs()) };
+      const changeRecords = await store.page(filter, readTimeCursor(cursor), limit);
+      const { rows, nextCursor } = toTimePage(changeRecords, limit, ({ takenAt }) => takenAt);
       const page = { rows: await toChanges(rows), nextCursor, waiting: await store.waiting(filter) };
-      const dc = singleDatacenterOf(input, reach);
+      const dc = findSingleDatacenter(input, reach);
       return { ...page, missing: dc && (await findMissing({ ...filter, ...dc })) };
     },
   };
 }
 
 /** null unless the request is for the first page of one datacenter that the caller can see. */
-export function singleDatacenterOf(
+export function findSingleDatacenter(
   { clusterId, datacenter, cursor }: z.output<typeof changesInput>,
   reach: Reach,
 ): Datacenter | null {
@@ -65,7 +65,7 @@ export function singleDatacenterOf(
 }
 
 /** `24h` ago, or a time. */
-export function sinceOf(text: string, nowMs: number): Date {
+export function parseSince(text: string, nowMs: number): Date {
   const span = /^(\d+)([mhdw])$/.exec(text);
   if (span === null) return new Date(text);
   return new Date(nowMs - Number(span[1]) * unitMs[span[2] as keyof typeof unitMs]);

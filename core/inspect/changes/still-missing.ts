@@ -17,19 +17,19 @@ export function createStillMissing(deps: IndexAccess & { store: ChangeStore }) {
     if (snapshots === null) return null;
     const { latest, earlier, openLatest } = snapshots;
     const question = [latest.id, ...earlier.map(({ source, keyPaths }) => [source.id, keyPaths])];
-    const found = await answer(question, async () => {
+    const lastHolders = await answer(question, async () => {
       const index = await openLatest();
       return index && findLastHolders(index, earlier);
     });
-    if (found === null) return null;
+    if (lastHolders === null) return null;
     return {
-      places: found.keyPaths.slice(0, pathsMax).map(({ source, lastIndex, ...keyPath }) => ({
+      places: lastHolders.keyPaths.slice(0, pathsMax).map(({ source, lastIndex, ...keyPath }) => ({
         ...keyPath,
         last: { ...toHeldBy(source), raftIndex: lastIndex },
       })),
-      keys: found.keyPaths.reduce((sum, { keys }) => sum + keys, 0),
+      keys: lastHolders.keyPaths.reduce((sum, { keys }) => sum + keys, 0),
       from: toHeldBy(latest),
-      isWhole: found.isWhole && snapshots.isWhole && found.keyPaths.length <= pathsMax,
+      isWhole: lastHolders.isWhole && snapshots.isWhole && lastHolders.keyPaths.length <= pathsMax,
     };
   };
 }

@@ -39,7 +39,7 @@ const damagedSql = `
  * Snapshots of a cluster whose counts lack one of these texts. The database doesn't parse the counts, because a single
  * damaged value would fail the query.
  */
-const uncountedSql = (dialect: SqlDialect): string => `
+const buildUncountedSql = (dialect: SqlDialect): string => `
   SELECT change."id" FROM "SnapshotChange" change JOIN "Snapshot" ON "Snapshot"."id" = change."id"
   WHERE change."clusterId" = ? AND change."takenAt" >= ? AND change."isTaken" AND "Snapshot"."recordChangesJson" IS NOT NULL
     AND EXISTS (SELECT 1 FROM (${dialect.texts("?")}) AS "wanted"
@@ -47,7 +47,7 @@ const uncountedSql = (dialect: SqlDialect): string => `
   LIMIT 500`;
 
 export function createChangeStore({ prisma, dialect }: Database) {
-  const whereOf = ({ clusterId, datacenter, since }: ChangeFilter) => ({
+  const toChangeWhere = ({ clusterId, datacenter, since }: ChangeFilter) => ({
     ...(clusterId === undefined ? {} : { clusterId }),
     ...(datacenter === undefined ? {} : { datacenter }),
     takenAt: { gte: since },
@@ -87,13 +87,13 @@ export function createChangeStore({ prisma, dialect }: Database) {
 
     /** The latest snapshots that need a comparison. */
     async due(limit: number): Promise<Waiting[]> {
-      const found = await prisma.snapshot.findMany({
+      const snapshots = await prisma.snapshot.findMany({
         where: uncompared,
         orderBy: newestFirst,
         take: limit,
         select: { id: true, clusterId: true, datacenter: true, takenAt: true },
       });
-      return found.flatMap(({ clusterId, datacenter, ...rest }) =>
+      return snapshots.flatMap(({ clusterId, datacenter, ...rest }) =>
         clusterId === null || datacenter === null ? [] : [{ ...rest, clusterId, datacenter }],
       );
     },
@@ -127,9 +127,9 @@ export function createChangeStore({ prisma, dialect }: Database) {
     /** Snapshots compared with a damaged one have to be compared again. */
     async forgetDamaged(): Promise<void> {
       for (;;) {
-        const found = await prisma.$queryRawUnsafe<{ id: string }[]>(damagedSql);
-        if (found.length === 0) return;
-        await compareAgain(found.map(({ id }) => id));
+        const rows = await prisma.$queryRawUnsafe<{ id: string }[]>(damagedSql);
+        if (rows.length === 0) return;
+        await compareAgain(rows.map(({ id }) => id));
       }
     },
 
@@ -138,23 +138,23 @@ export function createChangeStore({ prisma, dialect }: Database) {
       const labels = names.map((name) => `${JSON.stringify(name)}:`);
       for (;;) {
         const params = [clusterId, since, JSON.stringify(labels)];
-        const found = await prisma.$queryRawUnsafe<{ id: string }[]>(uncountedSql(dialect), ...params);
-        if (found.length === 0) return;
-        await compareAgain(found.map(({ id }) => id));
+        const rows = await prisma.$queryRawUnsafe<{ id: string }[]>(buildUncountedSql(dialect), ...params);
+        if (rows.length === 0) return;
+        await compareAgain(rows.map(({ id }) => id));
       }
     },
 
     page: (filter: ChangeFilter, after: TimeCursor | null, limit: number) =>
       prisma.snapshotChange.findMany({
         where: {
-          AND: [whereOf(filter), compared, toCursorFilter("takenAt", after), withinReach(filter.reach)],
+          AND: [toChangeWhere(filter), compared, toCursorFilter("takenAt", after), withinReach(filter.reach)],
         },
         orderBy: newestFirst,
         take: limit + 1,
       }),
     /** The datacenters that have good snapshots, by name. */
     async datacenters(reach: Reach, limit?: number, clusterId?: string): Promise<Datacenter[]> {
-      const found = await prisma.snapshot.groupBy({
+      const groups = await prisma.snapshot.groupBy({
         by: ["datacenter", "clusterId"],
         where: {
           AND: [good, withinReach(reach), clusterId === undefined ? {} : { clusterId }],
@@ -163,17 +163,17 @@ export function createChangeStore({ prisma, dialect }: Database) {
         orderBy: [{ datacenter: "asc" }, { clusterId: "asc" }],
         ...(limit === undefined ? {} : { take: limit }),
       });
-      return found.flatMap(({ clusterId, datacenter }) =>
+      return groups.flatMap(({ clusterId, datacenter }) =>
         clusterId === null || datacenter === null ? [] : [{ clusterId, datacenter }],
       );
     },
     /** The good ones of these snapshots. */
     async goodAmong(ids: string[]): Promise<ReadonlySet<string>> {
-      const found = await prisma.snapshot.findMany({
+      const snapshots = await prisma.snapshot.findMany({
         where: { id: { in: ids }, ...good },
         select: { id: true },
       });
-      return new Set(found.map(({ id }) => id));
+      return new Set(snapshots.map(({ id }) => id));
     },
     /** The good snapshots of a datacenter, newest first. */
     goodOf: ({ clusterId, datacenter }: Datacenter, limit: number, cursor: TimeCursor | null = null) =>
@@ -189,7 +189,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
         select: { id: true, takenAt: true, stateSha256: true },
       }),
     /** What these snapshots were compared with, and where they have lost keys since. */
-    removalsIn: (ids: string[]) =>
+    listKeyDeletions: (ids: string[]) =>
       prisma.snapshotChange.findMany({
         where: { id: { in: ids }, ...compared },
         select: { id: true, beforeId: true, removedFromJson: true },
@@ -197,7 +197,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
     /** Removed keys of a datacenter with their times and folders, newest first. */
     removals: (filter: ChangeFilter & Datacenter, limit: number) =>
       prisma.snapshotChange.findMany({
-        where: { ...whereOf(filter), removedFromJson: { not: "[]" } },
+        where: { ...toChangeWhere(filter), removedFromJson: { not: "[]" } },
         orderBy: newestFirst,
         take: limit,
         select: { beforeAt: true, removedFromJson: true },
@@ -205,24 +205,26 @@ export function createChangeStore({ prisma, dialect }: Database) {
     /** The counts of a datacenter, oldest first. */
     counts: (filter: ChangeFilter & Datacenter) =>
       prisma.snapshotChange.findMany({
-        where: { ...whereOf(filter), beforeAt: { not: null } },
+        where: { ...toChangeWhere(filter), beforeAt: { not: null } },
         orderBy: [{ takenAt: "asc" }, { id: "asc" }],
         select: { beforeAt: true, takenAt: true, kindsJson: true },
       }),
     /** The size of the latest archive up to a time, or of the first one if all are later. */
-    async sizeAt({ clusterId, datacenter }: Datacenter, at: Date) {
+    async findArchiveSize({ clusterId, datacenter }: Datacenter, at: Date) {
       const where = { clusterId, datacenter, isTaken: true, archiveBytes: { not: null } };
       const select = { takenAt: true, archiveBytes: true };
-      const found =
+      const change =
         (await prisma.snapshotChange.findFirst({
           where: { ...where, takenAt: { lte: at } },
           orderBy: newestFirst,
           select,
         })) ?? (await prisma.snapshotChange.findFirst({ where, orderBy: { takenAt: "asc" }, select }));
-      return found && { atMs: found.takenAt.getTime(), bytes: Number(found.archiveBytes) };
+      return change && { atMs: change.takenAt.getTime(), bytes: Number(change.archiveBytes) };
     },
     waiting: (filter: ChangeFilter) =>
-      prisma.snapshot.count({ where: { AND: [whereOf(filter), withinReach(filter.reach), uncompared] } }),
+      prisma.snapshot.count({
+        where: { AND: [toChangeWhere(filter), withinReach(filter.reach), uncompared] },
+      }),
 
     removeAgesBefore: (at: Date) => prisma.snapshotAges.deleteMany({ where: { takenAt: { lt: at } } }),
     /** Deletes the changes of snapshots that no longer exist. */

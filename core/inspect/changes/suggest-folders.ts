@@ -4,8 +4,8 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { SuggestedFolders } from "./contract.ts";
-import { type IndexAccess, openIndexOf } from "./earlier-snapshots.ts";
-import { foldersBelow } from "./folders.ts";
+import { type IndexAccess, openSnapshotIndex } from "./earlier-snapshots.ts";
+import { listChildFolders } from "./folders.ts";
 import { toPaths } from "./rows.ts";
 import { fewerLeast } from "./rule/counts.ts";
 import type { ChangeStore } from "./store.ts";
@@ -26,35 +26,41 @@ export function createFolderSuggestions(deps: IndexAccess & { store: ChangeStore
 
   return async (clusterId: string, reach: Reach): Promise<SuggestedFolders> => {
     const since = new Date(clock.nowMs() - 7 * dayMs);
-    const found = new Map<string, Suggestion>();
+    const suggestionsByFolder = new Map<string, Suggestion>();
     for (const datacenter of await store.datacenters(reach, datacentersMax, clusterId)) {
       const filter = { ...datacenter, reach, since };
       const [latest] = await store.goodOf(datacenter, 1);
-      const index = latest === undefined ? null : await openIndexOf(deps, latest);
+      const index = latest === undefined ? null : await openSnapshotIndex(deps, latest);
       if (index === null) continue;
       const removals = (await store.removals(filter, 200)).map((row) => toPaths(row.removedFromJson));
-      const turnsOver = ({ folder }: Suggestion): boolean =>
+      const hasTurnover = ({ folder }: Suggestion): boolean =>
         removals.filter((removed) => removed.some(({ text }) => text.startsWith(folder))).length >=
         turnoversLeast;
-      for (const one of await hiddenIn(index))
-        if (!turnsOver(one) && !found.has(one.folder) && !(await overlapsVault(index, one.folder)))
-          found.set(one.folder, one);
+      for (const suggestion of await findOvershadowedFolders(index))
+        if (
+          !hasTurnover(suggestion) &&
+          !suggestionsByFolder.has(suggestion.folder) &&
+          !(await overlapsVault(index, suggestion.folder))
+        )
+          suggestionsByFolder.set(suggestion.folder, suggestion);
     }
-    return { folders: [...found.values()].sort((a, b) => b.keys - a.keys).slice(0, suggestionsMax) };
+    return {
+      folders: [...suggestionsByFolder.values()].sort((a, b) => b.keys - a.keys).slice(0, suggestionsMax),
+    };
   };
 }
 
 /** The folders of the first two levels that lie beside one with most of the keys. */
-async function hiddenIn(index: ContentsIndex): Promise<Suggestion[]> {
-  const all = await index.kv.stats("");
-  const hasMost = ({ keys }: KvChild): boolean => keys > all.keys / 2;
-  const first = await foldersBelow(index, "");
+async function findOvershadowedFolders(index: ContentsIndex): Promise<Suggestion[]> {
+  const totals = await index.kv.stats("");
+  const hasMost = ({ keys }: KvChild): boolean => keys > totals.keys / 2;
+  const first = await listChildFolders(index, "");
   const large = first.find(hasMost);
   if (large === undefined) return [];
-  const second = await foldersBelow(index, large.path.text);
+  const second = await listChildFolders(index, large.path.text);
   const larger = second.find(hasMost);
   const hiddenBy = (larger ?? large).path.text;
   return [...first, ...(larger === undefined ? [] : second)]
-    .filter((one) => !hasMost(one) && one.keys >= fewerLeast)
+    .filter((child) => !hasMost(child) && child.keys >= fewerLeast)
     .map(({ path, keys }) => ({ folder: path.text, keys, hiddenBy }));
 }

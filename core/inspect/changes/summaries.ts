@@ -16,10 +16,10 @@ import { createRounds } from "#core/kernel/rounds.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { isMislabelled } from "#core/restore/origin/index.ts";
-import { watchedPrefixes } from "./names.ts";
-import { toKindsJson, totalsOf } from "./rows.ts";
+import { toWatchedPrefixes } from "./names.ts";
+import { sumChanges, toKindsJson } from "./rows.ts";
 import { learnedMs } from "./rule/ages.ts";
-import { usualPeriod } from "./rule/counts.ts";
+import { getUsualPeriod } from "./rule/counts.ts";
 import type { ChangeStore, Waiting } from "./store.ts";
 
 const checkEveryMs = 15_000;
@@ -65,8 +65,8 @@ export function createSummaries(deps: SummariesDeps) {
 
   /** null: the index is missing, and it can't be created yet. */
   async function open(id: string) {
-    const found = await contents.openWhole(id, null);
-    if (found !== null) return found;
+    const existingIndex = await contents.openWhole(id, null);
+    if (existingIndex !== null) return existingIndex;
     const snapshot = await snapshots.get(id);
     // Only the search for losses is worth the download of a whole archive.
     if (isRemoteOnly(snapshot)) return null;
@@ -83,10 +83,10 @@ export function createSummaries(deps: SummariesDeps) {
     return snapshot.behindIndex != null || isMislabelled(deps.health, snapshot);
   }
 
-  async function previousOf(snapshot: Waiting): Promise<Pick<Waiting, "id" | "takenAt"> | null> {
+  async function findPreviousSnapshot(snapshot: Waiting): Promise<Pick<Waiting, "id" | "takenAt"> | null> {
     const earlier = await store.before(snapshot);
     return earlier !== null && (await isOutOfSequence(earlier.id))
-      ? previousOf({ ...snapshot, ...earlier })
+      ? findPreviousSnapshot({ ...snapshot, ...earlier })
       : earlier;
   }
 
@@ -94,11 +94,11 @@ export function createSummaries(deps: SummariesDeps) {
   async function summarize(snapshot: Waiting): Promise<boolean> {
     if (await isOutOfSequence(snapshot.id)) {
       await db.transaction((tx) =>
-        snapshots.setRecordChanges(snapshot.id, { ...totalsOf([]), isFirst: true }, tx),
+        snapshots.setRecordChanges(snapshot.id, { ...sumChanges([]), isFirst: true }, tx),
       );
       return true;
     }
-    const earlier = await previousOf(snapshot);
+    const earlier = await findPreviousSnapshot(snapshot);
     const after = await open(snapshot.id);
     const before = earlier === null ? null : await open(earlier.id);
     if (after === null) return false;
@@ -107,7 +107,7 @@ export function createSummaries(deps: SummariesDeps) {
     const { kinds, mostlyIn, removedFrom } = isCompared ? await summarizeChanges(before, after) : unknown;
     const { mode, state, archiveBytes } = await snapshots.get(snapshot.id);
     const cluster = await clusters.get(snapshot.clusterId).catch(() => null);
-    const counts = await countRecords(after, watchedPrefixes(cluster?.watchedFolders ?? []));
+    const counts = await countRecords(after, toWatchedPrefixes(cluster?.watchedFolders ?? []));
     const isTaken = mode !== "file" && state === "verified";
     const isLatest = isTaken && (await store.isLatestTaken(snapshot, new Date(clock.nowMs())));
     const isNew = isTaken && (await store.find(snapshot.id)) === null;
@@ -124,7 +124,7 @@ export function createSummaries(deps: SummariesDeps) {
       mostlyInJson: JSON.stringify(mostlyIn),
       removedFromJson: JSON.stringify(removedFrom),
     };
-    const totals = { ...totalsOf(kinds), isFirst: before === null };
+    const totals = { ...sumChanges(kinds), isFirst: before === null };
     await db.transaction(async (tx) => {
       await store.put(row, tx);
       if (!isCompared) return;
@@ -143,10 +143,10 @@ export function createSummaries(deps: SummariesDeps) {
 
   /** A newly watched folder is compared with its earlier contents. */
   async function countWatched(): Promise<void> {
-    const { since } = usualPeriod(new Date(clock.nowMs()));
+    const { since } = getUsualPeriod(new Date(clock.nowMs()));
     for (const { id, watchedFolders } of await clusters.list())
       if (watchedFolders.length > 0)
-        await store.countAlso(id, watchedPrefixes(watchedFolders).map(folderName), since);
+        await store.countAlso(id, toWatchedPrefixes(watchedFolders).map(folderName), since);
   }
 
   async function compareAll(): Promise<void> {
@@ -172,7 +172,9 @@ export function createSummaries(deps: SummariesDeps) {
         else if (unreadable.has(snapshot.id) && nextMakingMs > nowMs)
           unreadable.set(snapshot.id, nextMakingMs);
       }
-      for (const dc of new Map(due.slice(0, atOnce).map((one) => [toScopeKey(one), one])).values())
+      for (const dc of new Map(
+        due.slice(0, atOnce).map((snapshot) => [toScopeKey(snapshot), snapshot]),
+      ).values())
         await search(dc);
     }
   }
@@ -192,7 +194,7 @@ export function createSummaries(deps: SummariesDeps) {
     const restoring = await deps.restoringDatacenters();
     if (restoring.size === 0) return false;
     const due = await store.due(atOnce + unreadable.size);
-    return due.every((one) => unreadable.has(one.id) || restoring.has(toScopeKey(one)));
+    return due.every((snapshot) => unreadable.has(snapshot.id) || restoring.has(toScopeKey(snapshot)));
   }
 
   async function runRound(): Promise<void> {

@@ -4,17 +4,17 @@ import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { CountedSnapshot, CountStore } from "./count-store.ts";
-import { explanationOf, isLarge, type StoredLoss, wasLargeAt } from "./losses/loss.ts";
+import { isLarge, type StoredLoss, toLossExplanation, wasLargeAtTime } from "./losses/loss.ts";
 import type { LossStore } from "./losses/store.ts";
 import {
   type Explanation,
+  findReferenceCounts,
+  getUsualPeriod,
   hasUsual,
   isCertainlyFull,
   isFull,
   type Lost,
-  referencesAt,
   scaling,
-  usualPeriod,
 } from "./rule/counts.ts";
 
 /** Snapkeep's own writes into a datacenter, which explain missing records. */
@@ -28,7 +28,7 @@ export type OwnWrites = {
 };
 
 /** A fleet that has come back without a restore was only scaled down, and can do that again. */
-const scaledDownTo = ({ lostCounts, counts }: StoredLoss): RecordCounts =>
+const toScaledDownCounts = ({ lostCounts, counts }: StoredLoss): RecordCounts =>
   Object.fromEntries(
     lostCounts
       .filter(({ name }) => scaling.includes(name))
@@ -48,8 +48,8 @@ export function createUsualCounts(deps: {
   const { store, contents } = deps;
 
   /** Also works for an uploaded archive without a datacenter. Returns null if it can't be read any more. */
-  async function countsOf(snapshotId: string): Promise<RecordCounts | null> {
-    const counts = (await store.countsOf(snapshotId)) ?? deps.snapshots.earlyCountsOf(snapshotId);
+  async function readRecordCounts(snapshotId: string): Promise<RecordCounts | null> {
+    const counts = (await store.readRecordCounts(snapshotId)) ?? deps.snapshots.earlyCountsOf(snapshotId);
     if (counts !== null) return counts;
     const index = await contents.openWhole(snapshotId, null).catch(() => null);
     return index === null ? null : countRecords(index);
@@ -57,7 +57,7 @@ export function createUsualCounts(deps: {
 
   /** What the usual counts before a time are found from. The last explanation is that of `restoreId`, if there is one. */
   async function usualBefore(dc: Datacenter, at: Date, counts: RecordCounts | null = null) {
-    const { since } = usualPeriod(at);
+    const { since } = getUsualPeriod(at);
     const { restored, undone, deletions } = await deps.ownWrites(dc, since, at);
     const span = { since, until: at, restoreId: restored?.id ?? "" };
     const recent = await store.history(dc, span);
@@ -66,31 +66,37 @@ export function createUsualCounts(deps: {
       (loss) => loss.endedAt !== null || !isLarge(loss),
     );
     // A summary that was written after its search doesn't name the loss that it shows.
-    const history = [...recent, ...older].filter(({ atMs }) => !over.some((loss) => wasLargeAt(loss, atMs)));
+    const history = [...recent, ...older].filter(
+      ({ atMs }) => !over.some((loss) => wasLargeAtTime(loss, atMs)),
+    );
     const losses = await deps.losses.lowering(dc, since);
     const explanations: Explanation[] = [
       ...undone.map(({ at, removed }) => ({ untilMs: at.getTime(), removed })),
-      ...losses.map(explanationOf),
+      ...losses.map(toLossExplanation),
       ...over
         .filter(({ restoredBy }) => restoredBy === null)
-        .map((loss) => ({ untilMs: at.getTime(), left: scaledDownTo(loss) })),
+        .map((loss) => ({ untilMs: at.getTime(), left: toScaledDownCounts(loss) })),
     ];
     for (const { at, snapshotId, count } of deletions) {
-      const least = (await countsOf(snapshotId)) ?? {};
+      const least = (await readRecordCounts(snapshotId)) ?? {};
       explanations.push({ untilMs: at.getTime(), removed: { keys: count, config: count }, least });
     }
     if (restored === null) return { history, explanations, restoreId: null };
     const untilMs = restored.at.getTime();
     // If the archive can't be read any more, uses the first snapshot after it.
     const left =
-      (await countsOf(restored.snapshotId)) ??
-      history.findLast((one) => one.atMs > untilMs)?.counts ??
+      (await readRecordCounts(restored.snapshotId)) ??
+      history.findLast((entry) => entry.atMs > untilMs)?.counts ??
       counts ??
       {};
     return { history, explanations: [...explanations, { untilMs, left }], restoreId: restored.id };
   }
 
-  async function latestWith(dc: Datacenter, usual: RecordCounts, mayLackFew = false): Promise<string | null> {
+  async function findLatestWithUsualCounts(
+    dc: Datacenter,
+    usual: RecordCounts,
+    mayLackFew = false,
+  ): Promise<string | null> {
     for await (const { id, counts } of store.kept(dc)) if (hasUsual(counts, usual, mayLackFew)) return id;
     return null;
   }
@@ -98,11 +104,12 @@ export function createUsualCounts(deps: {
   /** The last snapshot before a drain: one with the whole usual number, unless that is a day older than a nearly full one. */
   async function findBefore(dc: Datacenter, lostCounts: readonly Lost[], until: Date) {
     let full: CountedSnapshot | null = null;
-    for await (const one of store.kept(dc)) {
-      if (one.atMs > until.getTime()) continue;
-      if (full !== null && full.atMs - one.atMs > dayMs) break;
-      if (lostCounts.every(({ name, usual }) => (one.counts[name] ?? usual) >= usual)) return one;
-      if (lostCounts.every(({ name, usual }) => isFull(one.counts[name] ?? usual, usual))) full ??= one;
+    for await (const snapshot of store.kept(dc)) {
+      if (snapshot.atMs > until.getTime()) continue;
+      if (full !== null && full.atMs - snapshot.atMs > dayMs) break;
+      if (lostCounts.every(({ name, usual }) => (snapshot.counts[name] ?? usual) >= usual)) return snapshot;
+      if (lostCounts.every(({ name, usual }) => isFull(snapshot.counts[name] ?? usual, usual)))
+        full ??= snapshot;
     }
     return full;
   }
@@ -112,19 +119,20 @@ export function createUsualCounts(deps: {
    * even lack a few. Usually both are the latest of all, and one older snapshot proves it without reading a month.
    */
   async function latestFull(datacenters: readonly Datacenter[], now: Date) {
-    const found = new Map<string, { latest: string | null; withoutLoss: string | null }>();
-    for (const { dc, id, counts, sample } of await store.latestWithSample(datacenters, usualPeriod(now)))
-      if (isCertainlyFull(counts, sample)) found.set(toScopeKey(dc), { latest: id, withoutLoss: id });
-    for (const dc of datacenters.filter((one) => !found.has(toScopeKey(one)))) {
+    const latestByDatacenter = new Map<string, { latest: string | null; withoutLoss: string | null }>();
+    for (const { dc, id, counts, sample } of await store.latestWithSample(datacenters, getUsualPeriod(now)))
+      if (isCertainlyFull(counts, sample))
+        latestByDatacenter.set(toScopeKey(dc), { latest: id, withoutLoss: id });
+    for (const dc of datacenters.filter((candidate) => !latestByDatacenter.has(toScopeKey(candidate)))) {
       const { history, explanations } = await usualBefore(dc, now);
-      const { usual } = referencesAt(now.getTime(), history, explanations);
-      found.set(toScopeKey(dc), {
-        latest: await latestWith(dc, usual, true),
-        withoutLoss: await latestWith(dc, usual),
+      const { usual } = findReferenceCounts(now.getTime(), history, explanations);
+      latestByDatacenter.set(toScopeKey(dc), {
+        latest: await findLatestWithUsualCounts(dc, usual, true),
+        withoutLoss: await findLatestWithUsualCounts(dc, usual),
       });
     }
-    return found;
+    return latestByDatacenter;
   }
 
-  return { countsOf, usualBefore, findBefore, latestFull };
+  return { readRecordCounts, usualBefore, findBefore, latestFull };
 }

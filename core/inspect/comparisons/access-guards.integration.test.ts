@@ -3,8 +3,8 @@ import { evaluate } from "#core/platform/access/contract.ts";
 import { dc1 } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import type { Comparison } from "./contract.ts";
-import { comparisonTarget, createComparisonOperations } from "./operations.ts";
-import { snapshotSide } from "./sides.ts";
+import { createComparisonOperations, toComparisonTarget } from "./operations.ts";
+import { loadSnapshotSide } from "./sides.ts";
 
 const newFixture = prepareRetentionFixtures();
 const viewer = { grants: [{ role: "viewer", ...dc1 }] };
@@ -20,10 +20,10 @@ it.each([
     typeof createComparisonOperations
   >[0]);
   const input = { a: { snapshotId: "a" }, b: { snapshotId: "b" } };
-  const sides = { a: await snapshotSide(snapshots, "a"), b: await snapshotSide(snapshots, "b") };
+  const sides = { a: await loadSnapshotSide(snapshots, "a"), b: await loadSnapshotSide(snapshots, "b") };
 
   const starting = await operations["comparisons.start"].target({} as never, input);
-  const reading = comparisonTarget(sides as Comparison);
+  const reading = toComparisonTarget(sides as Comparison);
   for (const { scopes = [] } of [starting, reading])
     expect(evaluate(viewer, "snapshot.read", scopes).allowed).toBe(isAllowed);
 });

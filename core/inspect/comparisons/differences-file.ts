@@ -28,8 +28,8 @@ export function createDifferencesReader(
   id: string,
   sections: readonly DifferenceSection[],
 ) {
-  async function* linesOf(kind: RecordKind, from: number): AsyncGenerator<FoundLine & { next: number }> {
-    const section = sections.find((one) => one.kind === kind);
+  async function* readLines(kind: RecordKind, from: number): AsyncGenerator<FoundLine & { next: number }> {
+    const section = sections.find((candidate) => candidate.kind === kind);
     if (section === undefined || section.from + from >= section.to) return;
     const source = await store.open(id, { start: section.from + from, end: section.to - 1 });
     let at = from;
@@ -51,22 +51,22 @@ export function createDifferencesReader(
 
   return {
     async page({ kind, matches, limit, from }: DifferenceQuery): Promise<DifferencePage> {
-      const found: FoundLine[] = [];
+      const matchingLines: FoundLine[] = [];
       let lookedAt = 0;
       let nameBytes = 0;
-      for await (const { line, at, next } of linesOf(kind, from)) {
-        if (found.length === limit || nameBytes >= pageKeyBytesFull)
-          return { found, next: at, ended: "limit" };
+      for await (const { line, at, next } of readLines(kind, from)) {
+        if (matchingLines.length === limit || nameBytes >= pageKeyBytesFull)
+          return { found: matchingLines, next: at, ended: "limit" };
         if (matches(line)) {
-          found.push({ line, at });
+          matchingLines.push({ line, at });
           nameBytes += line.id.length;
         }
         lookedAt += 1;
-        if (lookedAt === lookedAtMax) return { found, next, ended: "budget" };
+        if (lookedAt === lookedAtMax) return { found: matchingLines, next, ended: "budget" };
       }
-      return { found, next: null, ended: "end" };
+      return { found: matchingLines, next: null, ended: "end" };
     },
-    lines: linesOf,
+    lines: readLines,
     kinds: sections.map((section) => section.kind),
   };
 }

@@ -33,7 +33,7 @@ type ComparisonRequest = LiveOptions & { input: StartInput };
 
 /** Gets both sides, taking a snapshot of a live one, and compares them. */
 export function createComparisonJob({ snapshots, clusters, log, live, results }: JobDeps) {
-  async function archiveOf(
+  async function obtainArchive(
     { progress: entry, signal }: Job<Entry>,
     side: "a" | "b",
     { input, token, onOutline, onServers }: ComparisonRequest,
@@ -69,7 +69,7 @@ export function createComparisonJob({ snapshots, clusters, log, live, results }:
    * The primary datacenter of the live side. null if both sides are snapshots: replicated changes then count like all
    * others.
    */
-  async function primaryOf({ a, b }: ComparisonRequest["input"]): Promise<Primary | null> {
+  async function fetchLivePrimary({ a, b }: ComparisonRequest["input"]): Promise<Primary | null> {
     const side = "clusterId" in a ? a : b;
     if (!("clusterId" in side)) return null;
     const client = await clusters.client(side.clusterId);
@@ -79,10 +79,10 @@ export function createComparisonJob({ snapshots, clusters, log, live, results }:
     });
   }
 
-  async function compare(job: Job<Entry>, asked: ComparisonRequest): Promise<string> {
+  async function compare(job: Job<Entry>, request: ComparisonRequest): Promise<string> {
     const { progress: entry, signal } = job;
-    entry.archives ??= [await archiveOf(job, "a", asked), await archiveOf(job, "b", asked)];
-    if (asked.canWait?.()) {
+    entry.archives ??= [await obtainArchive(job, "a", request), await obtainArchive(job, "b", request)];
+    if (request.canWait?.()) {
       entry.isPostponed = true;
       return "not compared yet";
     }
@@ -95,7 +95,7 @@ export function createComparisonJob({ snapshots, clusters, log, live, results }:
       entry.bytesDone += bytes;
     };
     const sides = [a, b] as const;
-    const primary = await primaryOf(asked.input);
+    const primary = await fetchLivePrimary(request.input);
     const work = { id: entry.id, sides, primary, results, signal, onBytes };
     const { summary, sections } = await runComparison(work);
     entry.sections = sections;
@@ -107,16 +107,16 @@ export function createComparisonJob({ snapshots, clusters, log, live, results }:
   /** @param subject null: the comparison has no audit entry of its own. */
   return async function run(
     job: Job<Entry>,
-    asked: ComparisonRequest,
+    request: ComparisonRequest,
     subject: AuditSubject | null,
   ): Promise<void> {
     const { id, progress: entry } = job;
-    const { failure, ...end } = await compare(job, asked).then(
+    const { failure, ...end } = await compare(job, request).then(
       (text) => ({ outcome: "ok" as const, text, failure: null }),
       async (error: unknown) => {
         log.warn({ comparisonId: id, err: error }, "a comparison failed");
         if (isAppError(error) && error.code === "archive_invalid")
-          for (const side of [asked.input.a, asked.input.b])
+          for (const side of [request.input.a, request.input.b])
             if ("snapshotId" in side) await snapshots.recheckArchive(side.snapshotId);
         const failure = toAppError(error);
         return { outcome: "failed" as const, text: failure.userMessage, failure };

@@ -9,7 +9,7 @@ type Filter = Pick<z.output<typeof differencesInput>, "kind" | "changes" | "patt
 /** Creates the filter of a page. @throws AppError `invalid_input`. */
 export function toMatcher({ kind, changes, pattern = "", churn }: Filter): (line: DifferenceLine) => boolean {
   const wanted = toChanges(changes);
-  const isNamed = kind === "kv" ? keyMatcher(pattern) : identityMatcher(pattern);
+  const isNamed = kind === "kv" ? createKeyMatcher(pattern) : createIdentityMatcher(pattern);
   return (line) => (churn || !line.churn) && (wanted === null || wanted.has(line.change)) && isNamed(line);
 }
 
@@ -25,7 +25,7 @@ function toChanges(text: string | undefined): ReadonlySet<string> | null {
   });
 }
 
-function keyMatcher(pattern: string): (line: DifferenceLine) => boolean {
+function createKeyMatcher(pattern: string): (line: DifferenceLine) => boolean {
   if (pattern === "") return () => true;
   if (pattern.length > 512)
     throw new AppError({
@@ -40,7 +40,7 @@ function keyMatcher(pattern: string): (line: DifferenceLine) => boolean {
   };
 }
 
-function identityMatcher(words: string): (line: DifferenceLine) => boolean {
+function createIdentityMatcher(words: string): (line: DifferenceLine) => boolean {
   const lower = words.toLowerCase();
   return (line) => line.id.toLowerCase().includes(lower);
 }

@@ -45,10 +45,10 @@ export function createRegister(
     await release(entry);
   };
   // The phase decides, because a postponed comparison keeps its state while it runs: its readers wait instead of failing.
-  const settled = () => [...entries.values()].filter((entry) => entry.phase === "done");
+  const listFinishedEntries = () => [...entries.values()].filter((entry) => entry.phase === "done");
   const tidy = (): void => {
     const nowMs = clock.monotonicMs();
-    const byUse = settled().sort((one, other) => one.usedAtMs - other.usedAtMs);
+    const byUse = listFinishedEntries().sort((entry, other) => entry.usedAtMs - other.usedAtMs);
     const tooMany = byUse.slice(0, Math.max(0, entries.size - entriesMax));
     const old = byUse.filter((entry) => nowMs - entry.usedAtMs > idleMsMax);
     for (const entry of new Set([...tooMany, ...old])) void drop(entry).catch(() => undefined);

@@ -1,25 +1,25 @@
 import { toShortName } from "#core/engine/archive/contents-index/index.ts";
 import { credentialRule } from "#core/engine/archive/redaction/index.ts";
 import type { DifferenceLine, LineSide } from "#core/engine/archive/thread/index.ts";
-import { isElsewhere, namespaceWords } from "#core/inspect/contents/contract.ts";
+import { formatNamespace, isElsewhere } from "#core/inspect/contents/contract.ts";
 import type { DifferenceRow } from "./contract.ts";
 
 export function toDifferenceRow(line: DifferenceLine): DifferenceRow {
   const [partition, namespace] = line.ns.split("/");
-  const named =
+  const nameFields =
     line.kind === "kv"
       ? toKeyRow(line.id, { partition, namespace })
       : { key: `${line.kind}:${line.id}`, label: line.id, name: null, closed: null };
   return {
-    key: named.key,
+    key: nameFields.key,
     kind: line.kind,
     typeName: line.typeName,
-    label: named.label,
-    name: named.name,
+    label: nameFields.label,
+    name: nameFields.name,
     change: line.change,
     churn: line.churn,
     parts: [...line.parts],
-    closed: named.closed,
+    closed: nameFields.closed,
     before: toSide(line.before),
     after: toSide(line.after),
     byConsul: line.byConsul ?? null,
@@ -32,7 +32,7 @@ export function toKeyRow(
   within: Parameters<typeof isElsewhere>[0],
 ): Pick<DifferenceRow, "key" | "label" | "name" | "closed"> {
   const name = toShortName(keyId);
-  const ns = isElsewhere(within) ? ` (${namespaceWords(within)})` : "";
+  const ns = isElsewhere(within) ? ` (${formatNamespace(within)})` : "";
   return {
     key: `kv:${name.keyId}${ns}`,
     label: `${name.text}${ns}`,

@@ -38,7 +38,7 @@ export async function runComparison(options: RunOptions): Promise<RunResult> {
       await writer.abort();
       return await runInMemory(options);
     }
-    if (result.summary === null) throw notVerified(result.reports);
+    if (result.summary === null) throw createUnverifiedError(result.reports);
     await writer.commit();
     return { summary: result.summary, sections };
   } catch (error) {
@@ -83,7 +83,7 @@ async function runInMemory({ id, sides, primary, results, signal }: RunOptions):
       },
     );
     await restarted;
-    if (result.summary === null) throw notVerified(result.reports);
+    if (result.summary === null) throw createUnverifiedError(result.reports);
     await writer.commit();
     return { summary: result.summary, sections: lines.sections };
   } catch (error) {
@@ -92,7 +92,7 @@ async function runInMemory({ id, sides, primary, results, signal }: RunOptions):
   }
 }
 
-function notVerified(
+function createUnverifiedError(
   reports: readonly { readonly ok: boolean; readonly findings: readonly { readonly text: string }[] }[],
 ) {
   const side = reports.findIndex((report) => !report.ok);

@@ -15,7 +15,7 @@ import { toMatcher } from "./matcher.ts";
 import { createRegister, type Entry } from "./register.ts";
 import { toDifferenceRow } from "./rows.ts";
 import { runComparison } from "./run.ts";
-import { liveSide, snapshotSide } from "./sides.ts";
+import { loadLiveSide, loadSnapshotSide } from "./sides.ts";
 import { createValues, type RecordQuery } from "./values.ts";
 
 export type ComparisonDeps = JobDeps & {
@@ -42,7 +42,7 @@ export function createComparisonService(deps: ComparisonDeps) {
   const values = createValues(contents);
   const stopping = new AbortController();
 
-  function readyEntry(id: string): Entry & { archives: readonly [StoredArchive, StoredArchive] } {
+  function requireReadyEntry(id: string): Entry & { archives: readonly [StoredArchive, StoredArchive] } {
     const entry = register.get(id);
     const { archives } = entry;
     if (entry.state === "ready" && archives !== null) return { ...entry, archives };
@@ -95,7 +95,7 @@ export function createComparisonService(deps: ComparisonDeps) {
 
   async function* lines(id: string, { withChurn = false } = {}) {
     await open(id);
-    yield* readLines(id, readyEntry(id).sections, withChurn);
+    yield* readLines(id, requireReadyEntry(id).sections, withChurn);
   }
 
   return {
@@ -109,9 +109,9 @@ export function createComparisonService(deps: ComparisonDeps) {
       options: LiveOptions = {},
     ): Promise<{ id: string; start: (subject: AuditSubject | null) => Promise<void> }> {
       const isLive = !("snapshotId" in input.a && "snapshotId" in input.b);
-      const known = isLive ? null : register.find(input);
-      if (known !== null) {
-        const { id } = known;
+      const cachedComparison = isLive ? null : register.find(input);
+      if (cachedComparison !== null) {
+        const { id } = cachedComparison;
         const end = { outcome: "ok" as const, text: "compared before" };
         const start = async (subject: AuditSubject | null) => {
           if (subject === null) return;
@@ -121,9 +121,11 @@ export function createComparisonService(deps: ComparisonDeps) {
         };
         return { id, start };
       }
-      const sideOf = (side: StartInput["a"]) =>
-        "snapshotId" in side ? snapshotSide(snapshots, side.snapshotId) : liveSide(clusters, side, byName);
-      const [a, b] = [await sideOf(input.a), await sideOf(input.b)];
+      const loadSide = (side: StartInput["a"]) =>
+        "snapshotId" in side
+          ? loadSnapshotSide(snapshots, side.snapshotId)
+          : loadLiveSide(clusters, side, byName);
+      const [a, b] = [await loadSide(input.a), await loadSide(input.b)];
       const entry = register.add({ id: newComparisonId(), input, a, b });
       const start = (subject: AuditSubject | null) =>
         jobs.start(entry.id, {
@@ -141,14 +143,14 @@ export function createComparisonService(deps: ComparisonDeps) {
       if (entry?.state !== "ready") return null;
       return [entry.a, entry.b].map(({ clusterId, datacenter }) => ({ clusterId, datacenter }));
     },
-    failureOf: (id: string): AppError | null => register.get(id).failure,
+    getFailure: (id: string): AppError | null => register.get(id).failure,
 
     /** Both archives, A first, for as long as the comparison is kept. */
-    archives: (id: string): readonly [StoredArchive, StoredArchive] => readyEntry(id).archives,
+    archives: (id: string): readonly [StoredArchive, StoredArchive] => requireReadyEntry(id).archives,
 
     async differences(input: z.output<typeof differencesInput>): Promise<DifferencesPage> {
       await open(input.id);
-      const entry = readyEntry(input.id);
+      const entry = requireReadyEntry(input.id);
       const from = Number(input.cursor ?? 0);
       if (!Number.isSafeInteger(from) || from < 0)
         throw new AppError({
@@ -192,8 +194,8 @@ export function createComparisonService(deps: ComparisonDeps) {
     },
 
     value: async (id: string, keyId: string, disclosure: Disclosure) =>
-      values.ofKey(readyEntry(id).archives, keyId, disclosure),
-    record: async (id: string, query: RecordQuery) => values.ofRecord(readyEntry(id).archives, query),
+      values.ofKey(requireReadyEntry(id).archives, keyId, disclosure),
+    record: async (id: string, query: RecordQuery) => values.ofRecord(requireReadyEntry(id).archives, query),
 
     /** Removes the files of an earlier process, whose comparisons ended with it. */
     async sweep(): Promise<void> {

@@ -4,7 +4,10 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { ComparisonSide } from "./contract.ts";
 
 /** A snapshot of the history as a side. @throws AppError `not_found`. */
-export async function snapshotSide(snapshots: SnapshotService, snapshotId: string): Promise<ComparisonSide> {
+export async function loadSnapshotSide(
+  snapshots: SnapshotService,
+  snapshotId: string,
+): Promise<ComparisonSide> {
   await snapshots.stored(snapshotId);
   const { clusterId, clusterName, datacenter, takenAt, raftIndex, ...row } = await snapshots.get(snapshotId);
   const { archiveBytes, state, byName, note, source } = row;
@@ -13,7 +16,7 @@ export async function snapshotSide(snapshots: SnapshotService, snapshotId: strin
 }
 
 /** A live cluster before its snapshot is taken. @throws AppError `not_found`. */
-export async function liveSide(
+export async function loadLiveSide(
   clusters: ClusterService,
   side: Datacenter,
   byName: string,

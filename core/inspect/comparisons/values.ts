@@ -1,7 +1,7 @@
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import { diffFields } from "#core/engine/archive/compare/index.ts";
 import type { RecordFields, RecordKind } from "#core/engine/archive/index.ts";
-import { namespaceWords } from "#core/inspect/contents/contract.ts";
+import { formatNamespace } from "#core/inspect/contents/contract.ts";
 import {
   type ContentsService,
   type Disclosure,
@@ -23,12 +23,12 @@ type Archives = readonly [StoredArchive, StoredArchive];
 export function createValues(contents: ContentsService) {
   return {
     async ofKey([a, b]: Archives, keyId: string, disclosure: Disclosure): Promise<ValueDifference> {
-      const before = await contents.valueIn(a, keyId, disclosure);
-      const after = await contents.valueIn(b, keyId, disclosure);
+      const before = await contents.readKeyValue(a, keyId, disclosure);
+      const after = await contents.readKeyValue(b, keyId, disclosure);
       if (before === null && after === null)
         throw new AppError({ code: "not_found", userMessage: "Neither snapshot contains this key." });
       const namespaces = [before, after].flatMap((side) =>
-        side === null ? [] : [namespaceWords(side.entry)],
+        side === null ? [] : [formatNamespace(side.entry)],
       );
       if (new Set(namespaces).size > 1)
         throw createConflictError(
@@ -41,7 +41,7 @@ export function createValues(contents: ContentsService) {
       [a, b]: Archives,
       { kind, identity, identityNow = identity, masked }: RecordQuery,
     ): Promise<RecordDifference> {
-      const fieldsIn = async (archive: StoredArchive, wanted: string): Promise<RecordFields | null> =>
+      const readRecordFields = async (archive: StoredArchive, wanted: string): Promise<RecordFields | null> =>
         findRecord(await contents.indexOf(archive), kind, wanted).then(
           ({ fields }) => (masked ? contents.redactTexts(fields) : fields),
           (error: unknown) => {
@@ -49,11 +49,11 @@ export function createValues(contents: ContentsService) {
             throw error;
           },
         );
-      const [before, after] = [await fieldsIn(a, identity), await fieldsIn(b, identityNow)];
+      const [before, after] = [await readRecordFields(a, identity), await readRecordFields(b, identityNow)];
       if (before === null && after === null)
         throw new AppError({ code: "not_found", userMessage: "Neither snapshot contains this record." });
-      const found = diffFields(before ?? {}, after ?? {}, { kind, identity });
-      return { fields: found.map(toFieldDifference) };
+      const differences = diffFields(before ?? {}, after ?? {}, { kind, identity });
+      return { fields: differences.map(toFieldDifference) };
     },
   };
 }

@@ -34,8 +34,8 @@ export async function openContents(
   { signal, isOutdated = false }: { signal?: AbortSignal; isOutdated?: boolean } = {},
 ): Promise<ContentsIndex> {
   const find = () => openStored(archive).catch(nullIfDamaged);
-  const found = isOutdated ? null : await find();
-  if (found !== null) return found;
+  const storedIndex = isOutdated ? null : await find();
+  if (storedIndex !== null) return storedIndex;
   // Parallel calls for the same index share its creation. If the first caller was stopped, the next one takes over.
   for (let other = making.get(archive.id); other !== undefined; other = making.get(archive.id)) {
     await other.catch(() => undefined);
@@ -81,8 +81,8 @@ async function makeIndex(
       [() => store.open(id)],
       { signal, onOutput: (bytes) => writer.write(bytes) },
     );
-    if (!report.ok) throw damaged(report.findings[0]?.text);
-    if (!isIndexed) throw notIndexed(indexFault);
+    if (!report.ok) throw createDamagedArchiveError(report.findings[0]?.text);
+    if (!isIndexed) throw createNotIndexedError(indexFault);
     await writer.commit();
   } catch (error) {
     await writer.abort();
@@ -94,7 +94,7 @@ async function makeIndex(
 export async function readValue(archive: StoredArchive, entry: KvEntry): Promise<Uint8Array | null> {
   const record = await readRecord(archive, entry);
   if (!isKvRecord(record) || !parseKeyId(entry.keyId).key.equals(shortKey(record.key))) {
-    throw damaged("the index names another key at this offset");
+    throw createDamagedArchiveError("the index names another key at this offset");
   }
   return record.value;
 }
@@ -105,7 +105,7 @@ export async function readOther(
   range: { readonly offset: number; readonly bytes: number },
 ): Promise<OtherRecord> {
   const record = await readRecord(archive, range);
-  if (isKvRecord(record)) throw damaged("the index names a key at this offset");
+  if (isKvRecord(record)) throw createDamagedArchiveError("the index names a key at this offset");
   return record;
 }
 
@@ -119,18 +119,18 @@ async function readRecord(
   try {
     return decodeRecord(await readStateRange(await archive.store.open(archive.id), range));
   } catch (error) {
-    throw error instanceof ArchiveFormatError ? damaged(error.message) : error;
+    throw error instanceof ArchiveFormatError ? createDamagedArchiveError(error.message) : error;
   }
 }
 
-export function damaged(text = "It failed verification."): AppError {
+export function createDamagedArchiveError(text = "It failed verification."): AppError {
   return new AppError({
     code: "archive_invalid",
     userMessage: `The stored archive has changed since it was verified: ${text}`,
   });
 }
 
-const notIndexed = (fault: string | null): AppError =>
+const createNotIndexedError = (fault: string | null): AppError =>
   new AppError({
     code: "too_large",
     userMessage: `The contents can't be listed. ${fault} The archive is intact, and can be downloaded and restored.`,

@@ -6,7 +6,7 @@ import {
   shortKey,
 } from "#core/engine/archive/contents-index/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
-import { namespaceWords } from "./names.ts";
+import { formatNamespace } from "./names.ts";
 
 const namespacesMax = 5;
 
@@ -22,11 +22,13 @@ export async function findKey(
   whatToDo: string,
 ): Promise<KvEntry | null> {
   const { key, ns } = parseKeyId(keyId);
-  const found = await index.kv.findAll(shortKey(key));
-  if (ns !== null) return found.find((entry) => isSameNamespace(entry, ns)) ?? null;
-  const [only = null, ...others] = found;
+  const entries = await index.kv.findAll(shortKey(key));
+  if (ns !== null) return entries.find((entry) => isSameNamespace(entry, ns)) ?? null;
+  const [only = null, ...others] = entries;
   if (others.length === 0) return only;
-  const names = found.slice(0, namespacesMax).map(namespaceWords);
-  const more = found.length > namespacesMax ? ` and ${found.length - namespacesMax} more` : "";
-  throw createConflictError(`This key exists ${found.length} times: ${names.join("; ")}${more}. ${whatToDo}`);
+  const names = entries.slice(0, namespacesMax).map(formatNamespace);
+  const more = entries.length > namespacesMax ? ` and ${entries.length - namespacesMax} more` : "";
+  throw createConflictError(
+    `This key exists ${entries.length} times: ${names.join("; ")}${more}. ${whatToDo}`,
+  );
 }

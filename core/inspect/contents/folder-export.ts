@@ -4,7 +4,7 @@ import { exportKeys, importFault, mixedPartitionsFault } from "#core/engine/arch
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { formatCount, pluralize } from "#core/kernel/words.ts";
-import { damaged } from "./archive-contents.ts";
+import { createDamagedArchiveError } from "./archive-contents.ts";
 
 const namedMax = 20;
 
@@ -22,7 +22,7 @@ export function createFolderExport(
       const { keys } = await kv.stats(folder);
       if (keys > 0) return { archive, kv, folder, keys };
     }
-    const userMessage = `This snapshot has no keys in the folder ${quoted(path)}.`;
+    const userMessage = `This snapshot has no keys in the folder ${quoteName(path)}.`;
     throw new AppError({ code: "not_found", userMessage });
   }
 
@@ -30,7 +30,7 @@ export function createFolderExport(
     /** Reads only the index. @throws AppError `conflict` if the export would leave out keys, or mix partitions */
     async assertExportable(id: string, path: string): Promise<void> {
       const { kv, folder, keys } = await findFolder(id, path);
-      const named: string[] = [];
+      const faultTexts: string[] = [];
       const partitions = new Set<string>();
       let leftOut = 0;
       let remaining = keys;
@@ -39,7 +39,7 @@ export function createFolderExport(
           partitions.add(entry.partition);
           const fault = importFault(entry);
           if (fault !== null && leftOut++ < namedMax)
-            named.push(faultWords(Buffer.from(entry.key).toString("utf8"), fault));
+            faultTexts.push(describeKeyFault(Buffer.from(entry.key).toString("utf8"), fault));
         }
         remaining -= entries.length;
         if (remaining <= 0) break;
@@ -47,39 +47,39 @@ export function createFolderExport(
       const mixed = mixedPartitionsFault(partitions);
       if (mixed !== null)
         throw createConflictError(
-          `The folder ${quoted(folder)} ${mixed}. Use snapkeep browse --export, and split its output by the field "partition".`,
+          `The folder ${quoteName(folder)} ${mixed}. Use snapkeep browse --export, and split its output by the field "partition".`,
         );
-      if (leftOut > 0) throw incomplete(folder, named, leftOut);
+      if (leftOut > 0) throw createIncompleteExportError(folder, faultTexts, leftOut);
     },
 
     /** `pieces` throws before the end of the JSON if the archive is damaged, or if a key would be left out. */
     async exportFolder(id: string, path: string) {
       const { archive, folder, keys } = await findFolder(id, path);
-      async function* pieces(): AsyncGenerator<string> {
+      async function* streamExport(): AsyncGenerator<string> {
         yield* exportKeys(await archive.open(), folder, {
           // The index has only the start of a very long name.
           onKey(key, fault) {
-            if (fault !== null) throw incomplete(folder, [faultWords(key, fault)], 1);
+            if (fault !== null) throw createIncompleteExportError(folder, [describeKeyFault(key, fault)], 1);
           },
           async onReport({ ok, findings, digests }) {
             if (ok && digests.archiveSha256 === archive.sha256) return true;
             await snapshots.recheckArchive(id);
-            throw damaged(findings[0]?.text ?? "It has another checksum.");
+            throw createDamagedArchiveError(findings[0]?.text ?? "It has another checksum.");
           },
         });
       }
-      return { folder, keys, pieces: pieces() };
+      return { folder, keys, pieces: streamExport() };
     },
   };
 }
 
-const quoted = (name: string): string => cleanText(JSON.stringify(name), 120);
-const faultWords = (key: string, fault: string): string => `${quoted(key)} (${fault})`;
+const quoteName = (name: string): string => cleanText(JSON.stringify(name), 120);
+const describeKeyFault = (key: string, fault: string): string => `${quoteName(key)} (${fault})`;
 
-function incomplete(folder: string, named: readonly string[], count: number): AppError {
-  const more = count > named.length ? ` and ${formatCount(count - named.length)} more` : "";
+function createIncompleteExportError(folder: string, faultTexts: readonly string[], count: number): AppError {
+  const more = count > faultTexts.length ? ` and ${formatCount(count - faultTexts.length)} more` : "";
   return new AppError({
     code: "conflict",
-    userMessage: `The folder ${quoted(folder)} has ${pluralize(count, "key")} that consul kv import can't write: ${named.join(", ")}${more}. Download a folder without such keys, or use a partial restore.`,
+    userMessage: `The folder ${quoteName(folder)} has ${pluralize(count, "key")} that consul kv import can't write: ${faultTexts.join(", ")}${more}. Download a folder without such keys, or use a partial restore.`,
   });
 }

@@ -27,10 +27,10 @@ export type FolderState = { keys: number; totals: string; readSum: () => Promise
  * @returns the positions of the snapshots that follow a write, and how many snapshots weren't checked.
  */
 export async function findWrites(states: readonly FolderState[], keysMax = scannedKeysMax) {
-  const found = { written: new Set<number>(), unchecked: 0 };
+  const writes = { written: new Set<number>(), unchecked: 0 };
   const sums = new Map<number, number | null>();
   let scanned = 0;
-  async function sumAt(at: number): Promise<number | null> {
+  async function readCachedSum(at: number): Promise<number | null> {
     const state = states[at];
     if (state !== undefined && !sums.has(at) && scanned < keysMax) {
       scanned += state.keys;
@@ -39,10 +39,10 @@ export async function findWrites(states: readonly FolderState[], keysMax = scann
     return sums.get(at) ?? null;
   }
   async function search(from: number, to: number): Promise<void> {
-    const [later, earlier] = [await sumAt(to), await sumAt(from)];
-    if (later === null || earlier === null) found.unchecked += to - from;
+    const [later, earlier] = [await readCachedSum(to), await readCachedSum(from)];
+    if (later === null || earlier === null) writes.unchecked += to - from;
     else if (later === earlier) return;
-    else if (to - from === 1) found.written.add(to);
+    else if (to - from === 1) writes.written.add(to);
     else {
       const middle = Math.floor((from + to) / 2);
       await search(middle, to);
@@ -55,5 +55,5 @@ export async function findWrites(states: readonly FolderState[], keysMax = scann
     if (from < to && (states[to]?.keys ?? 0) > smallFolderKeys) await search(from, to);
     to = from - 1;
   }
-  return found;
+  return writes;
 }

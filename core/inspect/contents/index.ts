@@ -3,5 +3,5 @@ export { canReadValues, chooseDisclosure, type Disclosure } from "./disclosure.t
 export { toFieldDifference } from "./field-difference.ts";
 export { comparedSnapshotsMax, missingWithinMs } from "./key-history.ts";
 export { createContentsOperations, judgeValues } from "./operations.ts";
-export { folderLabel, keyLabel, toKeyValue } from "./rows.ts";
+export { formatFolderLabel, formatKeyLabel, toKeyValue } from "./rows.ts";
 export { type ContentsService, createContentsService, findRecord } from "./service.ts";

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { openContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { kvRecord, makeIndex, sourceOf } from "#core/engine/archive/contents-index/index-for-tests.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
-import { historyOf, type Looked } from "./key-history.ts";
+import { type Looked, readKeyHistory } from "./key-history.ts";
 
 type Open = Looked["open"];
 
@@ -13,7 +13,7 @@ function having(...keys: string[]): Open {
 const [withLost, one, two] = [having("a/1", "a/2", "a/lost"), having("a/1"), having("a/1", "a/2")];
 const changing = (length: number): Open[] => Array.from({ length }, (_, at) => (at % 2 === 0 ? one : two));
 const history = (name: string, opens: Open[], everyMs = minuteMs) =>
-  historyOf(
+  readKeyHistory(
     name,
     opens.map((open, at) => ({ id: `s-${at}`, takenAt: new Date(at * everyMs), open })),
   );

@@ -30,34 +30,41 @@ type Held = {
 /**
  * Finds when a key or a folder was added, changed and removed, in all snapshots of a datacenter. Each index needs one
  * or two of its blocks, so searching a thousand snapshots takes less than a second.
- * @param kept oldest first.
+ * @param keptSnapshots oldest first.
  */
-export async function historyOf(name: string, kept: readonly Looked[]): Promise<KeyHistory> {
-  const snapshots = kept.slice(-historySnapshotsMax);
-  const lookOrSkip = (snapshot: Looked) => look(name, snapshot).catch(() => null);
-  const found: (Held | null)[] = [];
+export async function readKeyHistory(name: string, keptSnapshots: readonly Looked[]): Promise<KeyHistory> {
+  const snapshots = keptSnapshots.slice(-historySnapshotsMax);
+  const readStateOrSkip = (snapshot: Looked) => readKeyState(name, snapshot).catch(() => null);
+  const statesOrUnread: (Held | null)[] = [];
   for (let at = 0; at < snapshots.length; at += openedAtOnce)
-    found.push(...(await Promise.all(snapshots.slice(at, at + openedAtOnce).map(lookOrSkip))));
-  const all = found.filter((one) => one !== null);
-  const isKey = !name.endsWith("/") && all.some(({ keys }) => keys.length > 0);
-  const measures = all.map(isKey ? measureKey : measureFolder);
-  const { written, unchecked } = await findWrites(isKey ? [] : all.map(toFolderState));
+    statesOrUnread.push(...(await Promise.all(snapshots.slice(at, at + openedAtOnce).map(readStateOrSkip))));
+  const states = statesOrUnread.filter((state) => state !== null);
+  const isKey = !name.endsWith("/") && states.some(({ keys }) => keys.length > 0);
+  const measures = states.map(isKey ? measureKey : measureFolder);
+  const { written, unchecked } = await findWrites(isKey ? [] : states.map(toFolderState));
   const steps: HistoryStep[] = [];
-  for (const [at, { snapshot }] of all.entries()) {
+  for (const [at, { snapshot }] of states.entries()) {
     const [before, now] = [measures[at - 1], measures[at]];
-    const change = written.has(at) ? "changed" : changeOf(before, now);
+    const change = written.has(at) ? "changed" : classifyChange(before, now);
     if (change === null || now === undefined) continue;
     const { keys, valueBytes, modifyIndex } = now;
-    steps.push({ ...snapshot, change, before: all[at - 1]?.snapshot ?? null, keys, valueBytes, modifyIndex });
+    steps.push({
+      ...snapshot,
+      change,
+      before: states[at - 1]?.snapshot ?? null,
+      keys,
+      valueBytes,
+      modifyIndex,
+    });
   }
   const lastAt = measures.findLastIndex(({ keys }) => keys > 0);
-  const last = all[lastAt];
-  const isNewest = last === found.at(-1);
+  const last = states[lastAt];
+  const isNewest = last === statesOrUnread.at(-1);
   const newestFirst = steps.reverse();
   const { missing, isMissingWhole } =
     isKey || last === undefined || !isNewest
       ? { missing: null, isMissingWhole: true }
-      : await lossOf(name, newestFirst, snapshots, last);
+      : await findMissingFolderKeys(name, newestFirst, snapshots, last);
   return {
     kind: isKey ? "key" : "folder",
     keyId: Buffer.from(name).toString("base64url"),
@@ -65,23 +72,24 @@ export async function historyOf(name: string, kept: readonly Looked[]): Promise<
     olderSteps: Math.max(0, steps.length - stepsMax),
     last: last === undefined ? null : { ...last.snapshot, isNewest, keys: measures[lastAt]?.keys ?? 0 },
     missing,
-    isMissingWhole: isMissingWhole && (isKey || all.length === kept.length),
-    unsearchedUntil: kept.at(-historySnapshotsMax - 1)?.takenAt.toISOString() ?? null,
-    searchedUntil: all.at(-1)?.snapshot.takenAt,
-    snapshots: all.length,
-    unread: found.length - all.length,
+    isMissingWhole: isMissingWhole && (isKey || states.length === keptSnapshots.length),
+    unsearchedUntil: keptSnapshots.at(-historySnapshotsMax - 1)?.takenAt.toISOString() ?? null,
+    searchedUntil: states.at(-1)?.snapshot.takenAt,
+    snapshots: states.length,
+    unread: statesOrUnread.length - states.length,
     unchecked,
   };
 }
 
 /** A folder that still has keys may have lost others. */
-async function lossOf(
+async function findMissingFolderKeys(
   name: string,
   steps: readonly HistoryStep[],
   snapshots: readonly Looked[],
   { snapshot: latest }: Held,
 ): Promise<Pick<KeyHistory, "missing" | "isMissingWhole">> {
-  const openOf = (id: string) => snapshots.find((one) => one.id === id)?.open() ?? Promise.resolve(null);
+  const openIndexById = (id: string) =>
+    snapshots.find((snapshot) => snapshot.id === id)?.open() ?? Promise.resolve(null);
   const sinceMs = Date.parse(latest.takenAt) - missingWithinMs;
   const changes = steps.filter(({ change }) => change === "changed" || change === "removed");
   const earlier = changes
@@ -90,10 +98,10 @@ async function lossOf(
     .map((source) => ({
       source,
       keyPaths: [{ ...toKeyName(Buffer.from(name)), isFolder: true }],
-      open: () => openOf(source.snapshotId),
+      open: () => openIndexById(source.snapshotId),
     }));
   if (earlier.length === 0) return { missing: null, isMissingWhole: changes.length === 0 };
-  const index = await openOf(latest.snapshotId);
+  const index = await openIndexById(latest.snapshotId);
   const losses = index && (await findLastHolders(index, earlier).catch(() => null));
   const loss = losses?.keyPaths[0];
   return {
@@ -102,7 +110,7 @@ async function lossOf(
   };
 }
 
-async function look(name: string, { id, takenAt, open }: Looked): Promise<Held | null> {
+async function readKeyState(name: string, { id, takenAt, open }: Looked): Promise<Held | null> {
   const index = await open();
   if (index === null) return null;
   const keys = name.endsWith("/") ? [] : await index.kv.findAll(name);
@@ -135,13 +143,13 @@ const measureFolder = ({ below, sum }: Held): Measure => ({
   modifyIndex: null,
   isSame: `${below.keys} ${below.valueBytes} ${sum}`,
 });
-const toFolderState = (held: Held): FolderState => ({
-  keys: held.below.keys,
-  totals: measureFolder(held).isSame,
-  readSum: held.readSum,
+const toFolderState = (state: Held): FolderState => ({
+  keys: state.below.keys,
+  totals: measureFolder(state).isSame,
+  readSum: state.readSum,
 });
 
-function changeOf(before: Measure | undefined, now: Measure | undefined): HistoryStep["change"] | null {
+function classifyChange(before: Measure | undefined, now: Measure | undefined): HistoryStep["change"] | null {
   if (now === undefined) return null;
   if (before === undefined) return now.keys > 0 ? "first" : null;
   if (before.keys === 0) return now.keys > 0 ? "added" : null;

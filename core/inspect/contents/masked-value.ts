@@ -44,15 +44,15 @@ export function maskValue(value: Uint8Array, fingerprintOf: Fingerprinter): Mask
   }
   if (!isCut) pieces.push(Buffer.from(text.slice(copiedUntil), encoding));
   const masked = Buffer.concat(pieces);
-  const shown = masked.subarray(0, shownValueBytesMax);
+  const shownBytes = masked.subarray(0, shownValueBytesMax);
   return {
     state: "masked",
-    maskedBase64: shown.toString("base64"),
+    maskedBase64: shownBytes.toString("base64"),
     masks,
     secrets: secrets.length,
     fingerprint: fingerprintOf(value),
-    isCut: isCut || shown.length < masked.length,
-    form: describeValue(shown),
+    isCut: isCut || shownBytes.length < masked.length,
+    form: describeValue(shownBytes),
   };
 }
 

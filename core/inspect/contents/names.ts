@@ -14,7 +14,7 @@ export const revealSeconds = 60;
 type Namespace = { partition?: string | undefined; namespace?: string | undefined };
 
 /** The location of a key in Consul Enterprise: `partition default, namespace team-a`. */
-export const namespaceWords = ({ partition, namespace }: Namespace): string =>
+export const formatNamespace = ({ partition, namespace }: Namespace): string =>
   `partition ${partition || "default"}, namespace ${namespace || "default"}`;
 
 /** Whether the key is outside of the default partition and namespace. */

@@ -6,24 +6,24 @@ const openIndexesMax = 4;
 
 /** Keeps a few indexes open. Parallel calls for the same index share its opening or creation. */
 export function createOpenIndexes(open: (archive: StoredArchive) => Promise<ContentsIndex>) {
-  const held = new Map<string, Promise<ContentsIndex>>();
+  const indexesById = new Map<string, Promise<ContentsIndex>>();
   return {
     open(archive: StoredArchive): Promise<ContentsIndex> {
-      const found = held.get(archive.id);
-      const index = found ?? open(archive);
+      const cachedIndex = indexesById.get(archive.id);
+      const index = cachedIndex ?? open(archive);
       // Moves the index to the end, so that the least recently used one is closed first.
-      held.delete(archive.id);
-      held.set(archive.id, index);
-      if (found === undefined) {
+      indexesById.delete(archive.id);
+      indexesById.set(archive.id, index);
+      if (cachedIndex === undefined) {
         index.catch(() => {
-          if (held.get(archive.id) === index) held.delete(archive.id);
+          if (indexesById.get(archive.id) === index) indexesById.delete(archive.id);
         });
       }
-      for (const id of [...held.keys()].slice(0, -openIndexesMax)) held.delete(id);
+      for (const id of [...indexesById.keys()].slice(0, -openIndexesMax)) indexesById.delete(id);
       return index;
     },
     forget: (id: string): void => {
-      held.delete(id);
+      indexesById.delete(id);
     },
   };
 }

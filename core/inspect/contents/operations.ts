@@ -24,12 +24,14 @@ import {
   valueInput,
 } from "./contract.ts";
 import { canReadValues, chooseDisclosure } from "./disclosure.ts";
-import { folderLabel, keyIdOf, keyLabel } from "./rows.ts";
+import { formatFolderLabel, formatKeyLabel, resolveKeyId } from "./rows.ts";
 import type { ContentsService } from "./service.ts";
 
 /** An answer without a value is no reading. */
 export const judgeValues = (...values: (Pick<KeyValue, "value"> | null)[]) =>
-  values.some((one) => one !== null && one.value.state !== "closed") ? { outcome: "ok" as const } : null;
+  values.some((keyValue) => keyValue !== null && keyValue.value.state !== "closed")
+    ? { outcome: "ok" as const }
+    : null;
 
 export function createContentsOperations(deps: {
   contents: ContentsService;
@@ -37,10 +39,15 @@ export function createContentsOperations(deps: {
   tickets: TicketService;
 }) {
   const { contents, snapshots, tickets } = deps;
-  const targetOf = (id: string) => snapshotTarget(snapshots, id);
-  const lookedInto = (_: ActContext, { id }: { id: string }) => targetOf(id);
+  const loadAuditTarget = (id: string) => snapshotTarget(snapshots, id);
+  const loadTargetFromInput = (_: ActContext, { id }: { id: string }) => loadAuditTarget(id);
   const seenWith = "snapshot.read" as const;
-  const reading = { audit: "none" as const, auditAction: "snapshot.look", seenWith, target: lookedInto };
+  const reading = {
+    audit: "none" as const,
+    auditAction: "snapshot.look",
+    seenWith,
+    target: loadTargetFromInput,
+  };
   const revealing = {
     seenWith,
     permission: "secret.reveal" as const,
@@ -117,11 +124,11 @@ export function createContentsOperations(deps: {
       audit: "read",
       auditAction: "snapshot.values",
       seenWith,
-      target: lookedInto,
-      detail: (input) => `key ${keyLabel(keyIdOf(input))}`,
+      target: loadTargetFromInput,
+      detail: (input) => `key ${formatKeyLabel(resolveKeyId(input))}`,
       judge: judgeValues,
       run: ({ caller }, input) =>
-        contents.value(input.id, keyIdOf(input), chooseDisclosure(caller, input.masked)),
+        contents.value(input.id, resolveKeyId(input), chooseDisclosure(caller, input.masked)),
     }),
     "contents.revealValue": operation({
       api: ["POST /snapshots/{id}/value/reveal", "Reveal a redacted value; requires a reason"],
@@ -129,10 +136,10 @@ export function createContentsOperations(deps: {
       input: revealValueInput,
       output: revealedValue,
       ...revealing,
-      target: (_, input) => targetOf(input.id),
+      target: (_, input) => loadAuditTarget(input.id),
       reason: (input) => input.reason,
-      detail: (input) => `key ${keyLabel(keyIdOf(input))}`,
-      run: (_, input) => contents.revealValue(input.id, keyIdOf(input)),
+      detail: (input) => `key ${formatKeyLabel(resolveKeyId(input))}`,
+      run: (_, input) => contents.revealValue(input.id, resolveKeyId(input)),
     }),
     "contents.revealRecord": operation({
       api: ["POST /snapshots/{id}/records/reveal", "Reveal the secrets of a record; requires a reason"],
@@ -140,7 +147,7 @@ export function createContentsOperations(deps: {
       input: revealRecordInput,
       output: revealedRecord,
       ...revealing,
-      target: (_, input) => targetOf(input.id),
+      target: (_, input) => loadAuditTarget(input.id),
       reason: (input) => input.reason,
       detail: (input) => `${input.kind} ${input.identity.slice(0, 200)}`,
       run: (_, input) => contents.revealRecord(input.id, input.kind, input.identity),
@@ -156,9 +163,9 @@ export function createContentsOperations(deps: {
       output: ticket,
       ...revealing,
       audit: "long-act",
-      target: lookedInto,
+      target: loadTargetFromInput,
       reason: (input) => input.reason,
-      detail: (input) => folderLabel(input.path),
+      detail: (input) => formatFolderLabel(input.path),
       before: (input) => contents.assertExportable(input.id, input.path),
       run: async ({ caller, correlationId, tx }, input) => {
         const userId = requireTicketOwnerId(caller);

@@ -13,12 +13,12 @@ import { AppError } from "#core/kernel/errors.ts";
 import { requireConfirmation } from "#core/platform/access/index.ts";
 import {
   type ContentsSummary,
+  formatNamespace,
   isElsewhere,
   isOneOfSeveral,
   type KeyChild,
   type KeyEntry,
   type KeyValue,
-  namespaceWords,
   type RecordRow,
   type RevealedValue,
   shownValueBytesMax,
@@ -102,18 +102,24 @@ export function toKeyValue<Entry extends Pick<KeyEntry, "closed">>(
 
 export function toRevealed(value: Uint8Array | null): RevealedValue {
   const bytes = value ?? new Uint8Array();
-  const shown = bytes.subarray(0, shownValueBytesMax);
-  const isCut = shown.length < bytes.length;
+  const shownBytes = bytes.subarray(0, shownValueBytesMax);
+  const isCut = shownBytes.length < bytes.length;
   return {
-    base64: Buffer.from(shown).toString("base64"),
+    base64: Buffer.from(shownBytes).toString("base64"),
     isCut,
     isNil: value === null,
-    form: describeValue(shown),
+    form: describeValue(shownBytes),
   };
 }
 
 /** Which key is meant: by its text, or by the id of its bytes. */
-export function keyIdOf({ key, keyId }: { key?: string | undefined; keyId?: string | undefined }): string {
+export function resolveKeyId({
+  key,
+  keyId,
+}: {
+  key?: string | undefined;
+  keyId?: string | undefined;
+}): string {
   const id = key === undefined ? keyId : Buffer.from(key).toString("base64url");
   if (id !== undefined) return id;
   throw new AppError({
@@ -124,16 +130,17 @@ export function keyIdOf({ key, keyId }: { key?: string | undefined; keyId?: stri
 }
 
 /** For the audit log. The operation itself rejects invalid IDs. */
-export function keyLabel(keyId: string): string {
+export function formatKeyLabel(keyId: string): string {
   const [id = "", ns] = keyId.split(".").map((part) => Buffer.from(part, "base64url").toString("utf8"));
   const text = id.length > 200 ? `${id.slice(0, 200)}…` : id;
   if (ns === undefined) return text;
   const [partition, namespace] = ns.split("/");
-  return `${text} (${namespaceWords({ partition, namespace })})`;
+  return `${text} (${formatNamespace({ partition, namespace })})`;
 }
 
 /** For the audit log. */
-export const folderLabel = (path: string): string => `folder ${keyLabel(keyIdOf({ key: path }))}`;
+export const formatFolderLabel = (path: string): string =>
+  `folder ${formatKeyLabel(resolveKeyId({ key: path }))}`;
 
 function holdsSecret(value: unknown): boolean {
   if (typeof value !== "object" || value === null || value instanceof Uint8Array) return false;

@@ -36,7 +36,7 @@ import type { Disclosure } from "./disclosure.ts";
 import { createDueIndexes } from "./due-indexes.ts";
 import { findKey } from "./find-key.ts";
 import { createFolderExport } from "./folder-export.ts";
-import { historyOf, historySnapshotsMax } from "./key-history.ts";
+import { historySnapshotsMax, readKeyHistory } from "./key-history.ts";
 import { createOpenIndexes } from "./open-indexes.ts";
 import { toKeyChild, toKeyEntry, toKeyValue, toRecordRow, toRevealed, toSummary } from "./rows.ts";
 
@@ -78,23 +78,27 @@ export function createContentsService(deps: {
     query: (index: ContentsIndex) => Promise<Page>,
   ): Promise<Page> {
     const index = await indexes.open(archive);
-    const page = await asked(() => query(index));
+    const page = await translateQueryErrors(() => query(index));
     const names = page.items.map((item) => ("path" in item ? item.path : item));
     if (!names.some(({ keyId }) => isLongKey(parseKeyId(keyId).key.length))) return page;
     const renewed = await openContents(archive, fingerprintKey, { isOutdated: true });
     indexes.forget(archive.id);
-    return asked(() => query(renewed));
+    return translateQueryErrors(() => query(renewed));
   }
 
-  async function keyIn(archive: StoredArchive, keyId: string, whatToDo: string): Promise<KvEntry | null> {
-    const prefix = await asked(async () => longKeyStart(parseKeyId(keyId).key));
+  async function findKeyEntry(
+    archive: StoredArchive,
+    keyId: string,
+    whatToDo: string,
+  ): Promise<KvEntry | null> {
+    const prefix = await translateQueryErrors(async () => longKeyStart(parseKeyId(keyId).key));
     if (prefix !== null) await ask(archive, ({ kv }) => kv.search({ prefix, limit: 1_000 }));
     const index = await indexes.open(archive);
-    return asked(() => findKey(index, keyId, whatToDo));
+    return translateQueryErrors(() => findKey(index, keyId, whatToDo));
   }
 
-  async function entryOf(archive: StoredArchive, keyId: string): Promise<KvEntry> {
-    const entry = await keyIn(archive, keyId, "Select the key in the key list.");
+  async function requireKeyEntry(archive: StoredArchive, keyId: string): Promise<KvEntry> {
+    const entry = await findKeyEntry(archive, keyId, "Select the key in the key list.");
     if (entry !== null) return entry;
     throw new AppError({ code: "not_found", userMessage: "This snapshot doesn't contain this key." });
   }
@@ -103,12 +107,12 @@ export function createContentsService(deps: {
    * null: the archive has no such key.
    * @throws AppError `conflict` if several partitions or namespaces have the key.
    */
-  async function valueIn(
+  async function readKeyValue(
     archive: StoredArchive,
     keyId: string,
     disclosure: Disclosure,
   ): Promise<KeyValue | null> {
-    const entry = await keyIn(archive, keyId, "Its values can't be compared.");
+    const entry = await findKeyEntry(archive, keyId, "Its values can't be compared.");
     if (entry === null) return null;
     return toKeyValue(toKeyEntry(entry), await readValue(archive, entry), fingerprintKey, disclosure);
   }
@@ -140,10 +144,10 @@ export function createContentsService(deps: {
 
     /** The history of a key or folder in all good snapshots of a datacenter. */
     async history({ clusterId, datacenter, name }: z.output<typeof historyInput>): Promise<KeyHistory> {
-      const kept = await snapshots.goodOf(clusterId, datacenter, historySnapshotsMax + 1);
-      return historyOf(
+      const goodSnapshots = await snapshots.goodOf(clusterId, datacenter, historySnapshotsMax + 1);
+      return readKeyHistory(
         name,
-        kept.map(({ archive, takenAt }) => ({
+        goodSnapshots.map(({ archive, takenAt }) => ({
           id: archive.id,
           takenAt,
           open: () => openExisting(archive, historyCacheBytes),
@@ -163,7 +167,7 @@ export function createContentsService(deps: {
     async records(input: z.output<typeof recordsInput>): Promise<RecordsPage> {
       const { index } = await open(input.id);
       const { kind, limit, cursor: after, text: filter } = input;
-      const page = await asked(() =>
+      const page = await translateQueryErrors(() =>
         index.records(kind, {
           limit,
           after,
@@ -177,13 +181,13 @@ export function createContentsService(deps: {
 
     async value(id: string, keyId: string, disclosure: Disclosure): Promise<KeyValue> {
       const archive = await snapshots.stored(id);
-      const entry = await entryOf(archive, keyId);
+      const entry = await requireKeyEntry(archive, keyId);
       return toKeyValue(toKeyEntry(entry), await readValue(archive, entry), fingerprintKey, disclosure);
     },
 
     async revealValue(id: string, keyId: string): Promise<RevealedValue> {
       const archive = await snapshots.stored(id);
-      const value = await readValue(archive, await entryOf(archive, keyId));
+      const value = await readValue(archive, await requireKeyEntry(archive, keyId));
       return toRevealed(value);
     },
 
@@ -207,7 +211,7 @@ export function createContentsService(deps: {
     },
     openExisting,
     /** Also for archives outside of the history. */
-    valueIn,
+    readKeyValue,
     redactTexts,
     indexOf: (archive: StoredArchive): Promise<ContentsIndex> => indexes.open(archive),
     /** Drops all cached data of an archive. */
@@ -221,16 +225,18 @@ export function createContentsService(deps: {
 export async function findRecord(index: ContentsIndex, kind: RecordKind, identity: string) {
   let after: string | undefined;
   do {
-    const page = await asked(() => index.records(kind, { limit: 500, after, filter: identity }));
-    const found = page.items.find((item) => item.identity === identity);
-    if (found !== undefined) return found;
+    const page = await translateQueryErrors(() =>
+      index.records(kind, { limit: 500, after, filter: identity }),
+    );
+    const record = page.items.find((item) => item.identity === identity);
+    if (record !== undefined) return record;
     after = page.next ?? undefined;
   } while (after !== undefined);
   throw new AppError({ code: "not_found", userMessage: "This snapshot doesn't contain this record." });
 }
 
 /** A wrong cursor, pattern or limit is the asker's. */
-async function asked<T>(work: () => Promise<T>): Promise<T> {
+async function translateQueryErrors<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {

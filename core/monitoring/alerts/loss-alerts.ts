@@ -1,11 +1,11 @@
-import { lossWords } from "#core/inspect/changes/contract.ts";
+import { formatLossCounts } from "#core/inspect/changes/contract.ts";
 import {
+  describeMissingRecords,
+  getLargestLossParts,
   isLarge,
   isNews,
   isNotice,
   lossKeptMs,
-  missingWords,
-  originalPartsOf,
   type ShownLoss,
 } from "#core/inspect/changes/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
@@ -43,7 +43,7 @@ export const createLossCondition = (condition: "removal" | "loss"): Omit<Conditi
       if (loss.currentLevel === "small" || (loss.alertedAt !== null && !isHeadline)) return [];
       const said = {
         severity: loss.currentLevel,
-        title: `${formatDatacenterInCluster(dc)} ${isLarge(loss) ? "has lost" : "is missing"} ${missingWords(loss)}.`,
+        title: `${formatDatacenterInCluster(dc)} ${isLarge(loss) ? "has lost" : "is missing"} ${describeMissingRecords(loss)}.`,
         detail: describeDeletion(loss),
         action: createLinkAction("Open", datacenterHref(dc)),
       };
@@ -60,12 +60,12 @@ export const judgeLossOutcome: OutcomeRule = async (alert, context) => {
   const severity = loss.level === "critical" ? "critical" : alert.severity;
   if (loss.markedBy !== null) return { why: `${loss.markedBy} marked the loss as intended.`, severity };
   // The title has shrunk with each record that came back. The resolution and the evidence are about all of them.
-  const [dc, original] = [findAlertDatacenter(alert, context), originalPartsOf(loss)];
+  const [dc, original] = [findAlertDatacenter(alert, context), getLargestLossParts(loss)];
   const hasShrunk = dc !== undefined && original !== loss.parts;
   return {
     why: loss.endedAt === null ? describeLastingLoss(loss) : await describeLossEnd(loss, context),
     severity,
-    ...(hasShrunk && { title: `${formatDatacenterInCluster(dc)} has lost ${lossWords(original)}.` }),
+    ...(hasShrunk && { title: `${formatDatacenterInCluster(dc)} has lost ${formatLossCounts(original)}.` }),
   };
 };
 
@@ -89,7 +89,7 @@ function describeLastingLoss(loss: ShownLoss): string {
   const why = isNotice(loss.currentLevel)
     ? "The remaining loss doesn't need an alert"
     : "This alert closes after three days";
-  return `${why}, but the datacenter is still missing ${missingWords(loss)}. ${describeKeptSnapshot(loss)}`;
+  return `${why}, but the datacenter is still missing ${describeMissingRecords(loss)}. ${describeKeptSnapshot(loss)}`;
 }
 
 function describeKeptSnapshot({

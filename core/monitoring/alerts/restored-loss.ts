@@ -1,5 +1,5 @@
 import type { MissingPart } from "#core/inspect/changes/contract.ts";
-import { originalPartsOf, type StoredLoss } from "#core/inspect/changes/index.ts";
+import { getLargestLossParts, type StoredLoss } from "#core/inspect/changes/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { WrittenItem } from "#core/restore/partial/index.ts";
 import type { ConditionContext } from "./condition.ts";
@@ -21,7 +21,7 @@ function includes({ kind, place }: MissingPart, item: WrittenItem): boolean {
  */
 export async function wasRestored(loss: StoredLoss, { ask, nowMs }: ConditionContext): Promise<boolean> {
   if (loss.restoredBy !== null) return true;
-  const kinds = [...groupBy(originalPartsOf(loss), ({ kind }) => kind)].map(([kind, parts]) => ({
+  const kinds = [...groupBy(getLargestLossParts(loss), ({ kind }) => kind)].map(([kind, parts]) => ({
     parts,
     needed: entryKinds.includes(kind) ? 1 : parts.reduce((sum, { count }) => sum + count, 0),
     writtenIds: new Set<string>(),

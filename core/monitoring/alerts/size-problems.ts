@@ -1,5 +1,5 @@
 import { kindWords } from "#core/engine/archive/names.ts";
-import { jumpOf, type SizeChange } from "#core/inspect/changes/index.ts";
+import { detectSizeJump, type SizeChange } from "#core/inspect/changes/index.ts";
 import { formatByteSize, formatCount } from "#core/kernel/words.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
 import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from "./condition-words.ts";
@@ -13,7 +13,7 @@ export async function findSizeProblems({
   for (const { clusterId, clusterName, datacenter, lastGood, sizes } of datacenters) {
     if (lastGood === null) continue;
     const latest = { clusterId, datacenter, ...lastGood };
-    const change = (await growth.of(latest)) ?? jumpOf(sizes);
+    const change = (await growth.of(latest)) ?? detectSizeJump(sizes);
     if (change === null) continue;
     const largest = await growth.largestIn(latest);
     const cause =

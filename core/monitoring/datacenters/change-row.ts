@@ -1,4 +1,4 @@
-import { lossWords, type PathChange } from "#core/inspect/changes/contract.ts";
+import { formatLossCounts, type PathChange } from "#core/inspect/changes/contract.ts";
 import type { Unusual } from "#core/inspect/changes/index.ts";
 import { toWithin } from "#core/restore/differences/index.ts";
 import type { Phrase, TimelineRow } from "./contract.ts";
@@ -53,7 +53,7 @@ export function buildChangeRow(
   verb: string = kind === "removed" ? "deleted" : kind,
 ): TimelineRow {
   const keys = change.kinds.filter((counts) => counts.kind === "kv");
-  const others = lossWords(change.kinds.filter((counts) => counts.kind !== "kv"));
+  const others = formatLossCounts(change.kinds.filter((counts) => counts.kind !== "kv"));
   const location = locate(kind === "removed" ? "from" : "in", change.keyPaths);
   return createTimelineRow({
     id: `${kind}:${between.id}`,
@@ -62,7 +62,10 @@ export function buildChangeRow(
     hasTime: false,
     snapshotId: between.beforeId,
     href: between.href,
-    title: keys.length === 0 ? say(`${others} ${verb}`) : say(`${lossWords(keys)} ${verb}`, location.phrase),
+    title:
+      keys.length === 0
+        ? say(`${others} ${verb}`)
+        : say(`${formatLossCounts(keys)} ${verb}`, location.phrase),
     detail: keys.length === 0 || others === "" ? "" : `and ${others}`,
     focus: { changedIn: between.id, within: toPreselection(location, change) },
   });

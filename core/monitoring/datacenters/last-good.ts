@@ -5,7 +5,7 @@ import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 
 export type LastGoodDeps = {
   snapshots: Pick<SnapshotService, "lastGood">;
-  losses: Pick<Losses, "urgentIn">;
+  losses: Pick<Losses, "listUrgent">;
 };
 type GoodSnapshot = {
   id: string;
@@ -59,7 +59,7 @@ export async function findLastGood(
   latest: GoodSnapshot,
 ): Promise<GoodSnapshot> {
   if (!isTakenForLoss(latest)) return latest;
-  return chooseLastGood(latest, await losses.urgentIn(dc), async ({ takenAt }) =>
+  return chooseLastGood(latest, await losses.listUrgent(dc), async ({ takenAt }) =>
     (await snapshots.lastGood([dc], new Date(Date.parse(takenAt) - 1))).get(toScopeKey(dc)),
   );
 }

@@ -1,4 +1,4 @@
-import { type Loss, lossWords } from "#core/inspect/changes/contract.ts";
+import { formatLossCounts, type Loss } from "#core/inspect/changes/contract.ts";
 import type { LargeLoss } from "#core/inspect/changes/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { formatElapsedTime } from "#core/kernel/time-words.ts";
@@ -22,7 +22,7 @@ function describeGoneSnapshot({ earlierSnapshot, count }: Loss, situation: Situa
 }
 
 function buildLossStatus(loss: Loss, situation: Situation): Omit<RuleResult, "tone"> {
-  const what = lossWords(loss.parts);
+  const what = formatLossCounts(loss.parts);
   const seenMs = situation.nowMs - Date.parse(loss.firstSeenAt);
   const others = listRecentLosses(situation).filter((other) => other !== loss);
   const actions = listRestoreActions(loss);

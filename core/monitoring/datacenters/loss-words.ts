@@ -1,4 +1,4 @@
-import { type Loss, lossWords } from "#core/inspect/changes/contract.ts";
+import { formatLossCounts, type Loss } from "#core/inspect/changes/contract.ts";
 import type { LargeLoss } from "#core/inspect/changes/index.ts";
 import { formatAndList } from "#core/kernel/words.ts";
 import { plannedKeysMax } from "#core/restore/partial/names.ts";
@@ -11,16 +11,20 @@ import { say, toNamePhrase } from "./phrase.ts";
  */
 export function buildLossPhrase({ parts, folder }: NonNullable<Loss["original"]>): Phrase {
   const keys = parts.filter(({ kind }) => kind === "kv");
-  const others = parts.filter(({ kind }) => kind !== "kv").map((part) => lossWords([part]));
+  const others = parts.filter(({ kind }) => kind !== "kv").map((part) => formatLossCounts([part]));
   const [largest] = keys;
-  if (largest === undefined) return say(lossWords(parts));
+  if (largest === undefined) return say(formatLossCounts(parts));
   const name = largest.place?.text ?? "";
   const otherKeys = keys.slice(1).reduce((sum, { count }) => sum + count, 0);
   if (name === "" || otherKeys >= largest.count || (folder && otherKeys > 0))
-    return say(lossWords(keys), folder ? say(" in ", toNamePhrase(folder)) : "", formatListTail(others));
-  if (otherKeys > 0) return say(`${lossWords(parts)} (mostly in `, toNamePhrase(name), ")");
+    return say(
+      formatLossCounts(keys),
+      folder ? say(" in ", toNamePhrase(folder)) : "",
+      formatListTail(others),
+    );
+  if (otherKeys > 0) return say(`${formatLossCounts(parts)} (mostly in `, toNamePhrase(name), ")");
   return say(
-    largest.count === largest.of ? "" : `${lossWords([largest])} in `,
+    largest.count === largest.of ? "" : `${formatLossCounts([largest])} in `,
     toNamePhrase(name),
     formatListTail(others),
   );
@@ -43,7 +47,7 @@ export const createRestoreAllAction = (snapshotId: string): DatacenterAction => 
 export function formatAgentAdvice({ parts }: Loss): string {
   const theirs = parts.filter(({ isOfAgents }) => isOfAgents);
   if (theirs.length === 0) return "";
-  return `Register the ${lossWords(theirs)} again through their agents, because a restore won't help.`;
+  return `Register the ${formatLossCounts(theirs)} again through their agents, because a restore won't help.`;
 }
 
 /** The snapshot that users get for a loss: its own, or else an earlier one. */
@@ -68,7 +72,7 @@ export function listRestoreActions(loss: Loss): DatacenterAction[] {
   if (count > plannedKeysMax) return [createRestoreAllAction(snapshotId)];
   const part = {
     kind: "restorePart",
-    label: `Restore ${lossWords(planned)}…`,
+    label: `Restore ${formatLossCounts(planned)}…`,
     snapshotId,
     selections,
   } as const;
@@ -78,7 +82,7 @@ export function listRestoreActions(loss: Loss): DatacenterAction[] {
 export function createMarkIntendedAction(loss: Loss | LargeLoss): DatacenterAction {
   const facts =
     "parts" in loss
-      ? { count: loss.count, what: lossWords(loss.parts), isRemoval: loss.removalId !== null }
+      ? { count: loss.count, what: formatLossCounts(loss.parts), isRemoval: loss.removalId !== null }
       : { count: null, what: loss.words, isRemoval: true };
   return { kind: "intended", label: "Mark as intended…", id: loss.id, ...facts };
 }

@@ -1,5 +1,5 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { type Loss, lossWords } from "#core/inspect/changes/contract.ts";
+import { formatLossCounts, type Loss } from "#core/inspect/changes/contract.ts";
 import type { Losses } from "#core/inspect/changes/index.ts";
 import { nullIfNotFound } from "#core/kernel/errors.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
@@ -19,7 +19,7 @@ type Deps = {
 };
 
 const describeHeldRecords = ({ parts, earlierSnapshot, folder }: Loss): string =>
-  `${lossWords(earlierSnapshot?.parts ?? parts)}${folder === null ? "" : ` (${folder})`}`;
+  `${formatLossCounts(earlierSnapshot?.parts ?? parts)}${folder === null ? "" : ` (${folder})`}`;
 
 /** Says which snapshots an open loss or an offer needs, whether or not retention is on. */
 export function createNeededSnapshots({ snapshots, losses, outages, whyLossNeeds }: Deps) {

@@ -1,4 +1,4 @@
-import { type Loss, lossWords } from "#core/inspect/changes/contract.ts";
+import { formatLossCounts, type Loss } from "#core/inspect/changes/contract.ts";
 import { isEnterprise } from "#core/kernel/consul-version.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatCount, formatShortList, pluralize } from "#core/kernel/words.ts";
@@ -70,7 +70,7 @@ function describeRecentLosses(recent: readonly Loss[], { live }: Situation): Wor
   const others = recent.length - counted.length;
   return {
     tone: isBad ? "bad" : findLeadingLoss(live) ? "warning" : "neutral",
-    title: `${lossWords(counted.flatMap(({ parts }) => parts))} ${verb}`,
+    title: `${formatLossCounts(counted.flatMap(({ parts }) => parts))} ${verb}`,
     detail: joinSentences(
       names.length === 0 ? "" : `Deleted: ${formatShortList(names.map(toPlainText))}.`,
       others === 0

@@ -1,4 +1,9 @@
-import { type ComingBack, lossWords, type MissingPart, shownNames } from "#core/inspect/changes/contract.ts";
+import {
+  type ComingBack,
+  formatLossCounts,
+  formatRecordNames,
+  type MissingPart,
+} from "#core/inspect/changes/contract.ts";
 import { createRoutine } from "#core/inspect/changes/index.ts";
 import { formatShortList } from "#core/kernel/words.ts";
 import { selectionsMax } from "#core/restore/partial/contract.ts";
@@ -23,16 +28,16 @@ const getExactLossId = ({ selections }: MissingPart): string | undefined => sele
 
 function buildMissingGroup(part: ComingBack["parts"][number], pickedId: string | undefined): PickGroup {
   const { kind, place: keyPath, count, names, descriptions, selections, lossId } = part;
-  const [name] = shownNames(part);
+  const [name] = formatRecordNames(part);
   const isSingle = keyPath === null ? count === 1 && name !== undefined : !keyPath.isFolder;
   const text = keyPath?.text ?? (isSingle ? name : undefined) ?? "";
-  const countText = lossWords([part]);
+  const countText = formatLossCounts([part]);
   return {
     id: `missing:${lossId}:${kind}:${keyPath?.keyId ?? (selections.length === 0 ? "withheld" : "")}`,
     title:
       text !== ""
         ? toNamePhrase(text)
-        : say(keyPath === null ? formatShortList(shownNames(part), 2) : "Keys in all folders"),
+        : say(keyPath === null ? formatShortList(formatRecordNames(part), 2) : "Keys in all folders"),
     count,
     countText,
     selections,
@@ -107,7 +112,7 @@ function mergeIntoGroup(id: string, title: string, parts: readonly MissingPart[]
     ...(parts.some((part) => part.descriptions !== undefined) && { descriptions }),
     isPreselected: false,
     count: parts.reduce((sum, { count }) => sum + count, 0),
-    countText: lossWords(parts),
+    countText: formatLossCounts(parts),
     selections: isTooMany ? [] : selections,
     note: isTooMany
       ? "These keys are in too many folders for one plan. Search for a key or folder to restore it."

@@ -1,4 +1,4 @@
-import { type Loss, lossWords } from "#core/inspect/changes/contract.ts";
+import { formatLossCounts, type Loss } from "#core/inspect/changes/contract.ts";
 import type { LargeLoss } from "#core/inspect/changes/index.ts";
 import { suggestedOf } from "#core/restore/full/choice/index.ts";
 import { newRestoreHref } from "#core/restore/full/names.ts";
@@ -104,5 +104,5 @@ function findDataOfOldServers(
   );
   return loss === undefined
     ? null
-    : { snapshot: loss.snapshot, lacking: { words: lossWords(loss.parts), loss } };
+    : { snapshot: loss.snapshot, lacking: { words: formatLossCounts(loss.parts), loss } };
 }

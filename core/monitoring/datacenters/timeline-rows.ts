@@ -1,5 +1,5 @@
 import { isFoundCopy } from "#core/backup/snapshots/index.ts";
-import { type Loss, lossWords } from "#core/inspect/changes/contract.ts";
+import { formatLossCounts, type Loss } from "#core/inspect/changes/contract.ts";
 import { withLabel } from "#core/kernel/datacenter-label.ts";
 import { parseRestoreNote } from "#core/kernel/restore-note.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
@@ -99,7 +99,7 @@ export function buildSnapshotRow(
 /** How many records a loss has removed, if its title only has a name. */
 function describeLossSize(loss: Loss): string {
   const removed = loss.original ?? loss;
-  return removed.count > 1 && buildLossPhrase(removed)[0]?.isName ? lossWords(removed.parts) : "";
+  return removed.count > 1 && buildLossPhrase(removed)[0]?.isName ? formatLossCounts(removed.parts) : "";
 }
 
 /** A whole folder is one thing, too: `payments/routes/ was deleted`. */
@@ -111,7 +111,7 @@ function isSingular(loss: Loss): boolean {
 export function buildLossRow(loss: Loss): TimelineRow {
   const size = joinWithCommas(
     describeLossSize(loss),
-    loss.original !== undefined && `${lossWords(loss.parts)} still missing`,
+    loss.original !== undefined && `${formatLossCounts(loss.parts)} still missing`,
   );
   const advice = formatAgentAdvice(loss);
   return createTimelineRow({

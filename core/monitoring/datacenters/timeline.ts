@@ -3,8 +3,8 @@ import type { Loss, SnapshotChange } from "#core/inspect/changes/contract.ts";
 import {
   createRoutine,
   type Losses,
+  parseSince,
   routineMs,
-  sinceOf,
   toChange,
   type Unusual,
 } from "#core/inspect/changes/index.ts";
@@ -208,7 +208,7 @@ export function createTimeline({ store, losses, outages, goodAmong, clock }: Dep
     label: string,
   ): Promise<Timeline> {
     const { cursor, limit } = input;
-    const since = sinceOf(input.since, clock.nowMs());
+    const since = parseSince(input.since, clock.nowMs());
     const open = (await losses.of(input)).losses;
     if (input.only === "losses") {
       const rows = open.map(buildLossRow).sort(compareNewestFirst);

@@ -1,4 +1,4 @@
-import { lossWords } from "#core/inspect/changes/contract.ts";
+import { formatLossCounts } from "#core/inspect/changes/contract.ts";
 import { withLabel } from "#core/kernel/datacenter-label.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { formatElapsedTime, formatRpo } from "#core/kernel/time-words.ts";
@@ -128,7 +128,7 @@ const overdue: Rule = (situation) => {
     actions: [take, ...(loss === undefined ? [] : listRestoreActions(loss))],
     headline: say(`${name} has had no good snapshot since ${formatStatusTime(lastGood.takenAt, situation)}`),
     statements: [describeSnapshotAge(situation)],
-    otherProblems: loss === undefined ? [] : [`it lost ${lossWords(loss.parts)}`],
+    otherProblems: loss === undefined ? [] : [`it lost ${formatLossCounts(loss.parts)}`],
   };
   return withDenial(ruleResult, situation);
 };

@@ -1,6 +1,6 @@
 import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
 import { operation } from "#core/engine/db/index.ts";
-import { type ComparisonService, comparisonTarget } from "#core/inspect/comparisons/index.ts";
+import { type ComparisonService, toComparisonTarget } from "#core/inspect/comparisons/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import { evaluate } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
@@ -51,7 +51,7 @@ export function createDifferenceOperations(deps: {
       input: differenceListInput,
       output: differenceList,
       ...reading,
-      target: (_, input) => comparisonTarget(comparisons.get(input.id)),
+      target: (_, input) => toComparisonTarget(comparisons.get(input.id)),
       run: (_, input) => differences.list(input),
     }),
     "comparisons.outline": operation({
@@ -59,7 +59,7 @@ export function createDifferenceOperations(deps: {
       input: outlineInput,
       output: outline,
       ...reading,
-      target: (_, input) => comparisonTarget(comparisons.get(input.id)),
+      target: (_, input) => toComparisonTarget(comparisons.get(input.id)),
       run: (_, input) => differences.outline(input),
     }),
     "comparisons.folderRows": operation({
@@ -67,7 +67,7 @@ export function createDifferenceOperations(deps: {
       input: folderRowsInput,
       output: folderRows,
       ...reading,
-      target: (_, input) => comparisonTarget(comparisons.get(input.id)),
+      target: (_, input) => toComparisonTarget(comparisons.get(input.id)),
       run: (_, input) => differences.folderRows(input),
     }),
     "recoveries.planDifferences": operation({
@@ -85,7 +85,7 @@ export function createDifferenceOperations(deps: {
       seenWith: "cluster.read",
       target: async (context, input) => {
         const { caller } = context;
-        const compared = comparisonTarget(comparisons.get(input.id));
+        const compared = toComparisonTarget(comparisons.get(input.id));
         // A comparison that the caller can't see must get the same error as an unknown one.
         if (caller.kind !== "system" && !evaluate(caller, "snapshot.read", compared.scopes).allowed)
           return compared;

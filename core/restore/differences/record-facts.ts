@@ -11,7 +11,7 @@ import {
   recordName,
   textOf,
 } from "#core/engine/archive/index.ts";
-import { linkedIdsIn } from "#core/inspect/changes/index.ts";
+import { readLinkedAclIds } from "#core/inspect/changes/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { isAclKind, restorableKinds } from "#core/restore/partial/contract.ts";
 import {
@@ -116,7 +116,7 @@ async function readLinks(a: Side, b: Side): Promise<Links> {
   const index = await b.open();
   const [before, after] = [await linkableNames(await a.open()), await linkableNames(index)];
   // A link to a renamed record hasn't changed.
-  return { names: { before: new Map([...before, ...after]), after }, idsNow: await linkedIdsIn(index) };
+  return { names: { before: new Map([...before, ...after]), after }, idsNow: await readLinkedAclIds(index) };
 }
 
 async function linkableNames(index: ContentsIndex): Promise<Map<string, string>> {

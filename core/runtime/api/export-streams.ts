@@ -1,6 +1,6 @@
 import { snapshotLabel } from "#core/backup/snapshots/index.ts";
 import { exportFolderInput } from "#core/inspect/contents/contract.ts";
-import { type ContentsService, folderLabel } from "#core/inspect/contents/index.ts";
+import { type ContentsService, formatFolderLabel } from "#core/inspect/contents/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { RequestContext, TicketOwner } from "#core/kernel/operation.ts";
@@ -86,7 +86,7 @@ export function createExportStreams(
         assertStillAllowed(caller, "secret.reveal", [await snapshots.scopeOf(id)]);
         return contents.exportFolder(id, path);
       });
-      const what = `${folderLabel(folder)} with ${pluralize(keys, "key")}`;
+      const what = `${formatFolderLabel(folder)} with ${pluralize(keys, "key")}`;
       return {
         contentType: "application/json; charset=utf-8",
         fileName: folderFileName(id, folder),

@@ -67,9 +67,10 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     searchLosses: losses.search.catchUp,
     restoringDatacenters,
     everyMs: options.liveChecksEveryMs,
-    wentBackAt: services.outages.wentBackAt,
+    findWentBackTime: services.outages.findWentBackTime,
     restoresFromOffers: services.outages.restoresFromOffers,
-    writtenAt: (dc, since) => services.ownWrites.writtenAt(dc, since, new Date(services.clock.nowMs())),
+    findLastWriteTime: (dc, since) =>
+      services.ownWrites.findLastWriteTime(dc, since, new Date(services.clock.nowMs())),
   });
   const copier = createCopier({
     ...services,

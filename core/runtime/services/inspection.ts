@@ -17,18 +17,18 @@ export type InspectionServices = ReturnType<typeof wireInspection>;
 /** What has changed between snapshots, and what is missing now. */
 export function wireInspection(deps: SnapshotServices & NotificationServices, options: TestIntervals) {
   const { contents, dataFolder, deletion, events, health, sendSummary, stores } = deps;
-  const { countsOf } = deps.usualCounts;
+  const { readRecordCounts } = deps.usualCounts;
   const findToRestore = createFindToRestore({
     ...deps,
     store: createChoiceStore(deps.db),
-    countsOf,
+    readRecordCounts,
     lossesIn: (dc) => stores.lossRows.lowering(dc, new Date(0)),
   });
   const outages = createOutages({
     ...deps,
     store: stores.outageRows,
     findToRestore,
-    countsOf,
+    readRecordCounts,
     lossesSince: stores.lossRows.urgent,
   });
   const losses = createLosses({
@@ -39,9 +39,9 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
     onSearched: (id): void => summarizer.retry(id),
     judgeHistory: outages.judgeHistory,
     datacenters: health.lastKnown,
-    restoredIn: stores.restores.lastReplacing,
+    findReplacingRestore: stores.restores.lastReplacing,
     restoredFrom: deps.ownWrites.restoredFrom,
-    deletedIn: deps.ownWrites.deletedIn,
+    readDeletedNames: deps.ownWrites.readDeletedNames,
     onNews: () => events.tell(["datacenters"]),
     everyMs: options.liveChecksEveryMs,
   });

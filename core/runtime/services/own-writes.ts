@@ -43,7 +43,7 @@ export function createOwnWrites({ restores, partialRestores }: WriteStores, plan
     },
 
     /** The additions that partial restores have deleted. */
-    async deletedIn(dc: Datacenter, since: Date, until: Date) {
+    async readDeletedNames(dc: Datacenter, since: Date, until: Date) {
       const keys = createNameSet();
       const configEntries = new Set<string>();
       for (const plan of await deletionsIn(dc, since, until))
@@ -68,7 +68,7 @@ export function createOwnWrites({ restores, partialRestores }: WriteStores, plan
     },
 
     /** When something was last written back. */
-    async writtenAt(dc: Datacenter, since: Date, until: Date): Promise<Date | null> {
+    async findLastWriteTime(dc: Datacenter, since: Date, until: Date): Promise<Date | null> {
       const restored = await restores.lastReplacing(dc, since, until);
       const applied = await partialRestores.lastApplied(dc, since);
       const times = [restored?.firstByteSentAt, applied?.appliedAt].flatMap((at) => at?.getTime() ?? []);

@@ -1,7 +1,7 @@
 // Gives the product's rule what hourly snapshots of a made-up cluster would show. It decides nothing itself.
 import { isNotice } from "#core/inspect/changes/losses/loss.ts";
-import { remembered } from "#core/inspect/changes/remembered.ts";
-import { groupsOf, type Lesson, learnedMs, youngMs } from "#core/inspect/changes/rule/ages.ts";
+import { memoize } from "#core/inspect/changes/remembered.ts";
+import { type Lesson, learnedMs, listCandidateGroups, youngMs } from "#core/inspect/changes/rule/ages.ts";
 import { judgeDeletion } from "#core/inspect/changes/rule/judge.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
@@ -19,7 +19,9 @@ export async function replay({ records }: Cluster) {
   const namesakes = groupBy(records, fullName);
   const created = groupBy(records, ({ createdAt }) => createdAt);
   const deleted = groupBy(records, ({ deletedAt }) => deletedAt);
-  const byLevel = [-2, -3].map((level) => groupBy(records, (record) => groupsOf(record).at(level)));
+  const byLevel = [-2, -3].map((level) =>
+    groupBy(records, (record) => listCandidateGroups(record).at(level)),
+  );
   const lessons: (Lesson & { atMs: number })[] = [];
 
   const hasName = (record: MadeRecord, hour: number): boolean =>
@@ -57,7 +59,7 @@ export async function replay({ records }: Cluster) {
       atMs,
       lessons: lessons.filter((lesson) => lesson.atMs < atMs && lesson.atMs > atMs - learnedMs),
       added: [created.get(hour)?.filter((record) => !hasName(record, hour - 1)) ?? []],
-      survives: remembered((folder) => survives(folder, isLeft)),
+      survives: memoize((folder) => survives(folder, isLeft)),
     });
     const { loss, lesson } = await judgeDeletion(deletion, noFalls);
     return { isSent: loss !== null && !isNotice(loss.currentLevel), lesson: { ...lesson, atMs } };

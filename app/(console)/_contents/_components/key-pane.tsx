@@ -7,7 +7,7 @@ import { keyWords } from "#app/_ui/values/key-name.tsx";
 import { keyChoice } from "#app/(console)/recoveries/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { KeyEntry } from "#core/inspect/contents/contract.ts";
-import { namespaceWords } from "#core/inspect/contents/names.ts";
+import { formatNamespace } from "#core/inspect/contents/names.ts";
 import { keyValueQuery } from "../queries.ts";
 import css from "./keys.module.css";
 import { SelectionHead } from "./selection-head.tsx";
@@ -46,7 +46,7 @@ export function KeyPane({ row, keyId, entry: listed, url }: Props) {
 function EntryFacts({ entry, onSession }: { entry: KeyEntry; onSession: (session: string) => void }) {
   return (
     <p className={css.facts}>
-      {entry.namespace !== undefined && <span>{namespaceWords(entry)}</span>}
+      {entry.namespace !== undefined && <span>{formatNamespace(entry)}</span>}
       <span>{formatBytes(entry.valueBytes)}</span>
       <span>ModifyIndex {formatNumber(entry.modifyIndex)}</span>
       <span>CreateIndex {formatNumber(entry.createIndex)}</span>

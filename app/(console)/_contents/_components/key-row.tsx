@@ -15,7 +15,7 @@ import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
 import type { KeyChild } from "#core/inspect/contents/contract.ts";
-import { namespaceWords } from "#core/inspect/contents/names.ts";
+import { formatNamespace } from "#core/inspect/contents/names.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import css from "./keys.module.css";
 import type { TreeRow } from "./tree-rows.ts";
@@ -92,7 +92,7 @@ function Child({ row }: { row: Extract<TreeRow, { type: "child" }> }) {
       </span>
       {child.entry?.namespace !== undefined && (
         <span className="t3 fs12 nowrap">
-          <span className="from-768">{namespaceWords(child.entry)}</span>
+          <span className="from-768">{formatNamespace(child.entry)}</span>
           <span className="below-768">{`${child.entry.partition}/${child.entry.namespace}`}</span>
         </span>
       )}

@@ -5,7 +5,7 @@ import { useQuery } from "@tanstack/react-query";
 import type { RefObject } from "react";
 import { apiQuery } from "#app/_client/api-query.ts";
 import type { SuggestedFolders as Suggested } from "#core/inspect/changes/contract.ts";
-import { watchedPrefixes } from "#core/inspect/changes/names.ts";
+import { toWatchedPrefixes } from "#core/inspect/changes/names.ts";
 import { pluralize } from "#core/kernel/words.ts";
 
 type Props = {
@@ -22,7 +22,7 @@ export function SuggestedFolders({ clusterId, watched, onChange, field }: Props)
     apiQuery<Suggested>("clusters", "/suggested-folders", { input: { clusterId }, every: false }),
   );
   const lines = watched.split("\n").flatMap((line) => line.trim() || []);
-  const prefixes = watchedPrefixes(lines);
+  const prefixes = toWatchedPrefixes(lines);
   const open =
     data?.folders.filter(
       ({ folder }) => !prefixes.some((prefix) => [prefix, `${prefix}/`].includes(folder)),

@@ -5,7 +5,7 @@ import { useState } from "react";
 import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
-import { shownNames } from "#core/inspect/changes/names.ts";
+import { formatRecordNames } from "#core/inspect/changes/names.ts";
 import type { PickGroup } from "#core/monitoring/datacenters/contract.ts";
 import { useLeftOutTokens } from "../_lib/left-out-tokens.tsx";
 import { PhraseText } from "./phrase-text.tsx";
@@ -87,7 +87,7 @@ function Group({ group, startsOpen, ...choice }: Choice & { group: PickGroup; st
 function Names({ group, isChosen, onToggleToken }: Choice & { group: PickGroup }) {
   const leftOutTokens = useLeftOutTokens().accessorIds;
   const { names, count } = group;
-  const labels = shownNames(group);
+  const labels = formatRecordNames(group);
   const hasBoxes = hasOnlyTokens(group) && isChosen(group);
   const [isAll, setAll] = useState(false);
   const shown = isAll ? names : names.slice(0, firstNames);

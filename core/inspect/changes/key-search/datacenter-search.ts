@@ -3,10 +3,10 @@ import { type ContentsIndex, keyBytesOfId } from "#core/engine/archive/contents-
 import { comparedSnapshotsMax, missingWithinMs } from "#core/inspect/contents/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { FoundKey } from "../contract.ts";
-import { type Good, type IndexAccess, openIndexOf, toHeldBy } from "../earlier-snapshots.ts";
+import { type Good, type IndexAccess, openSnapshotIndex, toHeldBy } from "../earlier-snapshots.ts";
 import type { ChangeStore } from "../store.ts";
-import { hasMatch, matchesIn } from "./matches.ts";
-import { batchSnapshots, type Older, olderThan } from "./older-snapshots.ts";
+import { hasMatch, searchKeyPaths } from "./matches.ts";
+import { batchSnapshots, listOlderSnapshots, type Older } from "./older-snapshots.ts";
 
 /**
  * A tenth of a second. Like the two limits of a key's history, it only limits the count of a folder's missing keys, and
@@ -22,7 +22,7 @@ export function createDatacenterSearch(
   deps: IndexAccess & { store: ChangeStore },
   { q, limit, dc, latest }: Query,
 ) {
-  const open = (snapshot: Good) => openIndexOf(deps, snapshot);
+  const open = (snapshot: Good) => openSnapshotIndex(deps, snapshot);
   const seenIds = new Set<string>();
   let hasSearchedLatest = false;
   /** Summaries only name what the next snapshot lacks. That isn't enough if the next one wasn't searched. */
@@ -36,7 +36,7 @@ export function createDatacenterSearch(
     async function collect(index: ContentsIndex | null): Promise<boolean> {
       if (index === null) return false;
       for (const prefix of prefixes)
-        for await (const match of matchesIn(index, prefix, q)) {
+        for await (const match of searchKeyPaths(index, prefix, q)) {
           if (!seenIds.has(match.keyId)) matches.set(match.keyId, match);
           if (seenIds.size + matches.size > limit) return true;
         }
@@ -57,8 +57,8 @@ export function createDatacenterSearch(
   /** @param holder the newest snapshot that has the match */
   async function toRow(match: KeyPath, holder: Good, openIndex = open): Promise<FoundKey> {
     const row = { ...dc, ...match, missing: null };
-    const older = match.isFolder ? await olderThan(deps.store, dc, holder) : [];
-    const shrunk = older.filter(({ keyPaths }) => keyPaths.some((keyPath) => overlaps(match, keyPath)));
+    const older = match.isFolder ? await listOlderSnapshots(deps.store, dc, holder) : [];
+    const shrunk = older.filter(({ keyPaths }) => keyPaths.some((keyPath) => isOverlapping(match, keyPath)));
     const recent = shrunk
       .filter(({ next }) => holder.takenAt.getTime() - next.takenAt.getTime() <= missingWithinMs)
       .slice(0, comparedSnapshotsMax);
@@ -115,5 +115,5 @@ export function createDatacenterSearch(
   };
 }
 
-const overlaps = (folder: KeyPath, { text, isFolder }: KeyPath): boolean =>
+const isOverlapping = (folder: KeyPath, { text, isFolder }: KeyPath): boolean =>
   text.startsWith(folder.text) || (isFolder && folder.text.startsWith(text));

@@ -4,10 +4,10 @@ import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { FoundKey, FoundKeys, findKeysInput } from "../contract.ts";
 import type { Good, IndexAccess } from "../earlier-snapshots.ts";
-import { bestKeysFirst } from "../names.ts";
+import { createKeyHitComparator } from "../names.ts";
 import type { ChangeStore } from "../store.ts";
 import { createDatacenterSearch, type DatacenterSearch } from "./datacenter-search.ts";
-import { batchSnapshots, type Older, olderThan } from "./older-snapshots.ts";
+import { batchSnapshots, listOlderSnapshots, type Older } from "./older-snapshots.ts";
 
 /** A request starts no further snapshot after this time, because the user is typing. Its cursor says where to go on. */
 const budgetMs = 1_000;
@@ -27,7 +27,7 @@ type Step = { cursor: string; search: DatacenterSearch; older: Older | null };
 export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock: Clock }) {
   const { store, clock } = deps;
 
-  async function* olderSteps(
+  async function* listOlderSteps(
     dc: Datacenter,
     search: DatacenterSearch,
     searchedId?: string,
@@ -36,7 +36,7 @@ export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock:
     const searched = searchedId === undefined ? null : await store.findGood(dc, searchedId);
     let start: Good | undefined = searched ?? search.latest;
     while (start !== undefined) {
-      const batch: Older[] = await olderThan(store, dc, start);
+      const batch: Older[] = await listOlderSnapshots(store, dc, start);
       for (const older of batch) {
         if (search.isFull()) return;
         yield { cursor: `${older.next.id} ${toScopeKey(dc)}`, search, older };
@@ -46,25 +46,25 @@ export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock:
   }
 
   /** A cursor names a datacenter. In the second pass, it starts with the snapshot that was searched last. */
-  async function* stepsOf(
+  async function* listSearchSteps(
     datacenters: readonly Datacenter[],
     { q, limit, cursor = "" }: Input,
   ): AsyncGenerator<Step> {
     const [, searchedId, fromKey = cursor] = /^(s-\S+) (.*)$/s.exec(cursor) ?? [];
     const remaining = datacenters.filter((dc) => toScopeKey(dc) >= fromKey);
     const searches = new Map<Datacenter, DatacenterSearch>();
-    async function searchOf(dc: Datacenter): Promise<DatacenterSearch | undefined> {
+    async function loadSearch(dc: Datacenter): Promise<DatacenterSearch | undefined> {
       const [latest] = searches.has(dc) ? [] : await store.goodOf(dc, 1);
       if (latest !== undefined) searches.set(dc, createDatacenterSearch(deps, { q, limit, dc, latest }));
       return searches.get(dc);
     }
     for (const dc of searchedId === undefined ? remaining : []) {
-      const search = await searchOf(dc);
+      const search = await loadSearch(dc);
       if (search !== undefined) yield { cursor: toScopeKey(dc), search, older: null };
     }
     for (const dc of searchedId === undefined ? datacenters : remaining) {
-      const search = await searchOf(dc);
-      if (search !== undefined) yield* olderSteps(dc, search, searchedId);
+      const search = await loadSearch(dc);
+      if (search !== undefined) yield* listOlderSteps(dc, search, searchedId);
     }
   }
 
@@ -78,7 +78,7 @@ export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock:
     let [steps, unread] = [0, 0];
     let nextCursor: string | null = null;
     let isCutOff = false;
-    for await (const { cursor, search, older } of stepsOf(datacenters, input)) {
+    for await (const { cursor, search, older } of listSearchSteps(datacenters, input)) {
       const allowedMs = older !== null && rows.length > 0 ? budgetWithRowsMs : budgetMs;
       if (steps >= stepsMin && clock.monotonicMs() - startedMs > allowedMs) {
         nextCursor = cursor;
@@ -90,7 +90,7 @@ export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock:
       steps += 1;
       isCutOff ||= search.isFull();
     }
-    rows.sort(bestKeysFirst(q));
+    rows.sort(createKeyHitComparator(q));
     return { rows: rows.slice(0, limit), hasMore: isCutOff || rows.length > limit, unread, nextCursor };
   };
 }

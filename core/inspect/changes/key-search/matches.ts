@@ -13,7 +13,7 @@ import {
 const pageKeys = 20;
 
 /** The keys and folders below `prefix` whose names match, in byte order. A folder is one match, whatever its size. */
-export async function* matchesIn(
+export async function* searchKeyPaths(
   { kv }: ContentsIndex,
   prefix: Uint8Array,
   q: string,

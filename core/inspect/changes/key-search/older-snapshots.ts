@@ -14,9 +14,9 @@ export type Older = { source: Good; next: Good; keyPaths: readonly KeyPath[] };
  * One batch of the snapshots before `start`, newest first. A summary only narrows the search if it compares exactly these
  * two neighbors. Before it is written, and after retention has deleted a snapshot between them, any key can be gone.
  */
-export async function olderThan(store: ChangeStore, dc: Datacenter, start: Good): Promise<Older[]> {
+export async function listOlderSnapshots(store: ChangeStore, dc: Datacenter, start: Good): Promise<Older[]> {
   const sources = await store.goodOf(dc, batchSnapshots, { at: start.takenAt, id: start.id });
-  const summaries = await store.removalsIn([start, ...sources].map(({ id }) => id));
+  const summaries = await store.listKeyDeletions([start, ...sources].map(({ id }) => id));
   return sources.map((source, at) => {
     const next = sources[at - 1] ?? start;
     const summary = summaries.find(({ id, beforeId }) => id === next.id && beforeId === source.id);

@@ -8,10 +8,10 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { troubleOf } from "#core/platform/clusters/names.ts";
 import type { Turn } from "#core/platform/jobs/index.ts";
 import type { LiveCheck } from "../contract.ts";
-import { type IndexDeps, openIndex, unreadableIndex } from "../losses/inventory.ts";
+import { createUnreadableIndexError, type IndexDeps, openIndex } from "../losses/inventory.ts";
 import type { LiveNames } from "../losses/missing-parts.ts";
 import type { LossStore, Taken } from "../losses/store.ts";
-import { kindWords } from "../names.ts";
+import { formatRecordTypes } from "../names.ts";
 import type { Search } from "../search/search.ts";
 import { findWanted, type ListedKind, type Wanted } from "./lists.ts";
 import { type Listings, readNames } from "./read-names.ts";
@@ -34,7 +34,7 @@ export type Memory = {
   /** The digests of the lists that were last searched for losses. null: they have to be searched again. */
   judged: string | null;
 };
-export const emptyMemory = (): Memory => ({
+export const createCheckMemory = (): Memory => ({
   basis: null,
   listings: new Map(),
   listedAfter: null,
@@ -45,9 +45,9 @@ export const emptyMemory = (): Memory => ({
 export type Occasion = "due" | "watched" | "restored";
 export type Outcome = Omit<LiveCheck, "checkedAt">;
 
-const deniedText = (kinds: ListedKind[]): string =>
-  `The ACL token isn't allowed to read all ${kindWords(kinds)}, so a deletion only shows in the next snapshot. Give the token the policy from the docs, or turn off “Check for deletions between snapshots” for this cluster.`;
-const refusedText = ({ userMessage }: AppError): string =>
+const describeDeniedKinds = (kinds: ListedKind[]): string =>
+  `The ACL token isn't allowed to read all ${formatRecordTypes(kinds)}, so a deletion only shows in the next snapshot. Give the token the policy from the docs, or turn off “Check for deletions between snapshots” for this cluster.`;
+const describePermissionRefusal = ({ userMessage }: AppError): string =>
   `Snapkeep can't ask Consul about its permissions, so a deletion only shows in the next snapshot. ${ensureFullStop(userMessage)}`;
 const tooOldText =
   "Consul doesn't know a type of config entry that a snapshot has, so a deleted config entry only shows in the next snapshot. Check the Consul versions of the servers, and of the agent that Snapkeep connects to.";
@@ -55,7 +55,7 @@ const tooOldText =
 const fine = { keys: null, problem: null, notChecked: [] };
 
 /** The names that are newer than the latest snapshot. */
-export function liveNamesOf({ basis, listings, listedAfter }: Memory): LiveNames {
+export function selectLiveNames({ basis, listings, listedAfter }: Memory): LiveNames {
   if (listedAfter !== basis?.latestId) return new Map();
   return new Map(
     [...listings].flatMap(([kind, { names }]) => (names === null ? [] : [[kind, names] as const])),
@@ -67,7 +67,7 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
   const { store, search, clusters, clock } = deps;
 
   /** The snapshots of open losses can have types that the latest one lacks. */
-  async function* indexesOf(dc: Datacenter, latest: Taken): AsyncGenerator<ContentsIndex> {
+  async function* openRelevantIndexes(dc: Datacenter, latest: Taken): AsyncGenerator<ContentsIndex> {
     const { base } = await search.baseAfter(dc, latest, new Date(clock.nowMs()));
     const losses = (await store.open(dc)).filter(({ parts }) => parts.some(({ kind }) => kind !== "kv"));
     for (const id of new Set([
@@ -77,7 +77,7 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
     ])) {
       const index = await openIndex(deps, id);
       if (index !== null) yield index;
-      else if (id === latest.id) throw unreadableIndex();
+      else if (id === latest.id) throw createUnreadableIndexError();
     }
   }
 
@@ -97,15 +97,15 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
     if (memory.basis?.latestId !== latest.id) memory.basis = null;
     await search.catchUp(dc);
     if (!(await clusters.get(dc.clusterId)).liveCheck) {
-      Object.assign(memory, emptyMemory());
+      Object.assign(memory, createCheckMemory());
       return { ...fine, state: "off" };
     }
     if (memory.basis === null) {
       memory.judged = null;
-      memory.basis = { latestId: latest.id, ...(await findWanted(indexesOf(dc, latest))) };
+      memory.basis = { latestId: latest.id, ...(await findWanted(openRelevantIndexes(dc, latest))) };
     }
     const { basis } = memory;
-    if (troubleOf(dc) !== null) throw inTrouble(dc);
+    if (troubleOf(dc) !== null) throw createUnavailableError(dc);
     const { listings, isTooOld, refusal } = await readNames({
       datacenter: dc.datacenter,
       wanted: basis.wanted,
@@ -126,18 +126,19 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
     const notChecked = [...basis.wanted.keys()].filter((kind) => !memory.listings.has(kind));
     const keys = memory.listings.get("kv")?.count ?? null;
     if (notChecked.length === 0) return { ...fine, keys, state: "checked" };
-    if (refusal !== null) return { state: "partial", keys, problem: refusedText(refusal), notChecked };
+    if (refusal !== null)
+      return { state: "partial", keys, problem: describePermissionRefusal(refusal), notChecked };
     const denied = notChecked.filter((kind) => !(isTooOld && kind === "config-entry"));
     return {
       state: "partial",
       keys,
-      problem: denied.length > 0 ? deniedText(denied) : tooOldText,
+      problem: denied.length > 0 ? describeDeniedKinds(denied) : tooOldText,
       notChecked,
     };
   };
 }
 
-const inTrouble = ({ state }: CheckedDatacenter): AppError =>
+const createUnavailableError = ({ state }: CheckedDatacenter): AppError =>
   state === "no_leader"
     ? new AppError({ code: "consul_no_leader", userMessage: "The datacenter has no leader." })
     : new AppError({ code: "consul_unreachable", userMessage: "The datacenter is unreachable." });

@@ -3,7 +3,7 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 import { isFields } from "#core/engine/archive/index.ts";
 import { jsonItems, type ListedResource, readJsonTexts } from "#core/engine/consul/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { namedRecords, presentNames, type RecordKind } from "../losses/record-names.ts";
+import { type RecordKind, readNamedRecords, toPresentNames } from "../losses/record-names.ts";
 import type { LossKind } from "../names.ts";
 
 /**
@@ -53,7 +53,7 @@ export async function findWanted(
     );
     for (const kind of listedKinds)
       if (kind !== "config-entry" && index.count(kind) > 0) add(kind, lists[kind].path);
-    for await (const { identity } of namedRecords(index, "config-entry"))
+    for await (const { identity } of readNamedRecords(index, "config-entry"))
       add(
         "config-entry",
         `${lists["config-entry"].path}${encodeURIComponent(identity.split("/")[0] ?? "")}?`,
@@ -63,10 +63,13 @@ export async function findWanted(
     for await (const { identity, fields } of recordsOf(index, "index"))
       if (!identity.includes(".")) tables.set(identity, Number(fields.Value));
   }
-  const leastOf = (kind: ListedKind) =>
+  const getMinimumIndex = (kind: ListedKind) =>
     Math.max(...lists[kind].tables.map((table) => tables?.get(table) ?? 0));
   const wanted = new Map(
-    [...paths].map(([kind, its]) => [kind, { paths: [...its], leastIndex: leastOf(kind) }]),
+    [...paths].map(([kind, kindPaths]) => [
+      kind,
+      { paths: [...kindPaths], leastIndex: getMinimumIndex(kind) },
+    ]),
   );
   return { wanted, records };
 }
@@ -96,10 +99,12 @@ export async function readRecordNames(
   for await (const item of jsonItems(kind === "service" ? asList(body) : body, itemBytesMax)) {
     const fields: unknown = JSON.parse(item);
     if (!isFields(fields)) continue;
-    const found =
-      kind === "service" ? Object.keys(fields).map((name) => name.toLowerCase()) : presentNames(kind, fields);
-    for (const name of found) names.add(Buffer.from(name));
-    count += kind === "service" ? found.length : 1;
+    const itemNames =
+      kind === "service"
+        ? Object.keys(fields).map((name) => name.toLowerCase())
+        : toPresentNames(kind, fields);
+    for (const name of itemNames) names.add(Buffer.from(name));
+    count += kind === "service" ? itemNames.length : 1;
   }
   return count;
 }

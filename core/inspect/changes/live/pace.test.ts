@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { hourMs } from "#core/kernel/durations.ts";
-import { afterCheck, firstPace, isDue } from "./pace.ts";
+import { firstPace, isDue, updatePaceAfterCheck } from "./pace.ts";
 
 /** How many checks of this duration start within ten hours. */
 function checks(tookMs: number, isWatched: boolean, records = 1_000_000): number {
@@ -8,7 +8,7 @@ function checks(tookMs: number, isWatched: boolean, records = 1_000_000): number
   let count = 0;
   for (let nowMs = 0; nowMs < 10 * hourMs; nowMs += 1_000) {
     if (!isDue(pace, nowMs)) continue;
-    pace = afterCheck(pace, nowMs, { tookMs, records, outcome: "done" });
+    pace = updatePaceAfterCheck(pace, nowMs, { tookMs, records, outcome: "done" });
     count += 1;
   }
   return count;

@@ -17,7 +17,7 @@ export const watchedForMs = 45_000;
 /** Keeps a check below 0.5% of a core, for Consul and for Snapkeep. */
 const pausesPerCheck = 200;
 /** The most time that a check spends computing. The rest of its time is spent waiting for a busy host or network. */
-const workMsMax = (records: number): number => 250 + records / 100;
+const calculateMaxWorkMs = (records: number): number => 250 + records / 100;
 const pauseMsMax = { done: 30 * minuteMs, failed: 5 * minuteMs };
 /** An open page can skip this much of the pauses, which is 18 seconds of work. Then it has to wait, too. */
 const creditMs = hourMs;
@@ -33,18 +33,21 @@ export const firstPace: Pace = {
 /** `records`: how many the datacenter or its snapshots have. */
 type Check = { tookMs: number; records: number; outcome: "done" | "failed" };
 
-export function afterCheck(pace: Pace, nowMs: number, { tookMs, records, outcome }: Check): Pace {
-  const pauseMs = Math.min(pausesPerCheck * Math.min(tookMs, workMsMax(records)), pauseMsMax[outcome]);
+export function updatePaceAfterCheck(pace: Pace, nowMs: number, { tookMs, records, outcome }: Check): Pace {
+  const pauseMs = Math.min(
+    pausesPerCheck * Math.min(tookMs, calculateMaxWorkMs(records)),
+    pauseMsMax[outcome],
+  );
   const owedUntilMs = Math.max(pace.owedUntilMs, nowMs) + pauseMs;
   return { ...pace, checkedMs: nowMs, pausedUntilMs: nowMs + pauseMs, owedUntilMs };
 }
 
 /** When the next check is due without an open page. */
-export const nextMs = ({ checkedMs, pausedUntilMs }: Pace): number =>
+export const calculateNextCheckMs = ({ checkedMs, pausedUntilMs }: Pace): number =>
   Math.max(checkedMs + everyMs, pausedUntilMs);
 
 export function isDue(pace: Pace, nowMs: number): boolean {
-  if (nowMs >= pace.watchedUntilMs) return nowMs >= nextMs(pace);
+  if (nowMs >= pace.watchedUntilMs) return nowMs >= calculateNextCheckMs(pace);
   const isRested = nowMs >= pace.pausedUntilMs || pace.owedUntilMs - nowMs <= creditMs;
   return isRested && nowMs >= pace.checkedMs + watchedEveryMs;
 }

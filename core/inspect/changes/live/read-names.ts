@@ -44,14 +44,14 @@ export async function readNames(
   reading: Reading,
 ): Promise<{ listings: Listings; isTooOld: boolean; refusal: AppError | null }> {
   const { client, datacenter, wanted, before } = reading;
-  const readable = async () => {
+  const fetchPermissionCheck = async () => {
     const resources = await reading.turn.waitFor(readFullyReadable(client, datacenter));
     if (isAppError(resources)) return resources;
     return (kind: ListedKind) => lists[kind].needs.every((resource) => resources.has(resource));
   };
-  const couldRead = await readable();
+  const couldRead = await fetchPermissionCheck();
   if (isAppError(couldRead)) return { listings: new Map(), isTooOld: false, refusal: couldRead };
-  const found = new Map<ListedKind, Listed>();
+  const newListings = new Map<ListedKind, Listed>();
   let isTooOld = false;
   for (const [kind, { paths, leastIndex }] of wanted) {
     if (!couldRead(kind)) continue;
@@ -63,14 +63,14 @@ export async function readNames(
       else if (!isDenied(error)) throw error;
       return null;
     });
-    if (listed !== null) found.set(kind, listed);
+    if (listed !== null) newListings.set(kind, listed);
   }
-  if ([...found].every(([kind, { digest }]) => before.get(kind)?.digest === digest))
-    return { listings: found, isTooOld, refusal: null };
+  if ([...newListings].every(([kind, { digest }]) => before.get(kind)?.digest === digest))
+    return { listings: newListings, isTooOld, refusal: null };
   // The token may have lost a permission while the lists were read.
-  const canRead = await readable();
+  const canRead = await fetchPermissionCheck();
   if (isAppError(canRead)) return { listings: new Map(), isTooOld, refusal: canRead };
-  return { listings: new Map([...found].filter(([kind]) => canRead(kind))), isTooOld, refusal: null };
+  return { listings: new Map([...newListings].filter(([kind]) => canRead(kind))), isTooOld, refusal: null };
 }
 
 async function openList({ client, turn }: Reading, path: string, request: ListRequest) {
@@ -81,9 +81,10 @@ async function openList({ client, turn }: Reading, path: string, request: ListRe
 async function readKeys(reading: Reading, request: ListRequest): Promise<Listed | null> {
   const { before, needsNames } = reading;
   const probe = await openList(reading, noSuchKey, request);
-  if (probe.body !== null) throw notConsul();
-  const known = before.get("kv");
-  if (known?.index === probe.index && (known.names !== null || !needsNames)) return known;
+  if (probe.body !== null) throw createNotConsulError();
+  const previousListing = before.get("kv");
+  if (previousListing?.index === probe.index && (previousListing.names !== null || !needsNames))
+    return previousListing;
   const leastIndex = probe.isFromLeader ? leader : probe.index;
   const { index, isFiltered, body } = await openList(reading, lists.kv.path, { ...request, leastIndex });
   const names = await readKeyNames(body);
@@ -101,7 +102,7 @@ async function readRecords(
   let count = 0;
   for (const path of paths) {
     const list = await openList(reading, path, request);
-    if (list.body === null) throw notConsul();
+    if (list.body === null) throw createNotConsulError();
     count += await readRecordNames(kind, list.body, names);
     if (list.isFiltered) return null;
     index = list.index;
@@ -109,7 +110,7 @@ async function readRecords(
   return { ...toListed(index, names), count };
 }
 
-const notConsul = () =>
+const createNotConsulError = () =>
   new AppError({ code: "consul_error", userMessage: "This address doesn't seem to be Consul." });
 
 const toListed = (index: number, names: NameSet): Listed => ({

@@ -10,13 +10,20 @@ import {
   type CheckDeps,
   type CheckedDatacenter,
   createCheck,
-  emptyMemory,
+  createCheckMemory,
   type Memory,
   type Occasion,
   type Outcome,
 } from "./check.ts";
 import { listedKinds } from "./lists.ts";
-import { afterCheck, firstPace, isDue, nextMs, type Pace, watchedForMs } from "./pace.ts";
+import {
+  calculateNextCheckMs,
+  firstPace,
+  isDue,
+  type Pace,
+  updatePaceAfterCheck,
+  watchedForMs,
+} from "./pace.ts";
 
 export type LiveDeps = CheckDeps & {
   /** All known datacenters with their health, without asking Consul. */
@@ -53,15 +60,24 @@ export function createLiveChecks(deps: LiveDeps) {
   const states = new Map<string, CheckState>();
   let restoring: ReadonlySet<string> = new Set();
 
-  function stateOf(key: string): CheckState {
-    const found = states.get(key) ?? { memory: emptyMemory(), pace: firstPace, news: null, running: null };
-    states.set(key, found);
-    return found;
+  function getOrCreateState(key: string): CheckState {
+    const checkState = states.get(key) ?? {
+      memory: createCheckMemory(),
+      pace: firstPace,
+      news: null,
+      running: null,
+    };
+    states.set(key, checkState);
+    return checkState;
   }
 
-  async function checkOrFail(dc: CheckedDatacenter, one: CheckState, occasion: Occasion): Promise<Outcome> {
-    const { memory } = one;
-    const isRestored = () => restoring.has(toScopeKey(dc)) || one.news === "restored";
+  async function checkOrFail(
+    dc: CheckedDatacenter,
+    checkState: CheckState,
+    occasion: Occasion,
+  ): Promise<Outcome> {
+    const { memory } = checkState;
+    const isRestored = () => restoring.has(toScopeKey(dc)) || checkState.news === "restored";
     const job = { system: toScopeKey(dc), signal: stopping.signal };
     try {
       return await turns.run(job, (turn) => check(dc, memory, occasion, isRestored, turn));
@@ -77,17 +93,17 @@ export function createLiveChecks(deps: LiveDeps) {
     }
   }
 
-  async function run(dc: CheckedDatacenter, one: CheckState, occasion: Occasion): Promise<void> {
+  async function run(dc: CheckedDatacenter, checkState: CheckState, occasion: Occasion): Promise<void> {
     const startedMs = clock.monotonicMs();
-    const outcome = await checkOrFail(dc, one, occasion);
+    const outcome = await checkOrFail(dc, checkState, occasion);
     const nowMs = clock.monotonicMs();
-    one.pace = afterCheck(one.pace, nowMs, {
+    checkState.pace = updatePaceAfterCheck(checkState.pace, nowMs, {
       tookMs: nowMs - startedMs,
-      records: Math.max(one.memory.basis?.records ?? 0, outcome.keys ?? 0),
+      records: Math.max(checkState.memory.basis?.records ?? 0, outcome.keys ?? 0),
       outcome: outcome.state === "failed" ? "failed" : "done",
     });
     if (!stopping.signal.aborted)
-      await save(dc, outcome, Math.max(0, nextMs(one.pace) - clock.monotonicMs()));
+      await save(dc, outcome, Math.max(0, calculateNextCheckMs(checkState.pace) - clock.monotonicMs()));
   }
 
   async function save(dc: Datacenter, result: Outcome, nextInMs: number): Promise<void> {
@@ -98,7 +114,8 @@ export function createLiveChecks(deps: LiveDeps) {
       const checkedAt = isRead ? new Date(nowMs).toISOString() : (before?.checkedAt ?? null);
       const validUntil = new Date(nowMs + nextInMs + graceMs).toISOString();
       const stored = { ...result, checkedAt, validUntil };
-      const hasChanged = JSON.stringify(shown(before, nowMs)) !== JSON.stringify(shown(stored, nowMs));
+      const hasChanged =
+        JSON.stringify(pickShownFields(before, nowMs)) !== JSON.stringify(pickShownFields(stored, nowMs));
       if (hasChanged || isRead) await store.putCheck(dc, stored, tx);
       return hasChanged;
     });
@@ -107,38 +124,40 @@ export function createLiveChecks(deps: LiveDeps) {
 
   /** Keeps the names of open pages longest, and drops the largest sets first. Their index still spares a listing. */
   function dropNames(): void {
-    const bytesOf = ({ memory }: CheckState) =>
+    const sumNameBytes = ({ memory }: CheckState) =>
       [...memory.listings.values()].reduce((sum, { names }) => sum + (names?.bytes() ?? 0), 0);
     const nowMs = clock.monotonicMs();
     const isWatched = ({ pace }: CheckState) => Number(pace.watchedUntilMs > nowMs);
     const idle = [...states.values()].filter(({ running }) => running === null);
-    let bytes = idle.reduce((sum, one) => sum + bytesOf(one), 0);
+    let bytes = idle.reduce((sum, checkState) => sum + sumNameBytes(checkState), 0);
     if (bytes <= namesBytesMax) return;
-    for (const one of idle.sort((a, b) => isWatched(a) - isWatched(b) || bytesOf(b) - bytesOf(a))) {
+    for (const checkState of idle.sort(
+      (a, b) => isWatched(a) - isWatched(b) || sumNameBytes(b) - sumNameBytes(a),
+    )) {
       if (bytes <= namesBytesMax) return;
-      bytes -= bytesOf(one);
-      one.memory.listings = new Map(
-        [...one.memory.listings].map(([kind, list]) => [kind, { ...list, names: null }]),
+      bytes -= sumNameBytes(checkState);
+      checkState.memory.listings = new Map(
+        [...checkState.memory.listings].map(([kind, list]) => [kind, { ...list, names: null }]),
       );
     }
   }
 
-  function begin(dc: CheckedDatacenter, one: CheckState, occasion: Occasion): Promise<void> {
-    if (one.news !== null) one.memory.basis = null;
-    one.news = null;
-    one.running = run(dc, one, occasion)
+  function begin(dc: CheckedDatacenter, checkState: CheckState, occasion: Occasion): Promise<void> {
+    if (checkState.news !== null) checkState.memory.basis = null;
+    checkState.news = null;
+    checkState.running = run(dc, checkState, occasion)
       .catch((error: unknown) => {
-        one.memory.judged = null;
+        checkState.memory.judged = null;
         log.warn({ err: error, ...dc }, "result of the live check could not be saved");
       })
       .finally(() => {
-        one.running = null;
+        checkState.running = null;
         dropNames();
       });
-    return one.running;
+    return checkState.running;
   }
 
-  function occasionOf({ pace, news }: CheckState, nowMs: number): Occasion | null {
+  function findCheckOccasion({ pace, news }: CheckState, nowMs: number): Occasion | null {
     if (news === "restored") return news;
     const isRested = news === "snapshots" && nowMs >= pace.pausedUntilMs;
     if (isRested || isDue(pace, nowMs)) return nowMs < pace.watchedUntilMs ? "watched" : "due";
@@ -154,9 +173,10 @@ export function createLiveChecks(deps: LiveDeps) {
     for (const [key, { running }] of states)
       if (running === null && !datacenters.has(key)) states.delete(key);
     const due = [...datacenters].flatMap(([key, dc]) => {
-      const one = stateOf(key);
-      const occasion = one.running !== null || restoring.has(key) ? null : occasionOf(one, nowMs);
-      return occasion === null ? [] : [{ dc, one, occasion, rank: occasion === "due" ? 1 : 0 }];
+      const checkState = getOrCreateState(key);
+      const occasion =
+        checkState.running !== null || restoring.has(key) ? null : findCheckOccasion(checkState, nowMs);
+      return occasion === null ? [] : [{ dc, one: checkState, occasion, rank: occasion === "due" ? 1 : 0 }];
     });
     due.sort((a, b) => a.rank - b.rank || Math.sign(a.one.pace.checkedMs - b.one.pace.checkedMs) || 0);
     let left = due.length;
@@ -170,7 +190,7 @@ export function createLiveChecks(deps: LiveDeps) {
   /** A datacenter isn't checked while Snapkeep writes to it, and at once afterwards. */
   async function noteRestores(): Promise<void> {
     restoring = await deps.restoringDatacenters();
-    for (const key of restoring) stateOf(key).news = "restored";
+    for (const key of restoring) getOrCreateState(key).news = "restored";
   }
   const onRestores = (): void =>
     void noteRestores().catch((error: unknown) => log.warn({ err: error }, "restores could not be read"));
@@ -183,15 +203,15 @@ export function createLiveChecks(deps: LiveDeps) {
   });
 
   return {
-    memoryOf: (dc: Datacenter): Memory => states.get(toScopeKey(dc))?.memory ?? emptyMemory(),
+    getMemory: (dc: Datacenter): Memory => states.get(toScopeKey(dc))?.memory ?? createCheckMemory(),
     /** The datacenter's page is open. */
     watch(dc: Datacenter): void {
-      const one = stateOf(toScopeKey(dc));
-      one.pace = { ...one.pace, watchedUntilMs: clock.monotonicMs() + watchedForMs };
+      const checkState = getOrCreateState(toScopeKey(dc));
+      checkState.pace = { ...checkState.pace, watchedUntilMs: clock.monotonicMs() + watchedForMs };
     },
     /** A snapshot was compared with the one before it. */
     onSnapshot(dc: Datacenter): void {
-      stateOf(toScopeKey(dc)).news ??= "snapshots";
+      getOrCreateState(toScopeKey(dc)).news ??= "snapshots";
     },
     /** A restore or partial restore has changed its state. */
     onRestores,
@@ -199,9 +219,10 @@ export function createLiveChecks(deps: LiveDeps) {
     async checkAll(): Promise<void> {
       await noteRestores();
       for (const dc of deps.datacenters()) {
-        const one = stateOf(toScopeKey(dc));
-        while (one.running !== null) await one.running;
-        if (!restoring.has(toScopeKey(dc))) await begin(dc, one, one.news === "restored" ? one.news : "due");
+        const checkState = getOrCreateState(toScopeKey(dc));
+        while (checkState.running !== null) await checkState.running;
+        if (!restoring.has(toScopeKey(dc)))
+          await begin(dc, checkState, checkState.news === "restored" ? checkState.news : "due");
       }
     },
     start(): void {
@@ -217,7 +238,7 @@ export function createLiveChecks(deps: LiveDeps) {
 }
 
 /** What a page shows of a check, besides its time. */
-const shown = (check: StoredCheck | null, nowMs: number) =>
+const pickShownFields = (check: StoredCheck | null, nowMs: number) =>
   check && [
     check.state,
     check.problem,

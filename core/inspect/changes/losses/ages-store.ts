@@ -23,7 +23,7 @@ const historyMax = 5_000;
 
 const restoredEnd = new RegExp(`${restoredMark}$`);
 
-const after = ({ clusterId, datacenter }: Datacenter, since: Date) => ({
+const buildTakenAfterFilter = ({ clusterId, datacenter }: Datacenter, since: Date) => ({
   clusterId,
   datacenter,
   takenAt: { gt: since },
@@ -44,7 +44,7 @@ function toJson(lesson: Lesson, isForgotten = (_group: string) => false): string
 export function createAgesStore({ prisma }: Database) {
   async function since(dc: Datacenter, time: Date) {
     const rows = await prisma.snapshotAges.findMany({
-      where: { ...after(dc, time), agesJson: { not: "{}" } },
+      where: { ...buildTakenAfterFilter(dc, time), agesJson: { not: "{}" } },
       orderBy: { takenAt: "desc" },
       take: historyMax,
       select: { id: true, takenAt: true, agesJson: true },
@@ -59,9 +59,9 @@ export function createAgesStore({ prisma }: Database) {
   return {
     since,
     /** The time of the first snapshot with ages. Earlier versions stored none. */
-    async firstAt(dc: Datacenter): Promise<Date | null> {
+    async findFirstSnapshotTime(dc: Datacenter): Promise<Date | null> {
       const first = await prisma.snapshotAges.findFirst({
-        where: after(dc, new Date(0)),
+        where: buildTakenAfterFilter(dc, new Date(0)),
         orderBy: { takenAt: "asc" },
         select: { takenAt: true },
       });
@@ -69,7 +69,7 @@ export function createAgesStore({ prisma }: Database) {
     },
     async restoredSince(dc: Datacenter, time: Date): Promise<RestoredNames[]> {
       const rows = await prisma.snapshotAges.findMany({
-        where: { ...after(dc, time), restoredJson: { not: null } },
+        where: { ...buildTakenAfterFilter(dc, time), restoredJson: { not: null } },
       });
       return rows.flatMap(({ restoredJson }) => storedRestored.readOr(restoredJson, null) ?? []);
     },

@@ -16,10 +16,10 @@ import {
   joinPaths,
   type LiveNames,
   namesShown,
-  selectionsOf,
   toKeyParts,
+  toRecordSelections,
 } from "./missing-parts.ts";
-import { namedRecords, type RecordKind, recordNamesIn } from "./record-names.ts";
+import { type RecordKind, readNamedRecords, readRecordNameSet } from "./record-names.ts";
 import { withDescriptions } from "./token-descriptions.ts";
 
 type Sides = { picked: ContentsIndex; latest: ContentsIndex; live: LiveNames };
@@ -51,25 +51,27 @@ export async function findComingBack(
   const kindsLeft = new Set(lossKinds.filter((kind) => kind !== "kv"));
   const of = (lossId: string | null, parts: readonly MissingPart[]) =>
     parts.map((part) => ({ ...part, lossId })).sort(byKindAndSize);
-  const pathsOf = (lost: readonly MissingPart[]) => lost.flatMap(({ place: keyPath }) => keyPath ?? []);
+  const collectKeyPaths = (lost: readonly MissingPart[]) =>
+    lost.flatMap(({ place: keyPath }) => keyPath ?? []);
   // The snapshot's own losses have the counts that all screens show, also while there are no live names.
-  const own = losses.filter((loss) => hasAllOf(snapshotId, loss));
-  const parts: ComingBack["parts"] = own.flatMap(({ id, parts: lost }) =>
+  const ownLosses = losses.filter((loss) => hasAllOf(snapshotId, loss));
+  const parts: ComingBack["parts"] = ownLosses.flatMap(({ id, parts: lost }) =>
     lost.map((part) => ({ ...part, lossId: id })),
   );
-  const ownPaths = pathsOf(parts);
+  const ownPaths = collectKeyPaths(parts);
   for (const { kind } of parts) if (kind !== "kv") kindsLeft.delete(kind);
-  for (const { id } of own) counted.addHashes((await keysOf(id)) ?? Buffer.alloc(0));
-  for (const { id, parts: lost } of losses.filter((loss) => !own.includes(loss))) {
-    const found = await toKeyParts(missing, pathsOf(lost), counted);
+  for (const { id } of ownLosses) counted.addHashes((await keysOf(id)) ?? Buffer.alloc(0));
+  for (const { id, parts: lost } of losses.filter((loss) => !ownLosses.includes(loss))) {
+    const missingParts = await toKeyParts(missing, collectKeyPaths(lost), counted);
     for (const { kind } of lost)
-      if (kind !== "kv" && kindsLeft.delete(kind)) found.push(...(await recordParts(kind, sides)));
-    parts.push(...of(id, found));
+      if (kind !== "kv" && kindsLeft.delete(kind))
+        missingParts.push(...(await findMissingRecordParts(kind, sides)));
+    parts.push(...of(id, missingParts));
   }
   // What else those folders lack is routine or intended, so it gets no part.
   for (const keyPath of ownPaths) await missing.count(keyPath, counted);
   const others = await toKeyParts(missing, joinPaths(await missing.paths()), counted);
-  for (const kind of kindsLeft) others.push(...(await recordParts(kind, sides)));
+  for (const kind of kindsLeft) others.push(...(await findMissingRecordParts(kind, sides)));
   parts.push(...of(null, others));
   for (const [at, part] of parts.entries()) parts[at] = await withDescriptions(part, picked);
   const count = parts.reduce((sum, part) => sum + part.count, 0);
@@ -82,27 +84,33 @@ export async function findComingBack(
  * A management token or an issued one may have been revoked, so only a user selects it, and never a row. Such tokens get a
  * part without selections.
  */
-async function recordParts(kind: RecordKind, { picked, latest, live }: Sides): Promise<MissingPart[]> {
-  const present = live.get(kind) ?? (await recordNamesIn(latest, kind));
+async function findMissingRecordParts(
+  kind: RecordKind,
+  { picked, latest, live }: Sides,
+): Promise<MissingPart[]> {
+  const present = live.get(kind) ?? (await readRecordNameSet(latest, kind));
   const isManagement = kind === "acl-token" ? await readManagementLinks(picked, latest) : () => false;
   const selectable: MissingName[] = [];
   const withheld: MissingName[] = [];
   let of = 0;
-  for await (const record of namedRecords(picked, kind)) {
+  for await (const record of readNamedRecords(picked, kind)) {
     const { identity, names, fields } = record;
     of += 1;
     if (names.some((name) => present.has(Buffer.from(name)))) continue;
     const isWithheld = ownerOf(record) === "issuer" || isManagement(fields);
     (isWithheld ? withheld : selectable).push({ identity, name: names.at(-1) ?? identity });
   }
-  const partOf = (records: readonly MissingName[], selections: MissingPart["selections"]): MissingPart[] => {
+  const toRecordPart = (
+    records: readonly MissingName[],
+    selections: MissingPart["selections"],
+  ): MissingPart[] => {
     const names = [...new Set(records.map(({ name }) => name))].slice(0, namesShown);
     return records.length === 0 ? [] : [{ kind, place: null, count: records.length, of, names, selections }];
   };
   const identities = selectable.map(({ identity }) => identity);
-  if (withheld.length === 0) return partOf(selectable, selectionsOf(kind, identities));
+  if (withheld.length === 0) return toRecordPart(selectable, toRecordSelections(kind, identities));
   // A selection of all missing tokens would include the issued ones.
-  if (identities.length > tokensMax) return partOf([...withheld, ...selectable], []);
-  const selections = identities.flatMap((identity) => selectionsOf(kind, [identity]));
-  return [...partOf(selectable, selections), ...partOf(withheld, [])];
+  if (identities.length > tokensMax) return toRecordPart([...withheld, ...selectable], []);
+  const selections = identities.flatMap((identity) => toRecordSelections(kind, [identity]));
+  return [...toRecordPart(selectable, selections), ...toRecordPart(withheld, [])];
 }

@@ -3,10 +3,10 @@ import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import type { EarlierSnapshot } from "../contract.ts";
-import { type IndexDeps, openIndex, snapshotInventory } from "./inventory.ts";
+import { createSnapshotInventory, type IndexDeps, openIndex } from "./inventory.ts";
 import type { StoredLoss } from "./loss.ts";
 import type { Missing } from "./missing.ts";
-import { lostRecordsIn } from "./records-in.ts";
+import { countLostRecordsPresent } from "./records-in.ts";
 import type { LossStore } from "./store.ts";
 
 /** `unreadIds`: the snapshots that would be the better choice if they have the records, which is unknown so far. */
@@ -26,7 +26,7 @@ export function createEarlierSnapshots(deps: IndexDeps & { store: LossStore; clo
   const memories = new Map<string, { state: string; usedMs: number; readings: Map<string, Reading> }>();
 
   /** By snapshot. They hold until the loss lacks other records. */
-  function readingsOf({ id, parts, grewAt }: StoredLoss): Map<string, Reading> {
+  function getOrResetReadings({ id, parts, grewAt }: StoredLoss): Map<string, Reading> {
     const [state, memory] = [JSON.stringify([parts, grewAt]), memories.get(id)];
     const readings = memory?.state === state ? memory.readings : new Map<string, Reading>();
     memories.set(id, { state, usedMs: clock.monotonicMs(), readings });
@@ -38,18 +38,20 @@ export function createEarlierSnapshots(deps: IndexDeps & { store: LossStore; clo
 
   async function read(snapshotId: string, missing: Missing | null): Promise<Reading["parts"]> {
     const index = missing && (await openIndex(deps, snapshotId));
-    return missing && index && lostRecordsIn(snapshotInventory(index), missing).catch(() => null);
+    return (
+      missing && index && countLostRecordsPresent(createSnapshotInventory(index), missing).catch(() => null)
+    );
   }
 
   async function search(loss: StoredLoss, candidates: Candidates, budget: { ms: number }): Promise<Finding> {
-    const readings = readingsOf(loss);
+    const readings = getOrResetReadings(loss);
     const unreadIds: string[] = [];
     let missing: Missing | null = null;
     for (const { id, takenAt } of candidates) {
       if (takenAt > (loss.snapshotAt ?? loss.startedAt)) continue;
       if (budget.ms > 0 && isDue(readings.get(id))) {
         const atMs = clock.monotonicMs();
-        missing ??= (await store.recordsOf(loss.id))?.missing ?? null;
+        missing ??= (await store.findLostRecords(loss.id))?.missing ?? null;
         readings.set(id, { parts: await read(id, missing), atMs });
         budget.ms -= clock.monotonicMs() - atMs;
       }

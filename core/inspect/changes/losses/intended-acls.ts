@@ -2,7 +2,7 @@
 // would otherwise create them again, for a token that links to them.
 import type { MissingPart } from "../contract.ts";
 import { isLinkable, type Missing } from "./missing.ts";
-import { selectionsOf } from "./missing-parts.ts";
+import { toRecordSelections } from "./missing-parts.ts";
 
 /** Gives each policy and role a selection of its own. An open loss only has that for a few. */
 export const withAclIds = (parts: readonly MissingPart[], missing: Missing | null): MissingPart[] =>
@@ -10,10 +10,10 @@ export const withAclIds = (parts: readonly MissingPart[], missing: Missing | nul
     const { kind } = part;
     if (missing === null || kind === "kv" || !isLinkable(kind)) return part;
     const records = missing.records.filter((record) => record.kind === kind);
-    return { ...part, selections: records.flatMap(({ identity }) => selectionsOf(kind, [identity])) };
+    return { ...part, selections: records.flatMap(({ identity }) => toRecordSelections(kind, [identity])) };
   });
 
-export const aclIdsIn = (parts: readonly MissingPart[]): string[] =>
+export const collectLinkableAclIds = (parts: readonly MissingPart[]): string[] =>
   parts
     .flatMap(({ selections }) => selections)
     .flatMap((selection) =>

@@ -13,11 +13,11 @@ import { ownerOf } from "#core/engine/archive/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { LossKind } from "../names.ts";
-import { remembered } from "../remembered.ts";
-import { countedAs } from "./lost-counts.ts";
+import { memoize } from "../remembered.ts";
+import { toCountName } from "./lost-counts.ts";
 import { countForeign, isForeign } from "./owners.ts";
-import { linkedIdsIn, namedRecords, recordNamesIn } from "./record-names.ts";
-import { type TokenPermissions, tokenPermissionsIn } from "./token-permissions.ts";
+import { readLinkedAclIds, readNamedRecords, readRecordNameSet } from "./record-names.ts";
+import { readTokenPermissions, type TokenPermissions } from "./token-permissions.ts";
 
 export type IndexDeps = { contents: Pick<ContentsService, "openWhole"> };
 
@@ -48,26 +48,24 @@ export function openIndex(
     .catch(() => null);
 }
 
-export const unreadableIndex = (): AppError =>
+export const createUnreadableIndexError = (): AppError =>
   new AppError({ code: "storage_failed", userMessage: "The contents of the latest snapshot can't be read." });
 
-export function snapshotInventory(index: ContentsIndex, primary: Primary | null = null): Inventory {
-  const [linkedIds, permissions] = [remembered(linkedIdsIn), remembered(tokenPermissionsIn)];
+export function createSnapshotInventory(index: ContentsIndex, primary: Primary | null = null): Inventory {
+  const [linkedIds, permissions] = [memoize(readLinkedAclIds), memoize(readTokenPermissions)];
   async function countIssued(counts: (token: IndexedRecord) => boolean): Promise<number> {
     let issued = 0;
-    for await (const token of namedRecords(index, "acl-token"))
+    for await (const token of readNamedRecords(index, "acl-token"))
       if (ownerOf(token) === "issuer" && counts(token)) issued += 1;
     return issued;
   }
   return {
-    names: remembered((kind) => (kind === "kv" ? keyNamesIn(index) : recordNamesIn(index, kind))),
-    turnover: remembered(async (kind) =>
-      kind === "acl-token" ? countIssued(() => true) : index.count(kind),
-    ),
-    foreign: remembered((kind) =>
+    names: memoize((kind) => (kind === "kv" ? keyNamesIn(index) : readRecordNameSet(index, kind))),
+    turnover: memoize(async (kind) => (kind === "acl-token" ? countIssued(() => true) : index.count(kind))),
+    foreign: memoize((kind) =>
       kind === "acl-token"
         ? countIssued((token) => isForeign(token, primary))
-        : countForeign(index, countedAs(kind), primary),
+        : countForeign(index, toCountName(kind), primary),
     ),
     permissions: () => permissions(index),
     linkedIds: () => linkedIds(index),
@@ -75,31 +73,31 @@ export function snapshotInventory(index: ContentsIndex, primary: Primary | null 
 }
 
 /** @param base the snapshot that the datacenter is compared with */
-export function liveInventory(lists: Lists, base: ContentsIndex): Inventory {
+export function createLiveInventory(lists: Lists, base: ContentsIndex): Inventory {
   return {
     names: async (kind) => lists.get(kind)?.names ?? null,
-    turnover: remembered(async (kind) => {
+    turnover: memoize(async (kind) => {
       const list = lists.get(kind);
       if (list?.names == null) return null;
-      const known = new Set<string>();
+      const survivingNames = new Set<string>();
       let gone = 0;
-      for await (const { names } of namedRecords(base, kind)) {
+      for await (const { names } of readNamedRecords(base, kind)) {
         const [name = ""] = names;
-        if (list.names.has(Buffer.from(name))) known.add(name);
+        if (list.names.has(Buffer.from(name))) survivingNames.add(name);
         else gone += 1;
       }
-      const added = list.count - known.size;
+      const added = list.count - survivingNames.size;
       // Consul lists services without their instances, and a new one can have any number.
       return kind === "service" && added > 0 ? null : base.count(kind) - gone + added;
     }),
-    foreign: snapshotInventory(base).foreign,
+    foreign: createSnapshotInventory(base).foreign,
     permissions: async () => null,
     linkedIds: async () => null,
   };
 }
 
 /** The counts that a snapshot would have now, as far as the lists show them. */
-export async function liveCounts(
+export async function estimateLiveCounts(
   lists: Lists,
   base: ContentsIndex,
   before: RecordCounts,

@@ -62,14 +62,14 @@ export const newLoss = (
   keepsUpTo: null,
 });
 
-export const rankOf = (level: LossLevel): number => lossLevels.indexOf(level);
-export const isNotice = (level: LossLevel): boolean => rankOf(level) <= rankOf("notice");
+export const rankLossLevel = (level: LossLevel): number => lossLevels.indexOf(level);
+export const isNotice = (level: LossLevel): boolean => rankLossLevel(level) <= rankLossLevel("notice");
 
 export const wasLarge = ({ lostCounts }: StoredLoss): boolean => lostCounts.length > 0;
 export const isLarge = (loss: StoredLoss): boolean => wasLarge(loss) && loss.largeUntil === null;
 
 /** Whether a snapshot of this time shows a large loss. */
-export const wasLargeAt = (
+export const wasLargeAtTime = (
   { startedAt, missingInAt, largeUntil, endedAt }: StoredLoss,
   atMs: number,
 ): boolean =>
@@ -81,7 +81,7 @@ export const isNews = ({ currentLevel, alertedAt, startedAt }: StoredLoss, nowMs
   currentLevel === "critical" || Math.abs(nowMs - (alertedAt ?? startedAt).getTime()) < newsMs;
 
 /** The parts of a loss at its largest. */
-export const originalPartsOf = ({
+export const getLargestLossParts = ({
   parts,
   originalParts,
 }: Pick<StoredLoss, "parts" | "originalParts">): MissingPart[] =>
@@ -93,35 +93,39 @@ export const isLater = (now: Date, then: Date): boolean =>
 
 const unlistedKinds: readonly LossKind[] = ["acl-token", "acl-auth-method", "acl-binding-rule"];
 
-const areaOf = (part: MissingPart): string => `${part.kind} ${/^[^/]*\//.exec(part.place?.text ?? "") ?? ""}`;
+const toAreaKey = (part: MissingPart): string =>
+  `${part.kind} ${/^[^/]*\//.exec(part.place?.text ?? "") ?? ""}`;
 
 /**
  * Whether newly missing records belong to a loss: its deletion is still running, its second look finds what the live check
  * can't list, or a folder goes on losing a few. What was sent takes in nothing of another folder or record type, which
  * no channel would get, and nothing worse, which needs its own second look.
  */
-export function continues(loss: StoredLoss, next: StoredLoss): boolean {
+export function isContinuedBy(loss: StoredLoss, next: StoredLoss): boolean {
   if (loss.endedAt !== null || loss.snapshotId !== next.snapshotId) return false;
   const isRunning = !isLater(next.startedAt, loss.grewAt);
   const isCompleted =
     !isNotice(loss.currentLevel) && next.parts.some(({ kind }) => unlistedKinds.includes(kind));
   if (!loss.isSeenTwice && (isRunning || isCompleted)) return true;
-  if (!next.parts.every((part) => loss.parts.some((one) => areaOf(one) === areaOf(part)))) return false;
+  if (!next.parts.every((part) => loss.parts.some((lossPart) => toAreaKey(lossPart) === toAreaKey(part))))
+    return false;
   const isFew = isNotice(next.currentLevel) && countOfParts(next.parts) < fewerLeast;
   if (isFew && isNotice(loss.currentLevel)) return true;
   return (
-    isRunning && rankOf(next.currentLevel) <= rankOf(loss.currentLevel) && (isLarge(loss) || !isLarge(next))
+    isRunning &&
+    rankLossLevel(next.currentLevel) <= rankLossLevel(loss.currentLevel) &&
+    (isLarge(loss) || !isLarge(next))
   );
 }
 
 /** The snapshot of a critical loss stays for 30 days from its end. */
-export const endedAt = (loss: StoredLoss, { at, seenAt }: { at: Date; seenAt: Date }) => ({
+export const toLossEndFields = (loss: StoredLoss, { at, seenAt }: { at: Date; seenAt: Date }) => ({
   endedAt: at,
   seenAt: loss.level === "critical" ? seenAt : loss.seenAt,
 });
 
 /** A large or intended loss explains the counts that it left, so that only a further fall is another large one. */
-export const explanationOf = ({ grewAt, markedBy, counts, lostCounts }: StoredLoss): Explanation => ({
+export const toLossExplanation = ({ grewAt, markedBy, counts, lostCounts }: StoredLoss): Explanation => ({
   untilMs: grewAt.getTime(),
   left: {
     ...(markedBy === null ? {} : counts),

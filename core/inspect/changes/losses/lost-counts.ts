@@ -2,48 +2,51 @@
 import type { KeyPath, RecordCounts } from "#core/engine/archive/changes/index.ts";
 import type { LossKind } from "../names.ts";
 import { isLargeOwnFall, type Lost } from "../rule/counts.ts";
-import { overlap, toFolder } from "./missing-parts.ts";
+import { isPathOverlap, toFolder } from "./missing-parts.ts";
 
 export const countOfParts = (parts: readonly { count: number }[]): number =>
   parts.reduce((sum, { count }) => sum + count, 0);
 
 /** Under which name `countRecords` counts a record type. */
-export function countedAs(kind: LossKind): string {
+export function toCountName(kind: LossKind): string {
   if (kind.startsWith("acl-")) return "acl";
   if (kind === "config-entry" || kind === "intention") return "config";
   return kind === "kv" ? "keys" : `${kind}s`;
 }
 
 /** The folder whose keys are counted under a name, or null for other records. */
-export const countedFolder = (name: string): string | null =>
+export const parseCountedFolder = (name: string): string | null =>
   name === "keys" ? "" : (/^folder:(.*)$/s.exec(name)?.[1] ?? null);
 
 export type LostPart = { kind: LossKind; place?: KeyPath | null; count: number };
 
 /** The parts that are counted under a name. */
-export function partsUnder(name: string, parts: readonly LostPart[]): LostPart[] {
-  const folder = countedFolder(name);
+export function selectPartsByCountName(name: string, parts: readonly LostPart[]): LostPart[] {
+  const folder = parseCountedFolder(name);
   return parts.filter((part) =>
-    folder === null ? countedAs(part.kind) === name : overlap(toFolder(folder), part.place ?? null),
+    folder === null ? toCountName(part.kind) === name : isPathOverlap(toFolder(folder), part.place ?? null),
   );
 }
 
-export const foldersOf = (lostCounts: readonly Lost[]): KeyPath[] =>
-  lostCounts.flatMap(({ name }) => countedFolder(name) ?? []).map(toFolder);
+export const toLostFolders = (lostCounts: readonly Lost[]): KeyPath[] =>
+  lostCounts.flatMap(({ name }) => parseCountedFolder(name) ?? []).map(toFolder);
 
 export const isCountedIn = (lostCounts: readonly Lost[], { kind }: { kind: LossKind }): boolean =>
-  lostCounts.some(({ name }) => name === countedAs(kind));
+  lostCounts.some(({ name }) => name === toCountName(kind));
 
 /** The counts that have fallen far, and those of the snapshot before. */
 export type Falls = { lostCounts: readonly Lost[]; percent: number; before: RecordCounts };
 
 /** The falls that these records explain alone. */
-export const fallsExplainedBy = (
+export const selectExplainedFalls = (
   parts: readonly LostPart[],
   { lostCounts, percent, before }: Falls,
 ): Lost[] =>
   lostCounts
     .filter((lost) =>
-      isLargeOwnFall({ ...lost, usual: lost.left + countOfParts(partsUnder(lost.name, parts)) }, percent),
+      isLargeOwnFall(
+        { ...lost, usual: lost.left + countOfParts(selectPartsByCountName(lost.name, parts)) },
+        percent,
+      ),
     )
     .map((lost) => (lost.ofPeers === undefined ? { ...lost, usual: before[lost.name] ?? lost.usual } : lost));

@@ -10,8 +10,8 @@ import {
 import { refusal } from "#testing/refusal.ts";
 import { createLossHolds } from "./holds.ts";
 import { createMarkOperations } from "./mark-operations.ts";
-import { together, toMissingJson } from "./missing.ts";
-import { selectionsOf } from "./missing-parts.ts";
+import { mergeMissing, toMissingJson } from "./missing.ts";
+import { toRecordSelections } from "./missing-parts.ts";
 import { createLossStore } from "./store.ts";
 
 let fixture: ApprovalFixture;
@@ -77,11 +77,11 @@ const lackingPolicies = {
       count: 21,
       of: 99,
       names: [],
-      selections: selectionsOf("acl-policy", policyIds),
+      selections: toRecordSelections("acl-policy", policyIds),
     },
   ]),
   missingJson: toMissingJson({
-    ...together([]),
+    ...mergeMissing([]),
     records: policyIds.map((id) => ({ kind: "acl-policy", identity: id, names: [id], isNeeded: true })),
   }),
 };
@@ -103,7 +103,7 @@ it.each<[string, number, LossChange]>([
       store.mark(loss, { markedBy: "ada", reason: "" }, fixture.services.clock, tx),
     );
     await store.forget(at(1));
-    expect((await store.recordsOf("m-2"))?.intendedAcls).toHaveLength(count);
+    expect((await store.findLostRecords("m-2"))?.intendedAcls).toHaveLength(count);
     expect(await fixture.prisma.loss.count({ where: { id: "m-1" } })).toBe(Math.min(count, 1));
   },
 );

@@ -4,11 +4,11 @@ import type { SeenClock } from "#core/kernel/clock.ts";
 import { createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
 import { savedRef } from "#core/platform/approvals/contract.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
-import { lossWords, markIntendedInput } from "../contract.ts";
+import { formatLossCounts, markIntendedInput } from "../contract.ts";
 import type { StoredLoss } from "./loss.ts";
 import { countOfParts } from "./lost-counts.ts";
 import type { LossStore } from "./store.ts";
-import { intendedWords } from "./words.ts";
+import { describeIntendedMark } from "./words.ts";
 
 type Deps = { store: LossStore; approvals: Pick<ApprovalService, "hold">; clock: SeenClock };
 type Input = z.output<typeof markIntendedInput>;
@@ -41,13 +41,13 @@ export function markAsIntended({ store, approvals, clock }: Deps, name: string, 
     if (loss.endedAt !== null)
       throw createConflictError("The records are back. There is nothing to confirm.");
     if (input.count !== undefined && countOfParts(parts) > input.count)
-      throw createConflictError(`The loss has grown to ${lossWords(parts)}. Review it again.`);
+      throw createConflictError(`The loss has grown to ${formatLossCounts(parts)}. Review it again.`);
     const waiting = await approvals.hold(context, {
       operation: name,
       input,
       clusterId,
       datacenter,
-      ...intendedWords(loss),
+      ...describeIntendedMark(loss),
     });
     if (waiting !== null) return { id: waiting, waiting: true };
     await store.mark(loss, { markedBy: context.caller.name, reason: input.reason }, clock, context.tx);
@@ -60,12 +60,12 @@ export function markAsIntended({ store, approvals, clock }: Deps, name: string, 
     audit: "change",
     seenWith: "snapshot.read",
     reason: ({ reason }: Input) => reason,
-    target: async (_: ActContext, { id }: Input) => ({ kind, ...targetOf(await find(id)) }),
+    target: async (_: ActContext, { id }: Input) => ({ kind, ...toAuditTarget(await find(id)) }),
     run,
   } as const;
 }
 
-const targetOf = (loss: StoredLoss) => ({
+const toAuditTarget = (loss: StoredLoss) => ({
   id: loss.id,
   label: `${loss.datacenter} in ${loss.clusterName}`,
   scopes: [{ clusterId: loss.clusterId, datacenter: loss.datacenter }],

@@ -3,7 +3,7 @@ import { keyBytesOfId, sharedFolder, toKeyName } from "#core/engine/archive/cont
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { MissingPart } from "../contract.ts";
 import { type LossKind, lossKinds } from "../names.ts";
-import { folderOf } from "../rule/amounts.ts";
+import { toTwoLevelFolder } from "../rule/amounts.ts";
 import type { RecordKind } from "./record-names.ts";
 
 /** The names that Consul listed, by record type. */
@@ -41,7 +41,10 @@ export async function toKeyParts(
 export const byKindAndSize = (a: MissingPart, b: MissingPart): number =>
   lossKinds.indexOf(a.kind) - lossKinds.indexOf(b.kind) || b.count - a.count;
 
-export function selectionsOf(kind: RecordKind, identities: readonly string[]): MissingPart["selections"] {
+export function toRecordSelections(
+  kind: RecordKind,
+  identities: readonly string[],
+): MissingPart["selections"] {
   if (kind === "node" || kind === "service") return [];
   if (identities.length > identitiesMax) return [{ kind, onlyMissing }];
   return identities.map((identity) => ({ kind, identity, onlyMissing }));
@@ -53,12 +56,13 @@ function includes(outer: KeyPath | null, inner: KeyPath | null): boolean {
   return outer.isFolder ? inner.text.startsWith(outer.text) : outer.keyId === inner.keyId;
 }
 
-export const overlap = (a: KeyPath | null, b: KeyPath | null): boolean => includes(a, b) || includes(b, a);
+export const isPathOverlap = (a: KeyPath | null, b: KeyPath | null): boolean =>
+  includes(a, b) || includes(b, a);
 
 export const toFolder = (text: string): KeyPath => ({ ...toKeyName(Buffer.from(text)), isFolder: true });
 
 /** The innermost folder that contains all of them and that a plan takes as a prefix. */
-export function commonFolder(keyPaths: readonly KeyPath[]): KeyPath {
+export function findCommonFolder(keyPaths: readonly KeyPath[]): KeyPath {
   const [first = Buffer.alloc(0), ...others] = keyPaths.map(({ keyId }) => keyBytesOfId(keyId));
   const shared = others.reduce(sharedFolder, first);
   // A plan can't name a folder behind a byte that isn't UTF-8.
@@ -69,11 +73,11 @@ export function commonFolder(keyPaths: readonly KeyPath[]): KeyPath {
 /** One path for each folder of two levels, so that `a/b/` isn't listed as its twenty subfolders. */
 export function joinPaths(keyPaths: readonly KeyPath[]): KeyPath[] {
   const groups = groupBy(keyPaths, ({ text, keyId }) =>
-    /\/.*\//s.test(text) ? folderOf(text) : `${keyId}.`,
+    /\/.*\//s.test(text) ? toTwoLevelFolder(text) : `${keyId}.`,
   );
   const joined = [...groups.values()].flatMap(([first, ...others]): KeyPath[] => {
     if (first === undefined) return [];
-    if (first.isFolder || others.length > 0) return [commonFolder([first, ...others])];
+    if (first.isFolder || others.length > 0) return [findCommonFolder([first, ...others])];
     return [{ keyId: first.keyId, text: first.text, isUtf8: first.isUtf8, isFolder: false }];
   });
   return joined.filter(

@@ -80,32 +80,32 @@ export const toMissingJson = (missing: Missing): string => JSON.stringify(toStor
 
 export const storedMissing = defineStoredJson("the records of a loss", missingSet);
 
-export const sizeOf = ({ keys, records, shortfalls }: Missing): number =>
+export const countMissingItems = ({ keys, records, shortfalls }: Missing): number =>
   keys.length / hashBytes + records.length + countOfParts(shortfalls);
 
 /** The items of a missing config entry aren't shown or counted beside it. */
-export function shownRecords(records: readonly MissingRecord[]): MissingRecord[] {
+export function selectShownRecords(records: readonly MissingRecord[]): MissingRecord[] {
   const entries = new Set(records.flatMap(({ isItem, identity }) => (isItem ? [] : identity)));
   return records.filter(({ isItem, identity }) => !isItem || !entries.has(identity));
 }
 
-export const together = (all: readonly Missing[]): Missing => ({
-  keys: Buffer.concat(all.map(({ keys }) => keys)),
-  watchedKeys: Buffer.concat(all.map(({ watchedKeys }) => watchedKeys)),
-  excusedKeys: Buffer.concat(all.map(({ excusedKeys }) => excusedKeys)),
-  bigKeys: Buffer.concat(all.map(({ bigKeys }) => bigKeys)),
-  records: all.flatMap(({ records }) => records),
-  shortfalls: all.flatMap(({ shortfalls }) => shortfalls),
+export const mergeMissing = (missingSets: readonly Missing[]): Missing => ({
+  keys: Buffer.concat(missingSets.map(({ keys }) => keys)),
+  watchedKeys: Buffer.concat(missingSets.map(({ watchedKeys }) => watchedKeys)),
+  excusedKeys: Buffer.concat(missingSets.map(({ excusedKeys }) => excusedKeys)),
+  bigKeys: Buffer.concat(missingSets.map(({ bigKeys }) => bigKeys)),
+  records: missingSets.flatMap(({ records }) => records),
+  shortfalls: missingSets.flatMap(({ shortfalls }) => shortfalls),
 });
 
 /** An earlier version has decided not to send these records. */
-export const allExcused = (missing: Missing): Missing => ({
+export const markAllExcused = (missing: Missing): Missing => ({
   ...missing,
   excusedKeys: missing.keys,
   records: missing.records.map((record) => ({ ...record, isExcused: true })),
 });
 
-export const missingRecordKey = ({ kind, names }: MissingRecord): string => `${kind} ${names}`;
+export const toMissingRecordKey = ({ kind, names }: MissingRecord): string => `${kind} ${names}`;
 
 export function toNameSet(hashes: Buffer): NameSet {
   const names = createNameSet();
@@ -114,15 +114,15 @@ export function toNameSet(hashes: Buffer): NameSet {
 }
 
 /** The keys and records that aren't in a part of them. */
-export function without(all: Missing, part: Missing): Missing {
+export function without(missing: Missing, part: Missing): Missing {
   const keys = toNameSet(part.keys);
-  const records = new Set(part.records.map(missingRecordKey));
+  const records = new Set(part.records.map(toMissingRecordKey));
   return {
-    keys: keys.lacking(all.keys),
-    watchedKeys: keys.lacking(all.watchedKeys),
-    excusedKeys: keys.lacking(all.excusedKeys),
-    bigKeys: keys.lacking(all.bigKeys),
-    records: all.records.filter((one) => !records.has(missingRecordKey(one))),
+    keys: keys.lacking(missing.keys),
+    watchedKeys: keys.lacking(missing.watchedKeys),
+    excusedKeys: keys.lacking(missing.excusedKeys),
+    bigKeys: keys.lacking(missing.bigKeys),
+    records: missing.records.filter((record) => !records.has(toMissingRecordKey(record))),
     shortfalls: [],
   };
 }
@@ -130,12 +130,15 @@ export function without(all: Missing, part: Missing): Missing {
 export const isLinkable = (kind: RecordKind): boolean => kind === "acl-policy" || kind === "acl-role";
 
 /** unseen: its type wasn't read. unsure: only a snapshot can tell. */
-export async function presenceOf({ kind, names, isNeeded, isItem }: MissingRecord, inventory: Inventory) {
+export async function checkRecordPresence(
+  { kind, names, isNeeded, isItem }: MissingRecord,
+  inventory: Inventory,
+) {
   const present = await inventory.names(isItem ? "config-entry" : kind);
   if (present === null) return "unseen";
-  const found = names.findIndex((name) => present.has(Buffer.from(name)));
-  if (found < 0) return "missing";
-  if (found === 0 || !isLinkable(kind) || !isNeeded) return "present";
+  const nameIndex = names.findIndex((name) => present.has(Buffer.from(name)));
+  if (nameIndex < 0) return "missing";
+  if (nameIndex === 0 || !isLinkable(kind) || !isNeeded) return "present";
   // It was created again with a new ID. That doesn't help the tokens that link to the old one.
   const linked = await inventory.linkedIds();
   if (linked === null) return "unsure";
@@ -143,11 +146,11 @@ export async function presenceOf({ kind, names, isNeeded, isItem }: MissingRecor
 }
 
 /** @returns `left`: what isn't back. `seen`: the part of it that this inventory shows to be missing. */
-export async function stillMissing(
+export async function findStillMissing(
   missing: Missing,
   inventory: Inventory,
 ): Promise<{ left: Missing; seen: Missing }> {
-  const [left, seen] = [together([]), together([])];
+  const [left, seen] = [mergeMissing([]), mergeMissing([])];
   const present = missing.keys.length === 0 ? null : await inventory.names("kv");
   for (const list of ["keys", "watchedKeys", "excusedKeys", "bigKeys"] as const) {
     left[list] = present?.lacking(missing[list]) ?? missing[list];
@@ -157,15 +160,21 @@ export async function stillMissing(
     const isReplaced =
       stored.permissions !== undefined && (await inventory.permissions())?.all.has(stored.permissions);
     const record = isReplaced ? { ...stored, isNeeded: false } : stored;
-    const presence = await presenceOf(record, inventory);
+    const presence = await checkRecordPresence(record, inventory);
     if (presence !== "present") left.records.push(record);
     if (presence === "missing") seen.records.push(record);
   }
-  for (const one of missing.shortfalls) {
-    const all = await inventory.turnover(one.kind);
-    const now = all !== null && one.isOwn ? all - (await inventory.foreign(one.kind)) : all;
-    if (now !== null && isFull(now, one.of)) continue;
-    const shortfall = { ...one, count: Math.min(one.count, one.of - (now ?? 0)) };
+  for (const storedShortfall of missing.shortfalls) {
+    const totalCount = await inventory.turnover(storedShortfall.kind);
+    const now =
+      totalCount !== null && storedShortfall.isOwn
+        ? totalCount - (await inventory.foreign(storedShortfall.kind))
+        : totalCount;
+    if (now !== null && isFull(now, storedShortfall.of)) continue;
+    const shortfall = {
+      ...storedShortfall,
+      count: Math.min(storedShortfall.count, storedShortfall.of - (now ?? 0)),
+    };
     left.shortfalls.push(shortfall);
     if (now !== null) seen.shortfalls.push(shortfall);
   }

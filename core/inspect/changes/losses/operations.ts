@@ -15,10 +15,10 @@ export function createLossOperations({ losses }: { losses: Pick<LossReports, "al
       target: () => ({ kind: "loss", id: null, label: "losses" }),
       async run({ reach }, { clusterId, datacenter }) {
         const wanted = (await losses.all()).filter(
-          (one) =>
-            one.clusterId === (clusterId ?? one.clusterId) &&
-            one.datacenter === (datacenter ?? one.datacenter) &&
-            touches(reach, one),
+          (loss) =>
+            loss.clusterId === (clusterId ?? loss.clusterId) &&
+            loss.datacenter === (datacenter ?? loss.datacenter) &&
+            touches(reach, loss),
         );
         return { datacenters: wanted };
       },

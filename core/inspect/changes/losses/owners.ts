@@ -3,7 +3,7 @@ import { isLasting, recordsOf } from "#core/engine/archive/changes/index.ts";
 import { explainReplicated, type Primary } from "#core/engine/archive/compare/index.ts";
 import type { ContentsIndex, IndexedRecord } from "#core/engine/archive/contents-index/index.ts";
 import { lossKinds } from "../names.ts";
-import { countedAs } from "./lost-counts.ts";
+import { toCountName } from "./lost-counts.ts";
 
 const ofPeer = /^\[(?:[^\]]* )?peer=/;
 
@@ -18,8 +18,8 @@ export async function countForeign(
   primary: Primary | null,
 ): Promise<number> {
   let count = 0;
-  for (const kind of lossKinds.filter((one) => one !== "kv" && countedAs(one) === name)) {
-    if ((kind === "node" || kind === "service") && !(await mentionsPeer(index, kind))) continue;
+  for (const kind of lossKinds.filter((candidate) => candidate !== "kv" && toCountName(candidate) === name)) {
+    if ((kind === "node" || kind === "service") && !(await hasPeerMention(index, kind))) continue;
     for await (const record of recordsOf(index, kind))
       if (isForeign(record, primary) && isLasting(record)) count += 1;
   }
@@ -27,7 +27,7 @@ export async function countForeign(
 }
 
 /** Spares each live check the decoding of a large catalog. */
-async function mentionsPeer(index: ContentsIndex, kind: "node" | "service"): Promise<boolean> {
+async function hasPeerMention(index: ContentsIndex, kind: "node" | "service"): Promise<boolean> {
   for await (const lines of index.lines(kind)) if (lines.some((line) => line.includes("peer="))) return true;
   return false;
 }

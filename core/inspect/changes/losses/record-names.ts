@@ -20,13 +20,14 @@ export type RecordKind = Exclude<LossKind, "kv">;
 type NamedRecord = IndexedRecord & { names: string[] };
 
 /** An index leaves out very large fields. Such an entry has this name, too, and may still have all its items. */
-const uncounted = (entry: RecordFields): string => `${recordName("config-entry", entry)} with unknown items`;
+const toUnknownItemsName = (entry: RecordFields): string =>
+  `${recordName("config-entry", entry)} with unknown items`;
 
 /**
  * The routes and listeners of an entry that lead to a service. Consul allows only one service in a TCP route or a TCP
  * listener. So `pg-1` isn't lost when port 5432 is pointed at `pg-2`, but it is when the listener is removed.
  */
-function routesOf(fields: RecordFields): { name: string; isTcp: boolean; items: string[] }[] {
+function extractRoutes(fields: RecordFields): { name: string; isTcp: boolean; items: string[] }[] {
   const entry = fieldsOf(fields, "Entry") ?? fields;
   const isRoute = fields.Kind === "tcp-route";
   return (isRoute ? [entry] : listIn(entry, "Listeners").filter(isFields))
@@ -41,16 +42,18 @@ function routesOf(fields: RecordFields): { name: string; isTcp: boolean; items: 
 }
 
 /** The sources of intentions in a config entry, and the services of a gateway or an export. */
-export function itemsOf(entry: RecordFields): { kind: "intention" | "config-entry"; names: string[] }[] {
-  const tcpRoutes = routesOf(entry).filter(({ isTcp }) => isTcp);
+export function extractEntryItems(
+  entry: RecordFields,
+): { kind: "intention" | "config-entry"; names: string[] }[] {
+  const tcpRoutes = extractRoutes(entry).filter(({ isTcp }) => isTcp);
   return entryItemNames(entry).map((item) => {
     const routes = tcpRoutes.filter(({ items }) => items.includes(item)).map(({ name }) => name);
-    return { kind: entryItemKind(entry), names: [uncounted(entry), ...routes, item] };
+    return { kind: entryItemKind(entry), names: [toUnknownItemsName(entry), ...routes, item] };
   });
 }
 
 /** All names that exist because a record does. */
-export function presentNames(kind: RecordKind, fields: RecordFields): string[] {
+export function toPresentNames(kind: RecordKind, fields: RecordFields): string[] {
   const names = namesOf(kind, fields);
   // The losses of 1.1.0 name a rule without its variable.
   if (kind === "acl-binding-rule") return [...names, recordName(kind, { ...fields, BindVars: null })];
@@ -58,40 +61,40 @@ export function presentNames(kind: RecordKind, fields: RecordFields): string[] {
   const isCut = ["Sources", "Services", "Listeners"].some(
     (name) => fieldsOf(fieldsOf(fields, "Entry"), name)?.cut === true,
   );
-  const routes = routesOf(fields).map(({ name }) => name);
-  return [...names, ...entryItemNames(fields), ...routes, ...(isCut ? [uncounted(fields)] : [])];
+  const routes = extractRoutes(fields).map(({ name }) => name);
+  return [...names, ...entryItemNames(fields), ...routes, ...(isCut ? [toUnknownItemsName(fields)] : [])];
 }
 
 /** A binding rule links to a role or policy by its name. */
-export const boundId = (kind: string, name: string): string => `${kind} ${name}`;
+export const toBindingTargetId = (kind: string, name: string): string => `${kind} ${name}`;
 
 /** The policies and roles that other records link to. Consul keeps a link after its target was deleted. */
-export async function linkedIdsIn(index: ContentsIndex): Promise<ReadonlySet<string>> {
+export async function readLinkedAclIds(index: ContentsIndex): Promise<ReadonlySet<string>> {
   const ids = new Set<string>();
   for (const kind of ["acl-token", "acl-role"] as const)
     for await (const { fields } of recordsOf(index, kind))
       for (const link of [...listIn(fields, "Policies"), ...listIn(fields, "Roles")].filter(isFields))
         ids.add(textOf(link, "ID"));
   for await (const { fields } of recordsOf(index, "acl-binding-rule"))
-    ids.add(boundId(`acl-${textOf(fields, "BindType")}`, textOf(fields, "BindName")));
+    ids.add(toBindingTargetId(`acl-${textOf(fields, "BindType")}`, textOf(fields, "BindName")));
   return ids;
 }
 
 /** The records whose loss matters, without those of peers and of Enterprise's other namespaces and partitions. */
-export async function* namedRecords(index: ContentsIndex, kind: RecordKind): AsyncGenerator<NamedRecord> {
+export async function* readNamedRecords(index: ContentsIndex, kind: RecordKind): AsyncGenerator<NamedRecord> {
   for await (const record of recordsOf(index, kind))
     if (ownerOf(record) !== "elsewhere" && isLasting(record))
       yield { ...record, names: namesOf(kind, record.fields) };
 }
 
-export async function recordNamesIn(index: ContentsIndex, kind: RecordKind): Promise<NameSet> {
-  const found = createNameSet();
-  for await (const { fields } of namedRecords(index, kind))
-    for (const name of presentNames(kind, fields)) found.add(Buffer.from(name));
-  if (kind !== "intention") return found;
+export async function readRecordNameSet(index: ContentsIndex, kind: RecordKind): Promise<NameSet> {
+  const nameSet = createNameSet();
+  for await (const { fields } of readNamedRecords(index, kind))
+    for (const name of toPresentNames(kind, fields)) nameSet.add(Buffer.from(name));
+  if (kind !== "intention") return nameSet;
   // Consul 1.9 turns intentions into config entries. An upgrade must not look like a loss.
   for await (const { fields } of recordsOf(index, "config-entry"))
     if (entryItemKind(fields) === kind)
-      for (const name of entryItemNames(fields)) found.add(Buffer.from(name));
-  return found;
+      for (const name of entryItemNames(fields)) nameSet.add(Buffer.from(name));
+  return nameSet;
 }

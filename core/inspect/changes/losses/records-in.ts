@@ -2,10 +2,10 @@ import { hashBytes } from "#core/engine/archive/changes/index.ts";
 import type { EarlierSnapshot } from "../contract.ts";
 import type { LossKind } from "../names.ts";
 import type { Inventory } from "./inventory.ts";
-import { type Missing, shownRecords } from "./missing.ts";
+import { type Missing, selectShownRecords } from "./missing.ts";
 
 /** How many of a loss's records a snapshot has, by type. Of nodes and services, a loss only knows the first names. */
-export async function lostRecordsIn(
+export async function countLostRecordsPresent(
   snapshot: Inventory,
   { keys, records, shortfalls }: Missing,
 ): Promise<EarlierSnapshot["parts"]> {
@@ -16,7 +16,7 @@ export async function lostRecordsIn(
       counts.set(kind, (counts.get(kind) ?? 0) + 1);
   }
   // A record's other names can belong to a namesake, which the plan wouldn't restore.
-  for (const { kind, names, isItem } of shownRecords(records))
+  for (const { kind, names, isItem } of selectShownRecords(records))
     await (isItem ? count(kind, names.at(-1), "config-entry") : count(kind, names[0]));
   for (const { kind, names, isOfAgents } of shortfalls)
     if (!isOfAgents) for (const name of names) await count(kind, name);

@@ -8,8 +8,8 @@ import type { LiveCheck, LiveState, Loss } from "../contract.ts";
 import type { FindEarlierSnapshots } from "./earlier-snapshots.ts";
 import { isLarge, type StoredLoss } from "./loss.ts";
 import type { LossFilter, LossPeriod, LossStore, StoredCheck } from "./store.ts";
-import { goodSnapshotOf, type ShownLoss, toLosses } from "./views.ts";
-import { lostWords, missingWords } from "./words.ts";
+import { type ShownLoss, toLosses, toRestorableSnapshot } from "./views.ts";
+import { describeLostCounts, describeMissingRecords } from "./words.ts";
 
 export type LossReports = ReturnType<typeof createLossReports>;
 export type ReportDeps = {
@@ -30,7 +30,7 @@ const unchecked = { checkedAt: null, keys: null, problem: null, notChecked: [] }
 
 /** Reads what is missing from the database, so that the server and the command line give the same answer. */
 export function createLossReports({ store, clusters, datacenters, findEarlierSnapshots, clock }: ReportDeps) {
-  function checkOf(check: StoredCheck | null, { liveCheck }: ClusterView): LiveCheck {
+  function toDeletionCheck(check: StoredCheck | null, { liveCheck }: ClusterView): LiveCheck {
     if (!liveCheck) return { ...unchecked, state: "off" };
     if (check === null || check.state === "off") return { ...unchecked, state: "waiting" };
     const { validUntil, ...result } = check;
@@ -38,13 +38,13 @@ export function createLossReports({ store, clusters, datacenters, findEarlierSna
     return isOld ? { ...result, state: "waiting" } : result;
   }
 
-  async function shown(losses: readonly StoredLoss[]): Promise<ShownLoss[]> {
+  async function loadShownLosses(losses: readonly StoredLoss[]): Promise<ShownLoss[]> {
     const isRestorable = await store.restorable(losses);
     return losses.map((loss) => ({ ...loss, isRestorable: isRestorable(loss) }));
   }
 
   async function openLosses(...query: Parameters<LossStore["open"]>): Promise<ShownLoss[]> {
-    const losses = await shown(await store.open(...query));
+    const losses = await loadShownLosses(await store.open(...query));
     const findings = await findEarlierSnapshots(losses.filter(({ isRestorable }) => !isRestorable));
     return losses.map((loss) => ({ ...loss, earlierSnapshot: findings.get(loss.id)?.snapshot ?? undefined }));
   }
@@ -56,27 +56,31 @@ export function createLossReports({ store, clusters, datacenters, findEarlierSna
   ): LossState {
     const [large = null] = open
       .filter(isLarge)
-      .map((loss) => ({ id: loss.id, words: lostWords(loss.lostCounts), snapshot: goodSnapshotOf(loss) }));
+      .map((loss) => ({
+        id: loss.id,
+        words: describeLostCounts(loss.lostCounts),
+        snapshot: toRestorableSnapshot(loss),
+      }));
     return { clusterId, datacenter, check, losses: toLosses(open, clock.nowMs()), large };
   }
 
   return {
     async of(dc: Datacenter): Promise<LossState> {
-      const check = checkOf(await store.check(dc), await clusters.get(dc.clusterId));
+      const check = toDeletionCheck(await store.check(dc), await clusters.get(dc.clusterId));
       return toState(dc, check, await openLosses(dc));
     },
 
     /** @param least leaves out small losses with `notice`. A fleet can have thousands of them. */
     async all(least: "small" | "notice" = "small"): Promise<LossState[]> {
-      const known = new Map((await clusters.list()).map((cluster) => [cluster.id, cluster]));
+      const clustersById = new Map((await clusters.list()).map((cluster) => [cluster.id, cluster]));
       const checks = await store.checks();
       const open = groupBy(await openLosses({}, least), toScopeKey);
       return (await datacenters()).flatMap((dc) => {
-        const cluster = known.get(dc.clusterId);
+        const cluster = clustersById.get(dc.clusterId);
         if (cluster === undefined) return [];
         return toState(
           dc,
-          checkOf(checks.get(toScopeKey(dc)) ?? null, cluster),
+          toDeletionCheck(checks.get(toScopeKey(dc)) ?? null, cluster),
           open.get(toScopeKey(dc)) ?? [],
         );
       });
@@ -84,36 +88,38 @@ export function createLossReports({ store, clusters, datacenters, findEarlierSna
 
     /** Ended losses that no comparison of two snapshots shows. */
     backBeforeSnapshot: async (dc: Datacenter, period: LossPeriod, take: number) =>
-      toLosses(await shown(await store.backBeforeSnapshot(dc, period, take)), clock.nowMs()),
+      toLosses(await loadShownLosses(await store.backBeforeSnapshot(dc, period, take)), clock.nowMs()),
 
     /** The losses that Snapkeep takes snapshots for, also after their end, unless they were marked as intended. */
-    urgentIn: (dc: Datacenter) => store.urgent(new Date(0), dc),
+    listUrgent: (dc: Datacenter) => store.urgent(new Date(0), dc),
 
     /** The open losses that can have an alert. */
     alerting: (): Promise<ShownLoss[]> => openLosses({}, "notice"),
     async ofAlert(key: string): Promise<ShownLoss | null> {
       const loss = await store.ofAlert(key);
-      return loss && ((await shown([loss]))[0] ?? null);
+      return loss && ((await loadShownLosses([loss]))[0] ?? null);
     },
 
     /** Newest first. */
-    openLarge: async (filter: LossFilter) => shown(await store.openLarge(filter)),
+    openLarge: async (filter: LossFilter) => loadShownLosses(await store.openLarge(filter)),
     largePage: async (filter: LossFilter, after: TimeCursor | null, limit: number) =>
-      shown(await store.largePage(filter, after, limit)),
+      loadShownLosses(await store.largePage(filter, after, limit)),
     /** The large losses that were seen twice, newest first, for the health of their datacenters. */
     largeFacts: async () =>
-      (await shown((await store.openLarge()).filter(({ isSeenTwice }) => isSeenTwice))).map(toLargeFacts),
+      (await loadShownLosses((await store.openLarge()).filter(({ isSeenTwice }) => isSeenTwice))).map(
+        toLargeFacts,
+      ),
   };
 }
 
 function toLargeFacts(loss: ShownLoss): Datacenter & { removal: RemovalFacts } {
-  const lastFull = goodSnapshotOf(loss);
+  const lastFull = toRestorableSnapshot(loss);
   return {
     clusterId: loss.clusterId,
     datacenter: loss.datacenter,
     removal: {
       id: loss.id,
-      lost: missingWords(loss),
+      lost: describeMissingRecords(loss),
       after: loss.snapshotAt?.toISOString() ?? null,
       before: loss.startedAt.toISOString(),
       lastFull: lastFull && { id: lastFull.snapshotId, takenAt: lastFull.takenAt },

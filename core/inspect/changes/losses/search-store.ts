@@ -22,7 +22,7 @@ const unsearchedMax = 100;
 const betweenMax = 2_000;
 const idsAtOnce = 500;
 
-const at = ({ clusterId, datacenter }: Datacenter) => ({ clusterId, datacenter });
+const toDatacenterKey = ({ clusterId, datacenter }: Datacenter) => ({ clusterId, datacenter });
 const toTaken = (row: Omit<Taken, "seenAt"> & { seenAt: Date | null }): Taken => ({
   ...row,
   seenAt: row.seenAt ?? row.takenAt,
@@ -30,22 +30,22 @@ const toTaken = (row: Omit<Taken, "seenAt"> & { seenAt: Date | null }): Taken =>
 
 /** Reads the snapshots and summaries that are searched for losses, and remembers how far that has come. */
 export function createSearchStore({ prisma }: Database) {
-  const report = (dc: Datacenter, tx: Tx = prisma) =>
-    tx.lossReport.findUnique({ where: { clusterId_datacenter: at(dc) } });
+  const findReport = (dc: Datacenter, tx: Tx = prisma) =>
+    tx.lossReport.findUnique({ where: { clusterId_datacenter: toDatacenterKey(dc) } });
   const putReport = (
     dc: Datacenter,
     update: { checkJson?: string; foundJson?: string; searchedAt?: Date },
     tx: Tx = prisma,
   ) =>
     tx.lossReport.upsert({
-      where: { clusterId_datacenter: at(dc) },
-      create: { ...at(dc), checkJson: "null", foundJson: "null", ...update },
+      where: { clusterId_datacenter: toDatacenterKey(dc) },
+      create: { ...toDatacenterKey(dc), checkJson: "null", foundJson: "null", ...update },
       update,
     });
 
   return {
     check: async (dc: Datacenter, tx?: Tx): Promise<StoredCheck | null> =>
-      storedCheck.readOr((await report(dc, tx))?.checkJson ?? null, null),
+      storedCheck.readOr((await findReport(dc, tx))?.checkJson ?? null, null),
     /** By `toScopeKey`. */
     checks: async (): Promise<Map<string, StoredCheck | null>> =>
       new Map(
@@ -61,12 +61,12 @@ export function createSearchStore({ prisma }: Database) {
 
     /** The snapshots that weren't searched yet, oldest first. */
     async unsearched(dc: Datacenter, seenMs: number): Promise<Taken[]> {
-      const searchedMs = (await report(dc))?.searchedAt?.getTime() ?? 0;
+      const searchedMs = (await findReport(dc))?.searchedAt?.getTime() ?? 0;
       // A time in the future is from a wrong clock before the running time was recorded.
       const isAhead = searchedMs > seenMs;
       const rows = await prisma.snapshot.findMany({
         where: {
-          ...at(dc),
+          ...toDatacenterKey(dc),
           ...taken,
           seenAt: { gt: new Date(isAhead ? 0 : searchedMs), lte: new Date(seenMs) },
         },
@@ -91,21 +91,25 @@ export function createSearchStore({ prisma }: Database) {
 
     /** The latest snapshot that Snapkeep took up to a running time. */
     async takenUntil(dc: Datacenter, seenMs: number): Promise<Taken | null> {
-      const where = { ...at(dc), ...taken, seenAt: { lte: new Date(seenMs) } };
+      const where = { ...toDatacenterKey(dc), ...taken, seenAt: { lte: new Date(seenMs) } };
       const row = await prisma.snapshot.findFirst({ where, orderBy: { seenAt: "desc" }, select });
       return row && toTaken(row);
     },
     /** The snapshots that Snapkeep took between two times, oldest first. */
     takenBetween: (dc: Datacenter, since: Date, until: Date) =>
       prisma.snapshot.findMany({
-        where: { ...at(dc), ...taken, takenAt: { gte: since, lte: until } },
+        where: { ...toDatacenterKey(dc), ...taken, takenAt: { gte: since, lte: until } },
         orderBy: { takenAt: "asc" },
         take: betweenMax,
         select,
       }),
     /** All snapshots that Snapkeep took of a datacenter, newest first. */
     allTaken: (dc: Datacenter) =>
-      prisma.snapshot.findMany({ where: { ...at(dc), ...taken }, orderBy: { takenAt: "desc" }, select }),
+      prisma.snapshot.findMany({
+        where: { ...toDatacenterKey(dc), ...taken },
+        orderBy: { takenAt: "desc" },
+        select,
+      }),
     /** A snapshot of any origin, if its archive is good. */
     async good(id: string): Promise<Taken | null> {
       const row = await prisma.snapshot.findFirst({ where: { id, ...good }, select });
@@ -114,19 +118,20 @@ export function createSearchStore({ prisma }: Database) {
     /** @returns whether the snapshot of one of these losses is good. */
     async restorable(losses: readonly { snapshotId: string | null }[]) {
       const ids = [...new Set(losses.flatMap(({ snapshotId }) => snapshotId ?? []))];
-      const found = new Set<string | null>();
+      const goodSnapshotIds = new Set<string | null>();
       for (let from = 0; from < ids.length; from += idsAtOnce) {
         const where = { id: { in: ids.slice(from, from + idsAtOnce) }, ...good };
-        for (const { id } of await prisma.snapshot.findMany({ where, select: { id: true } })) found.add(id);
+        for (const { id } of await prisma.snapshot.findMany({ where, select: { id: true } }))
+          goodSnapshotIds.add(id);
       }
-      return ({ snapshotId }: { snapshotId: string | null }): boolean => found.has(snapshotId);
+      return ({ snapshotId }: { snapshotId: string | null }): boolean => goodSnapshotIds.has(snapshotId);
     },
 
     /** The summaries that say what is routine, newest first. The first one of a large loss or a restore doesn't. */
     async history(dc: Datacenter, since: Date, until?: Date): Promise<(Summary & { id: string })[]> {
       const takenAt = until === undefined ? { gte: since } : { gte: since, lte: until };
       const rows = await prisma.snapshotChange.findMany({
-        where: { ...at(dc), isTaken: true, takenAt, beforeAt: { not: null } },
+        where: { ...toDatacenterKey(dc), isTaken: true, takenAt, beforeAt: { not: null } },
         orderBy: [{ takenAt: "desc" }, { id: "desc" }],
         select: {
           id: true,

@@ -11,8 +11,14 @@ import { type LossLevel, lossLevels } from "../names.ts";
 import type { LossRecord } from "../store.ts";
 import { createAgesStore } from "./ages-store.ts";
 import { createEarlierStore } from "./earlier-store.ts";
-import { aclIdsIn, withAclIds } from "./intended-acls.ts";
-import { endedAt, type Followed, originalPartsOf, rankOf, type StoredLoss } from "./loss.ts";
+import { collectLinkableAclIds, withAclIds } from "./intended-acls.ts";
+import {
+  type Followed,
+  getLargestLossParts,
+  rankLossLevel,
+  type StoredLoss,
+  toLossEndFields,
+} from "./loss.ts";
 import { countOfParts } from "./lost-counts.ts";
 import { storedMissing, toMissingJson } from "./missing.ts";
 import { createSearchStore } from "./search-store.ts";
@@ -32,14 +38,14 @@ const markedWithAcls = {
   ...marked,
   OR: ["acl-policy", "acl-role"].map((kind) => ({ partsJson: { contains: `"${kind}"` } })),
 };
-const seriousAndOpenAt = (at: Date) => ({
-  level: { in: lossLevels.slice(rankOf("warning")) },
+const toSeriousOpenFilter = (at: Date) => ({
+  level: { in: lossLevels.slice(rankLossLevel("warning")) },
   snapshotAt: { lt: at },
   endedAt: { gt: at },
 });
 const openAndCritical = { endedAt: null, level: "critical" } as const;
 
-const within = ({ clusterId, datacenter, reach = null }: LossFilter) => ({
+const toScopeFilter = ({ clusterId, datacenter, reach = null }: LossFilter) => ({
   AND: [
     clusterId === undefined ? {} : { clusterId },
     datacenter === undefined ? {} : { datacenter },
@@ -93,18 +99,18 @@ export function createLossStore(db: Database) {
   const { prisma, transaction } = db;
 
   /** All datacenters of a cluster use the policies and roles of its primary. */
-  async function intendedAclsIn(clusterId: string) {
+  async function listIntendedAcls(clusterId: string) {
     const rows = await prisma.loss.findMany({
       where: { clusterId, ...markedWithAcls },
       select: { partsJson: true, endedAt: true },
     });
     return rows.flatMap(({ partsJson, endedAt }) =>
-      aclIdsIn(storedParts.readOr(partsJson, [])).map((id) => ({ id, markedAt: endedAt })),
+      collectLinkableAclIds(storedParts.readOr(partsJson, [])).map((id) => ({ id, markedAt: endedAt })),
     );
   }
 
   /** The marks that an open loss still needs, because its snapshot may have their policies and roles. */
-  async function neededMarkIds(seenUntil: Date): Promise<string[]> {
+  async function listNeededMarkIds(seenUntil: Date): Promise<string[]> {
     const ids: string[] = [];
     const marks = await prisma.loss.findMany({
       where: { seenAt: { lte: seenUntil }, fallsJson: "[]", ...markedWithAcls },
@@ -125,14 +131,23 @@ export function createLossStore(db: Database) {
     transaction,
     /** Newest first, like all lists. */
     async open(filter: LossFilter = {}, least: LossLevel = "small") {
-      const where = { ...within(filter), endedAt: null, level: { in: lossLevels.slice(rankOf(least)) } };
+      const where = {
+        ...toScopeFilter(filter),
+        endedAt: null,
+        level: { in: lossLevels.slice(rankLossLevel(least)) },
+      };
       return (await prisma.loss.findMany({ where, ...listed })).map(toLoss);
     },
     /** The losses that channels get or have got, if they are open or their records have come back since a time. */
     async urgent(backSince: Date, filter: LossFilter = {}) {
       const AND = [
-        within(filter),
-        { OR: [{ currentLevel: { in: lossLevels.slice(rankOf("warning")) } }, { alertedAt: { not: null } }] },
+        toScopeFilter(filter),
+        {
+          OR: [
+            { currentLevel: { in: lossLevels.slice(rankLossLevel("warning")) } },
+            { alertedAt: { not: null } },
+          ],
+        },
         { OR: [{ endedAt: null }, { endedAt: { gte: backSince }, markedBy: null }] },
       ];
       return (await prisma.loss.findMany({ where: { AND }, ...listed })).map(toLoss);
@@ -140,13 +155,21 @@ export function createLossStore(db: Database) {
     /** The losses of a period whose records were back before any snapshot lacked them. */
     async backBeforeSnapshot(dc: Datacenter, { from, until }: LossPeriod, take: number) {
       const startedAt = { gte: from, ...(until !== null && { lt: until }) };
-      const where = { ...within(dc), startedAt, endedAt: { not: null }, markedBy: null, missingInId: null };
+      const where = {
+        ...toScopeFilter(dc),
+        startedAt,
+        endedAt: { not: null },
+        markedBy: null,
+        missingInId: null,
+      };
       return (await prisma.loss.findMany({ where, take, ...listed })).map(toLoss);
     },
     openLarge: async (filter: LossFilter = {}) =>
-      (await prisma.loss.findMany({ where: { ...within(filter), ...stillLarge }, ...listed })).map(toLoss),
+      (await prisma.loss.findMany({ where: { ...toScopeFilter(filter), ...stillLarge }, ...listed })).map(
+        toLoss,
+      ),
     async largePage(filter: LossFilter, after: TimeCursor | null, limit: number) {
-      const where = { AND: [within(filter), large, toCursorFilter("startedAt", after)] };
+      const where = { AND: [toScopeFilter(filter), large, toCursorFilter("startedAt", after)] };
       return (await prisma.loss.findMany({ where, take: limit + 1, ...listed })).map(toLoss);
     },
     async find(id: string, tx: Tx = prisma): Promise<StoredLoss | null> {
@@ -154,7 +177,7 @@ export function createLossStore(db: Database) {
       return row && toLoss(row);
     },
     /** What the plan of a partial restore needs. `missing` is null if the exact records aren't known. */
-    async recordsOf(id: string) {
+    async findLostRecords(id: string) {
       const row = await prisma.loss.findFirst({ where: { OR: [{ id }, { formerId: id }] } });
       if (row === null) return null;
       const loss = toFollowed(row);
@@ -163,10 +186,10 @@ export function createLossStore(db: Database) {
         clusterId,
         datacenter,
         snapshotId,
-        intendedAcls: await intendedAclsIn(clusterId),
+        intendedAcls: await listIntendedAcls(clusterId),
         hasEnded: endedAt !== null,
         markedBy,
-        backCount: countOfParts(originalPartsOf(loss)) - countOfParts(loss.parts),
+        backCount: countOfParts(getLargestLossParts(loss)) - countOfParts(loss.parts),
         missing,
       };
     },
@@ -186,12 +209,14 @@ export function createLossStore(db: Database) {
         { largeUntil: { gte: since } },
         { largeUntil: null, markedBy: null, endedAt: { gte: since } },
       ];
-      return (await prisma.loss.findMany({ where: { ...within(dc), ...large, OR }, ...listed })).map(toLoss);
+      return (await prisma.loss.findMany({ where: { ...toScopeFilter(dc), ...large, OR }, ...listed })).map(
+        toLoss,
+      );
     },
     /** The losses that explain lower counts. */
     async lowering(dc: Datacenter, since: Date) {
       const where = {
-        ...within(dc),
+        ...toScopeFilter(dc),
         OR: [stillLarge, { ...marked, largeUntil: null, endedAt: { gte: since } }],
       };
       return (await prisma.loss.findMany({ where, ...listed })).map(toLoss);
@@ -199,7 +224,7 @@ export function createLossStore(db: Database) {
     /** The losses that keep their snapshot. */
     holding: (filter: LossFilter, seenAfter: Date) =>
       prisma.loss.findMany({
-        where: { ...within(filter), OR: [openAndCritical, { seenAt: { gt: seenAfter } }] },
+        where: { ...toScopeFilter(filter), OR: [openAndCritical, { seenAt: { gt: seenAfter } }] },
         omit: {
           missingJson: true,
           partsJson: true,
@@ -217,9 +242,12 @@ export function createLossStore(db: Database) {
     async followed(dc: Datacenter, rolledBack?: string | null, takenAt?: Date): Promise<Followed[]> {
       const reopened = [
         ...(rolledBack ? [{ restoredBy: rolledBack, markedBy: null }] : []),
-        ...(takenAt ? [{ ...seriousAndOpenAt(takenAt), markedBy: null }] : []),
+        ...(takenAt ? [{ ...toSeriousOpenFilter(takenAt), markedBy: null }] : []),
       ];
-      const where = { ...within(dc), OR: [{ endedAt: null }, { ...marked, missingInId: null }, ...reopened] };
+      const where = {
+        ...toScopeFilter(dc),
+        OR: [{ endedAt: null }, { ...marked, missingInId: null }, ...reopened],
+      };
       return (await prisma.loss.findMany({ where, orderBy: newestFirst })).map(toFollowed);
     },
     /** Rewrites each open loss that a version without ages has stored. */
@@ -234,9 +262,9 @@ export function createLossStore(db: Database) {
     },
     /** Writes what has changed. A loss that a user has marked in the meantime stays as it is. */
     async save(before: readonly Followed[], after: readonly Followed[], tx: Tx = prisma): Promise<void> {
-      const known = new Map(before.map((loss) => [loss.id, loss]));
+      const previousById = new Map(before.map((loss) => [loss.id, loss]));
       for (const loss of after) {
-        const old = known.get(loss.id);
+        const old = previousById.get(loss.id);
         const exact =
           old?.missing === loss.missing ? {} : { missingJson: loss.missing && toMissingJson(loss.missing) };
         const data = { ...toRow(loss), ...exact };
@@ -263,7 +291,7 @@ export function createLossStore(db: Database) {
       tx: Tx,
     ): Promise<void> {
       const { id, clusterId, datacenter } = loss;
-      const end = endedAt(loss, { at: new Date(clock.nowMs()), seenAt: new Date(clock.seenMs()) });
+      const end = toLossEndFields(loss, { at: new Date(clock.nowMs()), seenAt: new Date(clock.seenMs()) });
       const exact = loss.missingInId === null ? {} : { missingJson: null };
       const stored = await tx.loss.findUnique({ where: { id }, select: { missingJson: true } });
       const parts = withAclIds(loss.parts, storedMissing.readOr(stored?.missingJson ?? null, null));
@@ -276,7 +304,7 @@ export function createLossStore(db: Database) {
     },
     /** Forgets the losses that no longer keep a snapshot. Large ones stay as a history, without their records. */
     async forget(seenUntil: Date): Promise<void> {
-      const id = { notIn: await neededMarkIds(seenUntil) };
+      const id = { notIn: await listNeededMarkIds(seenUntil) };
       const where = { id, seenAt: { lte: seenUntil }, fallsJson: "[]", NOT: openAndCritical };
       // Each write is announced to the open pages.
       if ((await prisma.loss.count({ where })) > 0) await prisma.loss.deleteMany({ where });

@@ -3,14 +3,20 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { MissingPart } from "../contract.ts";
 import { countOfParts } from "./lost-counts.ts";
-import { type Missing, type MissingRecord, type Shortfall, shownRecords, toNameSet } from "./missing.ts";
+import {
+  type Missing,
+  type MissingRecord,
+  type Shortfall,
+  selectShownRecords,
+  toNameSet,
+} from "./missing.ts";
 import {
   byKindAndSize,
-  commonFolder,
+  findCommonFolder,
   joinPaths,
   namesShown,
-  selectionsOf,
   toKeyParts,
+  toRecordSelections,
 } from "./missing-parts.ts";
 import type { RecordKind } from "./record-names.ts";
 import { withDescriptions } from "./token-descriptions.ts";
@@ -27,25 +33,25 @@ export async function toParts(
   index: ContentsIndex | null,
   before: readonly MissingPart[] = [],
 ): Promise<MissingPart[]> {
-  const parts = await keyParts(
+  const parts = await buildKeyParts(
     missing.keys,
     index,
     before.filter(({ kind }) => kind === "kv"),
   );
-  const records = groupBy(shownRecords(missing.records), ({ kind }) => kind);
+  const records = groupBy(selectShownRecords(missing.records), ({ kind }) => kind);
   for (const kind of new Set([...records.keys(), ...missing.shortfalls.map(({ kind }) => kind)])) {
-    const part = recordPart(
+    const part = buildRecordPart(
       kind,
       records.get(kind) ?? [],
-      missing.shortfalls.filter((one) => one.kind === kind),
+      missing.shortfalls.filter((shortfall) => shortfall.kind === kind),
     );
-    const of = index === null ? (before.find((one) => one.kind === kind)?.of ?? 0) : index.count(kind);
+    const of = index === null ? (before.find((part) => part.kind === kind)?.of ?? 0) : index.count(kind);
     parts.push(await withDescriptions({ ...part, of: Math.max(of, part.count) }, index, before));
   }
   return parts.sort(byKindAndSize);
 }
 
-async function keyParts(
+async function buildKeyParts(
   hashes: Buffer,
   index: ContentsIndex | null,
   before: readonly MissingPart[],
@@ -54,7 +60,7 @@ async function keyParts(
   if (count === 0) return [];
   if (count === countOfParts(before)) return [...before];
   if (index === null) {
-    const folder = commonFolder(before.flatMap((part) => part.place ?? []));
+    const folder = findCommonFolder(before.flatMap((part) => part.place ?? []));
     const of = before.reduce((sum, part) => sum + part.of, 0);
     return [
       {
@@ -72,16 +78,21 @@ async function keyParts(
   return toKeyParts(keys, joinPaths(await keys.paths()), createNameSet());
 }
 
-function recordPart(
+function buildRecordPart(
   kind: RecordKind,
   records: readonly MissingRecord[],
   shortfalls: readonly Shortfall[],
 ): Omit<MissingPart, "of"> {
   const whole = records.flatMap(({ isItem, identity }) => (isItem ? [] : identity));
   const entries = [...new Set(records.flatMap(({ isItem, identity }) => (isItem ? identity : [])))];
-  const names = [...records.flatMap((one) => one.names.slice(-1)), ...shortfalls.flatMap((one) => one.names)];
+  const names = [
+    ...records.flatMap((record) => record.names.slice(-1)),
+    ...shortfalls.flatMap((shortfall) => shortfall.names),
+  ];
   const selections: MissingPart["selections"] =
-    kind === "acl-token" && shortfalls.length > 0 ? [{ kind, onlyMissing: true }] : selectionsOf(kind, whole);
+    kind === "acl-token" && shortfalls.length > 0
+      ? [{ kind, onlyMissing: true }]
+      : toRecordSelections(kind, whole);
   const items = { kind: "config-entry", onlyMissing: false } as const;
   selections.push(
     ...(entries.length > entriesMax ? [items] : entries.map((identity) => ({ ...items, identity }))),

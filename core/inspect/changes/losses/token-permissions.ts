@@ -1,27 +1,27 @@
 import { createHash } from "node:crypto";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { isFields, listIn, ownerOf, textOf } from "#core/engine/archive/index.ts";
-import { namedRecords } from "./record-names.ts";
+import { readNamedRecords } from "./record-names.ts";
 
 /** A digest for each manually created token that permits anything, by its identity, and all these digests. */
 export type TokenPermissions = { byToken: ReadonlyMap<string, string>; all: ReadonlySet<string> };
 
 /** Policies and roles count by their names, because a tool that replaces a token often replaces them, too. */
-export async function tokenPermissionsIn(index: ContentsIndex): Promise<TokenPermissions> {
+export async function readTokenPermissions(index: ContentsIndex): Promise<TokenPermissions> {
   const linkNames = new Map<string, string>();
   for (const kind of ["acl-policy", "acl-role"] as const)
-    for await (const { fields } of namedRecords(index, kind))
+    for await (const { fields } of readNamedRecords(index, kind))
       linkNames.set(textOf(fields, "ID"), `${kind} ${textOf(fields, "Name")}`);
 
   const byToken = new Map<string, string>();
-  for await (const token of namedRecords(index, "acl-token")) {
+  for await (const token of readNamedRecords(index, "acl-token")) {
     if (ownerOf(token) !== null) continue;
-    const itemsIn = (...lists: string[]) =>
+    const getListItems = (...lists: string[]) =>
       lists.flatMap((list) => listIn(token.fields, list)).filter(isFields);
     const permissions = [
-      ...itemsIn("Policies", "Roles").map((link) => linkNames.get(textOf(link, "ID")) ?? ""),
-      ...itemsIn("ServiceIdentities", "NodeIdentities", "TemplatedPolicies").map((one) =>
-        JSON.stringify(one),
+      ...getListItems("Policies", "Roles").map((link) => linkNames.get(textOf(link, "ID")) ?? ""),
+      ...getListItems("ServiceIdentities", "NodeIdentities", "TemplatedPolicies").map((item) =>
+        JSON.stringify(item),
       ),
       // A token from before Consul 1.4 has its own rules.
       textOf(token.fields, "Rules"),

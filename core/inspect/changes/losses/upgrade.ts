@@ -10,10 +10,10 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { missingPart, loss as shownLoss } from "../contract.ts";
 import type { LossLevel } from "../names.ts";
 import { fewerLeast } from "../rule/counts.ts";
-import { type Followed, isNotice, newLoss, rankOf } from "./loss.ts";
+import { type Followed, isNotice, newLoss, rankLossLevel } from "./loss.ts";
 import { countOfParts } from "./lost-counts.ts";
-import { allExcused } from "./missing.ts";
-import { byKindAndSize, overlap, toFolder } from "./missing-parts.ts";
+import { markAllExcused } from "./missing.ts";
+import { byKindAndSize, isPathOverlap, toFolder } from "./missing-parts.ts";
 import type { LossStore } from "./store.ts";
 
 /** What was missing in one folder or of one record type. */
@@ -44,7 +44,7 @@ export async function upgradeLosses(deps: Deps): Promise<void> {
 
 /** The upgrade sends nothing: a notice stays one at any age, and the three days of a warning begin now. */
 function withoutNews(loss: Followed, clock: SeenClock): Followed {
-  if (isNotice(loss.level)) return { ...loss, missing: loss.missing && allExcused(loss.missing) };
+  if (isNotice(loss.level)) return { ...loss, missing: loss.missing && markAllExcused(loss.missing) };
   return { ...loss, alertedAt: loss.isSeenTwice ? new Date(clock.nowMs()) : null };
 }
 
@@ -61,13 +61,16 @@ async function moveToRows(deps: Deps): Promise<void> {
       const cluster = clusters.find(({ id }) => id === report.clusterId);
       if (cluster === undefined) continue;
       const removals = await store.followed(report);
-      const losses = inGroups(pieces).flatMap((its) =>
-        toLoss(its, { cluster, datacenter: report.datacenter, removals, clock }),
+      const losses = groupPieces(pieces).flatMap((group) =>
+        toLoss(group, { cluster, datacenter: report.datacenter, removals, clock }),
       );
       // A datacenter had one alert for the most urgent loss, beside that of an open removal.
       const [urgent] = losses
         .filter(({ endedAt, alertKey, level }) => endedAt === null && alertKey === null && level !== "small")
-        .sort((a, b) => rankOf(b.level) - rankOf(a.level) || b.startedAt.getTime() - a.startedAt.getTime());
+        .sort(
+          (a, b) =>
+            rankLossLevel(b.level) - rankLossLevel(a.level) || b.startedAt.getTime() - a.startedAt.getTime(),
+        );
       if (urgent !== undefined) urgent.alertKey = `${report.clusterId}/${report.datacenter}/loss`;
       await store.save(
         removals,
@@ -78,7 +81,7 @@ async function moveToRows(deps: Deps): Promise<void> {
   });
 }
 
-function inGroups(pieces: readonly Piece[]): Piece[][] {
+function groupPieces(pieces: readonly Piece[]): Piece[][] {
   let startMs = Number.NEGATIVE_INFINITY;
   const groups = groupBy(
     pieces.toSorted((a, b) => a.seenAtMs - b.seenAtMs),
@@ -100,7 +103,7 @@ function toLoss(pieces: readonly Piece[], { cluster, datacenter, removals, clock
   const formerId = `${snapshot.snapshotId}-${seenAtMs.toString(36)}`;
   if (removalId !== null)
     return removals.filter(({ id }) => id === removalId).map((removal) => ({ ...removal, parts, formerId }));
-  const level = formerLevel(pieces, cluster);
+  const level = judgeFormerLevel(pieces, cluster);
   const dc = { clusterId: cluster.id, clusterName: cluster.name, datacenter };
   const loss: Followed = {
     ...newLoss(dc, { at: new Date(seenAtMs), seenAt: new Date(clock.seenMs()) }),
@@ -118,8 +121,9 @@ function toLoss(pieces: readonly Piece[], { cluster, datacenter, removals, clock
   return [isIntended ? { ...loss, endedAt: new Date(clock.nowMs()), markedBy: "A user" } : loss];
 }
 
-function formerLevel(pieces: readonly Piece[], { watchedFolders }: ClusterView): LossLevel {
-  const isWatched = (piece: Piece) => watchedFolders.some((folder) => overlap(toFolder(folder), piece.place));
+function judgeFormerLevel(pieces: readonly Piece[], { watchedFolders }: ClusterView): LossLevel {
+  const isWatched = (piece: Piece) =>
+    watchedFolders.some((folder) => isPathOverlap(toFolder(folder), piece.place));
   if (pieces.some((piece) => piece.isLarge || isWatched(piece))) return "critical";
   if (pieces.some(({ kind }) => !neverNeeded.includes(kind))) return "warning";
   return countOfParts(pieces) >= fewerLeast ? "notice" : "small";

@@ -1,9 +1,9 @@
 import { formatAndList, formatCount } from "#core/kernel/words.ts";
 import type { Effect } from "#core/platform/approvals/index.ts";
-import { lossWords } from "../names.ts";
+import { formatLossCounts } from "../names.ts";
 import type { Lost } from "../rule/counts.ts";
 import { isLarge, type StoredLoss } from "./loss.ts";
-import { countOfParts, partsUnder } from "./lost-counts.ts";
+import { countOfParts, selectPartsByCountName } from "./lost-counts.ts";
 
 const nouns: Record<string, string> = {
   keys: "keys",
@@ -16,7 +16,7 @@ const nouns: Record<string, string> = {
 /**
  * `1,204 of 1,204 keys and 24 of 28 nodes`. Never contains names of keys, because it is sent to notification channels.
  */
-export function lostWords(lost: readonly Lost[]): string {
+export function describeLostCounts(lost: readonly Lost[]): string {
   const words = lost.map(({ name, usual, left, ofPeers = 0 }) => {
     const noun = nouns[name] ?? "keys in a watched folder";
     return `${formatCount(usual - left)} of ${formatCount(usual - ofPeers)} ${noun}`;
@@ -25,21 +25,25 @@ export function lostWords(lost: readonly Lost[]): string {
 }
 
 /** What a loss lacks. Keys are counted by name, because new ones would hide some in the total. */
-export function missingWords(loss: StoredLoss): string {
+export function describeMissingRecords(loss: StoredLoss): string {
   const { parts } = loss;
-  const keys = countOfParts(partsUnder("keys", parts));
+  const keys = countOfParts(selectPartsByCountName("keys", parts));
   const lost = (isLarge(loss) ? loss.lostCounts : [])
-    .filter(({ name }) => parts.length === 0 || partsUnder(name, parts).length > 0)
-    .map((one) => (one.name === "keys" && keys > 0 ? { ...one, left: Math.max(0, one.usual - keys) } : one))
+    .filter(({ name }) => parts.length === 0 || selectPartsByCountName(name, parts).length > 0)
+    .map((lostCount) =>
+      lostCount.name === "keys" && keys > 0
+        ? { ...lostCount, left: Math.max(0, lostCount.usual - keys) }
+        : lostCount,
+    )
     .filter(({ usual, left }) => left < usual);
-  return lost.length > 0 ? lostWords(lost) : lossWords(parts) || "records";
+  return lost.length > 0 ? describeLostCounts(lost) : formatLossCounts(parts) || "records";
 }
 
 /** Describes a mark to the user who must approve it. A loss that has changed needs a new request. */
-export function intendedWords(loss: StoredLoss): Effect {
+export function describeIntendedMark(loss: StoredLoss): Effect {
   const types = loss.lostCounts.map(({ name }) => name).sort();
   return {
-    text: `mark the loss of ${missingWords(loss)} as intended`,
+    text: `mark the loss of ${describeMissingRecords(loss)} as intended`,
     state: isLarge(loss) ? types.join(" ") : `${loss.formerId ?? loss.id} ${countOfParts(loss.parts)}`,
   };
 }

@@ -1,8 +1,8 @@
 // Says which deleted records are young or routine, and what their deletion teaches.
 import { dayMs } from "#core/kernel/durations.ts";
 import type { LossKind } from "../names.ts";
-import { remembered } from "../remembered.ts";
-import { folderOf } from "./amounts.ts";
+import { memoize } from "../remembered.ts";
+import { toTwoLevelFolder } from "./amounts.ts";
 import { fewerLeast } from "./counts.ts";
 
 /** A record is young unless its name existed this long ago. */
@@ -55,8 +55,8 @@ export type AgeFacts = {
 };
 
 /** The groups that a record can count in, nearest first. The empty name is the folder of all keys. */
-export const groupsOf = ({ kind, name }: Named): string[] =>
-  kind === "kv" ? [...new Set([folderOf(name), name.slice(0, name.indexOf("/") + 1), ""])] : [kind];
+export const listCandidateGroups = ({ kind, name }: Named): string[] =>
+  kind === "kv" ? [...new Set([toTwoLevelFolder(name), name.slice(0, name.indexOf("/") + 1), ""])] : [kind];
 
 /** The folder of all keys doesn't count: it always survives, and new keys anywhere would excuse any deletion. */
 const isFolder = (group: string): boolean => group.endsWith("/");
@@ -77,15 +77,16 @@ export async function judgeAges(
   { atMs, lessons, added, cleaned, survives }: AgeFacts,
 ) {
   const isRecent = (past: { atMs: number }) => atMs - past.atMs <= cleanupMs;
-  const usualAgeOf = remembered((group: string) => {
+  const usualAgeOf = memoize((group: string) => {
     const taught = lessons.map(
       (past) => past.ages?.[group] ?? (isRecent(past) ? past.cleanupAges?.[group] : undefined),
     );
-    return largestFirst(taught)[deletionsLeast - 1] ?? null;
+    return sortLargestFirst(taught)[deletionsLeast - 1] ?? null;
   });
-  const groupOf = (record: Named): string =>
-    groupsOf(record).find((group) => !isFolder(group) || survives(group)) ?? "";
-  const isInOwnFolder = ({ name }: Named, group: string) => isFolder(group) && group === folderOf(name);
+  const findSurvivingGroup = (record: Named): string =>
+    listCandidateGroups(record).find((group) => !isFolder(group) || survives(group)) ?? "";
+  const isInOwnFolder = ({ name }: Named, group: string) =>
+    isFolder(group) && group === toTwoLevelFolder(name);
   const isProtected = (record: Aged, group: string): boolean =>
     record.wasRestored && !(isInOwnFolder(record, group) && usualAgeOf(group + restoredMark) !== null);
 
@@ -100,27 +101,27 @@ export async function judgeAges(
   for await (const batch of deleted) {
     countInGroups(lost, batch);
     for (const record of batch) {
-      const group = groupOf(record);
-      if (record.wasRestored && isInOwnFolder(record, group)) countIn(restored, group);
+      const group = findSurvivingGroup(record);
+      if (record.wasRestored && isInOwnFolder(record, group)) incrementTally(restored, group);
       if (isProtected(record, group)) continue;
       if (record.age !== null) oldest.set(group, Math.max(oldest.get(group) ?? 0, record.age));
-      if (!record.isYoung) countIn(sizes, group);
+      if (!record.isYoung) incrementTally(sizes, group);
     }
   }
 
-  const sumOf = (part: "gained" | "lost", now: Tally, group: string) =>
+  const sumWithLessons = (part: "gained" | "lost", now: Tally, group: string) =>
     lessons.reduce((sum, past) => sum + (past[part]?.[group] ?? 0), now.get(group) ?? 0);
   const [ages, cleanupAges]: [ByGroup, ByGroup] = [{}, {}];
   const bySize = [...oldest].sort(([a], [b]) => (sizes.get(b) ?? 0) - (sizes.get(a) ?? 0));
   for (const [group, age] of bySize.slice(0, groupsMax)) {
-    const hasTurnover = 2 * sumOf("gained", gained, group) >= sumOf("lost", lost, group);
+    const hasTurnover = 2 * sumWithLessons("gained", gained, group) >= sumWithLessons("lost", lost, group);
     (hasTurnover ? ages : cleanupAges)[group] = age;
   }
-  for (const [group, count] of Object.entries(largestOf(restored)))
+  for (const [group, count] of Object.entries(pickLargestGroups(restored)))
     if (count >= fewerLeast) ages[group + restoredMark] = 0;
 
-  const isTooLarge = remembered((group: string) => {
-    const earlier = largestFirst(lessons.map((past) => past.sizes?.[group]));
+  const isTooLarge = memoize((group: string) => {
+    const earlier = sortLargestFirst(lessons.map((past) => past.sizes?.[group]));
     const size = (sizes.get(group) ?? 0) - (cleaned[group] ?? 0);
     return earlier.length >= deletionsLeast && size > factor * (earlier[0] ?? 0);
   });
@@ -129,13 +130,19 @@ export async function judgeAges(
     !isTooLarge(group);
 
   return {
-    lesson: { ages, cleanupAges, sizes: largestOf(sizes), gained: largestOf(gained), lost: largestOf(lost) },
+    lesson: {
+      ages,
+      cleanupAges,
+      sizes: pickLargestGroups(sizes),
+      gained: pickLargestGroups(gained),
+      lost: pickLargestGroups(lost),
+    },
     cleaned: {
       ...cleaned,
-      ...Object.fromEntries(Object.entries(largestOf(sizes)).filter(([group]) => isCleanup(group))),
+      ...Object.fromEntries(Object.entries(pickLargestGroups(sizes)).filter(([group]) => isCleanup(group))),
     },
     isExcused(record: Aged): boolean {
-      const group = groupOf(record);
+      const group = findSurvivingGroup(record);
       if (isProtected(record, group)) return false;
       if (record.isYoung) return true;
       if (isTooLarge(group)) return false;
@@ -148,18 +155,18 @@ export async function judgeAges(
 
 type Tally = Map<string, number>;
 const newTally = (): Tally => new Map();
-const countIn = (tally: Tally, group: string) => tally.set(group, (tally.get(group) ?? 0) + 1);
+const incrementTally = (tally: Tally, group: string) => tally.set(group, (tally.get(group) ?? 0) + 1);
 
 function countInGroups(tally: Tally, records: readonly Named[]): void {
-  for (const record of records) for (const group of groupsOf(record)) countIn(tally, group);
+  for (const record of records) for (const group of listCandidateGroups(record)) incrementTally(tally, group);
   // Each of a million keys can have a folder of its own.
   if (tally.size <= 100 * groupsMax) return;
-  const kept = largestOf(tally);
-  for (const group of tally.keys()) if (!(group in kept)) tally.delete(group);
+  const largestGroups = pickLargestGroups(tally);
+  for (const group of tally.keys()) if (!(group in largestGroups)) tally.delete(group);
 }
 
-const largestOf = (tally: Tally): ByGroup =>
+const pickLargestGroups = (tally: Tally): ByGroup =>
   Object.fromEntries([...tally].sort(([, a], [, b]) => b - a).slice(0, groupsMax));
 
-const largestFirst = (values: readonly (number | undefined)[]): number[] =>
+const sortLargestFirst = (values: readonly (number | undefined)[]): number[] =>
   values.filter((value) => value !== undefined).sort((a, b) => b - a);

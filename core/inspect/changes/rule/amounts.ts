@@ -25,15 +25,15 @@ export const routineMs = 7 * dayMs;
 const timesLeast = 3;
 
 /** From how many records of a type on a change stands out. */
-const leadsFrom = (kind: LossKind): number =>
+const getStandoutThreshold = (kind: LossKind): number =>
   kind === "acl-policy" || kind === "acl-role" || kind === "config-entry" ? 1 : 10;
 
 const isLeading = (parts: readonly { kind: LossKind; count: number }[]): boolean =>
-  parts.reduce((sum, { count }) => sum + count, 0) >= leadsFrom("kv") ||
-  parts.some(({ kind, count }) => count >= leadsFrom(kind));
+  parts.reduce((sum, { count }) => sum + count, 0) >= getStandoutThreshold("kv") ||
+  parts.some(({ kind, count }) => count >= getStandoutThreshold(kind));
 
 /** The first two levels of folders in a name: `a/b/` for `a/b/c/d`, and `a/` for the key `a/b`. */
-export const folderOf = (name: string): string => /^(?:[^/]*\/){0,2}/.exec(name)?.[0] ?? "";
+export const toTwoLevelFolder = (name: string): string => /^(?:[^/]*\/){0,2}/.exec(name)?.[0] ?? "";
 
 /**
  * Tells routine from losses. A removal is routine if the same folder or record type lost at least half as many in three
@@ -57,17 +57,17 @@ function createJudge(
   list: "removedFrom" | "mostlyIn",
   countOf: (counts: Counts) => number,
 ): (summary: Summary) => Unusual {
-  const foldersIn = (summary: Summary): Amount[] => {
+  const countByFolder = (summary: Summary): Amount[] => {
     const counts = new Map<string, number>();
     for (const keyPath of summary[list]) {
-      const name = folderOf(keyPath.text);
+      const name = toTwoLevelFolder(keyPath.text);
       counts.set(name, (counts.get(name) ?? 0) + countOf(keyPath));
     }
     return [...counts].map(([name, count]) => ({ name, group: name.slice(0, name.indexOf("/") + 1), count }));
   };
-  const kindsIn = (summary: Summary) =>
+  const countByRecordType = (summary: Summary) =>
     summary.kinds.flatMap((counts) => {
-      const kind = lossKinds.find((one) => one === counts.kind && one !== "kv");
+      const kind = lossKinds.find((lossKind) => lossKind === counts.kind && lossKind !== "kv");
       return kind === undefined ? [] : [{ kind, name: kind, group: kind, count: countOf(counts) }];
     });
   let groups: Map<string, Seen[]> | undefined;
@@ -75,25 +75,30 @@ function createJudge(
   return (summary) => {
     groups ??= groupBy(
       history
-        .flatMap((one) => {
-          const atMs = Date.parse(one.takenAt);
-          return [...foldersIn(one), ...kindsIn(one)].map((amount) => ({ ...amount, atMs }));
+        .flatMap((pastSummary) => {
+          const atMs = Date.parse(pastSummary.takenAt);
+          return [...countByFolder(pastSummary), ...countByRecordType(pastSummary)].map((amount) => ({
+            ...amount,
+            atMs,
+          }));
         })
         .filter(({ count }) => count > 0)
         .sort((a, b) => b.atMs - a.atMs),
       ({ group }) => group,
     );
     const atMs = Date.parse(summary.takenAt);
-    const isUnusual = (one: Amount) => one.count > 0 && !isRoutine(one, atMs, groups?.get(one.group) ?? []);
-    const folders = foldersIn(summary).filter(isUnusual);
+    const isUnusual = (amount: Amount) =>
+      amount.count > 0 && !isRoutine(amount, atMs, groups?.get(amount.group) ?? []);
+    const folders = countByFolder(summary).filter(isUnusual);
     const keys = folders.reduce((sum, { count }) => sum + count, 0);
-    const others = kindsIn(summary).filter(isUnusual);
+    const others = countByRecordType(summary).filter(isUnusual);
     const kinds = [
       ...(keys > 0 ? [{ kind: "kv" as const, count: keys }] : []),
       ...others.map(({ kind, count }) => ({ kind, count })),
     ];
     const keyPaths = summary[list].filter(
-      (keyPath) => countOf(keyPath) > 0 && folders.some(({ name }) => name === folderOf(keyPath.text)),
+      (keyPath) =>
+        countOf(keyPath) > 0 && folders.some(({ name }) => name === toTwoLevelFolder(keyPath.text)),
     );
     return {
       keyPaths,
@@ -112,11 +117,12 @@ function createJudge(
 function isRoutine({ name, group, count }: Amount, atMs: number, earlier: readonly Seen[]): boolean {
   const times = new Set<number>();
   const neighbours = new Set<string>();
-  for (const one of earlier) {
-    if (one.atMs < atMs - routineMs) break;
-    if (one.atMs >= atMs || one.count * 2 < count || neighbours.has(one.name)) continue;
-    if (one.name !== name && one.name !== group) neighbours.add(one.name);
-    if (times.add(one.atMs).size >= timesLeast) return true;
+  for (const earlierAmount of earlier) {
+    if (earlierAmount.atMs < atMs - routineMs) break;
+    if (earlierAmount.atMs >= atMs || earlierAmount.count * 2 < count || neighbours.has(earlierAmount.name))
+      continue;
+    if (earlierAmount.name !== name && earlierAmount.name !== group) neighbours.add(earlierAmount.name);
+    if (times.add(earlierAmount.atMs).size >= timesLeast) return true;
   }
   return false;
 }

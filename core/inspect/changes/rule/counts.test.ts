@@ -5,10 +5,10 @@ import {
   type Counted,
   type Explanation,
   findLost,
+  findReferenceCounts,
+  getUsualPeriod,
   hasUsual,
   isCertainlyFull,
-  referencesAt,
-  usualPeriod,
 } from "./counts.ts";
 
 const now = Date.parse("2027-06-01T12:00:00Z");
@@ -22,7 +22,7 @@ const hourly = (days: number, keysAt: (hoursAgo: number) => number): Counted[] =
 
 /** The reported loss if this number of keys is left. */
 function lostWith(keys: number, history: Counted[], explanations: Explanation[] = [], percent = 50) {
-  return findLost({ keys, nodes: 20 }, referencesAt(now, history, explanations), percent);
+  return findLost({ keys, nodes: 20 }, findReferenceCounts(now, history, explanations), percent);
 }
 
 describe("a large loss", () => {
@@ -94,7 +94,7 @@ describe("a large loss", () => {
     expect(lostWith(50, day)).toEqual([]);
     // The first snapshot was taken before the applications moved in.
     expect(lostWith(3, hourly(1, (ago) => (ago > 1 ? 0 : 100)).slice(0, 2))).toHaveLength(1);
-    expect(findLost({ nodes: 1 }, referencesAt(now, day, []), 50)).toEqual([]);
+    expect(findLost({ nodes: 1 }, findReferenceCounts(now, day, []), 50)).toEqual([]);
     expect(lostWith(0, [])).toEqual([]);
   });
 
@@ -142,13 +142,13 @@ it("the shortcut that checks one snapshot only calls counts full if the whole mo
     atMs: fc.integer({ min: 0, max: 40 }).map((days) => now - days * dayMs),
     counts,
   });
-  const { since, until } = usualPeriod(new Date(now));
+  const { since, until } = getUsualPeriod(new Date(now));
   fc.assert(
     fc.property(counts, fc.array(counted, { maxLength: 6 }), (latest, all) => {
       const history = all.toSorted((a, b) => b.atMs - a.atMs);
       const samples = history.filter(({ atMs }) => atMs >= since.getTime() && atMs <= until.getTime());
       fc.pre(samples.some((sample) => isCertainlyFull(latest, sample.counts)));
-      expect(hasUsual(latest, referencesAt(now, history, []).usual)).toBe(true);
+      expect(hasUsual(latest, findReferenceCounts(now, history, []).usual)).toBe(true);
     }),
     { numRuns: 2_000 },
   );

@@ -10,7 +10,7 @@ export const fewerLeast = 10;
 const fullShare = 0.9;
 
 /** The lowest count of each type. If it was that low in normal operation, it raises no alert. */
-function lowestOf(history: readonly Counted[]): RecordCounts {
+function findLowestCounts(history: readonly Counted[]): RecordCounts {
   const lowest: Record<string, number> = {};
   for (const { counts } of history)
     for (const name in counts)
@@ -44,14 +44,14 @@ export function findLost(now: RecordCounts, { usual, recent, last }: References,
   return Object.entries(now).flatMap(([name, left]) => {
     const isWiped = (had: number) =>
       !scaling.includes(name) && left * 100 <= had * Math.min(percent, wipedPercent);
-    const lostOf = (had: number | undefined, isLost: (had: number) => boolean): number =>
+    const getFormerCountIfLost = (had: number | undefined, isLost: (had: number) => boolean): number =>
       had !== undefined && had - left >= fewerLeast && isLost(had) ? had : 0;
     // The larger number leads to the snapshot with more records, such as the one before a deletion in steps.
     const had =
       Math.max(
-        lostOf(recent?.[name], isWiped),
-        lostOf(usual[name], (had) => left * 100 < had * percent),
-      ) || lostOf(last?.[name], () => left === 0 && name in usual);
+        getFormerCountIfLost(recent?.[name], isWiped),
+        getFormerCountIfLost(usual[name], (had) => left * 100 < had * percent),
+      ) || getFormerCountIfLost(last?.[name], () => left === 0 && name in usual);
     return had === 0 ? [] : [{ name, usual: had, left }];
   });
 }
@@ -77,7 +77,7 @@ const recentMs = 3 * hourMs;
 const usualDays = 31;
 
 /** The period whose snapshots have the usual counts at a time, including both ends. */
-export const usualPeriod = (now: Date): { since: Date; until: Date } => ({
+export const getUsualPeriod = (now: Date): { since: Date; until: Date } => ({
   since: new Date(now.getTime() - usualDays * dayMs),
   until: new Date(now.getTime() - todayMs),
 });
@@ -120,7 +120,7 @@ export function withoutExplained({ atMs, counts }: Counted, explanations: readon
  * Finds what a snapshot is compared with.
  * @param history earlier snapshots, newest first, without those that lack records which came back
  */
-export function referencesAt(
+export function findReferenceCounts(
   nowMs: number,
   history: readonly Counted[],
   explanations: readonly Explanation[],
@@ -129,30 +129,30 @@ export function referencesAt(
   if (last === undefined) return { usual: {} };
   const explain = (counted: Counted) => withoutExplained(counted, explanations).counts;
   return {
-    usual: explain(usualAt(nowMs, history)),
-    recent: explain(recentAt(nowMs, history)),
+    usual: explain(findUsualCounts(nowMs, history)),
+    recent: explain(findRecentCounts(nowMs, history)),
     last: explain(last),
   };
 }
 
 /** The lowest counts of the past 30 days, without today. Older snapshots only count if there is no newer one. */
-function usualAt(nowMs: number, history: readonly Counted[]): Counted {
-  const { since, until } = usualPeriod(new Date(nowMs));
+function findUsualCounts(nowMs: number, history: readonly Counted[]): Counted {
+  const { since, until } = getUsualPeriod(new Date(nowMs));
   const before = history.filter(({ atMs }) => atMs <= until.getTime());
   const [newest] = before;
   if (newest === undefined || (history.at(-1)?.atMs ?? nowMs) > nowMs - newMs) {
-    const lowest = Object.entries(lowestOf(history)).filter(([name]) => !scaling.includes(name));
+    const lowest = Object.entries(findLowestCounts(history)).filter(([name]) => !scaling.includes(name));
     return { atMs: history[0]?.atMs ?? nowMs, counts: Object.fromEntries(lowest) };
   }
   const month = before.filter(({ atMs }) => atMs >= since.getTime());
-  return { atMs: newest.atMs, counts: lowestOf([newest, ...month]) };
+  return { atMs: newest.atMs, counts: findLowestCounts([newest, ...month]) };
 }
 
 /** The lowest counts since the newest snapshot that is at least three hours old. Without one, the last counts. */
-function recentAt(nowMs: number, history: readonly Counted[]): Counted {
+function findRecentCounts(nowMs: number, history: readonly Counted[]): Counted {
   const first = history.findIndex(({ atMs }) => atMs <= nowMs - recentMs);
   const since = history.slice(0, Math.max(0, first) + 1);
-  return { atMs: since.at(-1)?.atMs ?? nowMs, counts: lowestOf(since) };
+  return { atMs: since.at(-1)?.atMs ?? nowMs, counts: findLowestCounts(since) };
 }
 
 /** Whether at least ten records are gone, and less than a share of them is left. */

@@ -5,24 +5,24 @@ import { groupBy } from "#core/kernel/group-by.ts";
 import type { PathChange } from "../contract.ts";
 import {
   type Falls,
-  fallsExplainedBy,
-  foldersOf,
   isCountedIn,
   type LostPart,
+  selectExplainedFalls,
+  toLostFolders,
 } from "../losses/lost-counts.ts";
 import {
+  countMissingItems,
   type Missing,
   type MissingRecord,
-  missingRecordKey,
   type Shortfall,
-  sizeOf,
+  toMissingRecordKey,
 } from "../losses/missing.ts";
 import { toFolder } from "../losses/missing-parts.ts";
 import { type Aged, type AgeFacts, type Batches, judgeAges, type Named } from "./ages.ts";
 import { createRoutine, type Summary } from "./amounts.ts";
 import { isLargeFall } from "./counts.ts";
 import { isBig, isWatchable } from "./keys.ts";
-import { levelsOf } from "./level.ts";
+import { judgeLossLevels } from "./level.ts";
 
 /** `isClaimed`: another loss has it. */
 type Deleted = Aged & { isClaimed: boolean };
@@ -61,29 +61,29 @@ export const hasAge = ({ kind, isNeeded }: MissingRecord): boolean => isNeeded |
  */
 export async function judgeDeletion(deletion: Deletion, falls: Falls) {
   const { records, keyPaths, summaries, firstLessonAt } = deletion;
-  const { lesson, cleaned, isExcused } = await judgeAges(agedIn(deletion), deletion);
+  const { lesson, cleaned, isExcused } = await judgeAges(streamAgedRecords(deletion), deletion);
   const shortfalls = deletion.shortfalls.filter(
     ({ kind, of, count }) => isCountedIn(falls.lostCounts, { kind }) || isLargeFall(of, of - count),
   );
   const unclaimed = records.filter(({ record, isClaimed }) => !record.isItem && !isClaimed);
   const byKind = [...groupBy(unclaimed, ({ kind }) => kind)];
   const amounts = [...shortfalls, ...byKind.map(([kind, { length }]) => ({ kind, count: length }))];
-  const isUnusual = unusualAmong(summaries, deletion, amounts);
+  const isUnusual = createUnusualLossTest(summaries, deletion, amounts);
   // 1.1 stored no lessons. For a week after the upgrade, its amounts still excuse keys and tokens.
   const untaught = summaries.filter(
     ({ takenAt }) => firstLessonAt === null || new Date(takenAt) < firstLessonAt,
   );
-  const wasUnusual = unusualAmong(untaught, deletion, amounts);
+  const wasUnusual = createUnusualLossTest(untaught, deletion, amounts);
   const wasUsual = (deleted: Deleted) =>
     ["kv", "acl-token"].includes(deleted.kind) &&
     !deleted.isClaimed &&
     !deleted.wasRestored &&
     !wasUnusual(deleted);
-  const isCounted = within(foldersOf(falls.lostCounts));
+  const isCounted = createKeyPathMatcher(toLostFolders(falls.lostCounts));
   const tests: Tests = {
     isExcused: (deleted) => isExcused(deleted) || wasUsual(deleted),
-    isTooMany: (named) =>
-      isUnusual(named) || (named.kind === "kv" ? isCounted(named) : isCountedIn(falls.lostCounts, named)),
+    isTooMany: (record) =>
+      isUnusual(record) || (record.kind === "kv" ? isCounted(record) : isCountedIn(falls.lostCounts, record)),
   };
 
   const { unexcusedKeys, ...lostKeys } = await judgeKeys(deletion, tests);
@@ -93,21 +93,21 @@ export async function judgeDeletion(deletion: Deletion, falls: Falls) {
     excusedKeys: unexcusedKeys.lacking(missing.keys),
     records: missing.records.map((record) => ({
       ...record,
-      isExcused: !unexcusedRecords.has(missingRecordKey(record)),
+      isExcused: !unexcusedRecords.has(toMissingRecordKey(record)),
     })),
   });
   const lostShortfalls = shortfalls.filter(({ kind }) => tests.isTooMany({ kind, name: "" }));
   const missing = withExcuses({ ...lostKeys, records: lostRecords, shortfalls: lostShortfalls });
   const keyParts = keyPaths.map((place) => ({ kind: "kv" as const, place, count: place.removed }));
-  const lostCounts = fallsExplainedBy([...keyParts, ...amounts], falls);
-  const loss = { missing, lostCounts, ...levelsOf(missing, lostCounts.length > 0) };
-  return { loss: sizeOf(missing) === 0 ? null : loss, lesson, cleaned, withExcuses };
+  const lostCounts = selectExplainedFalls([...keyParts, ...amounts], falls);
+  const loss = { missing, lostCounts, ...judgeLossLevels(missing, lostCounts.length > 0) };
+  return { loss: countMissingItems(missing) === 0 ? null : loss, lesson, cleaned, withExcuses };
 }
 
-type Tests = { isExcused: (deleted: Deleted) => boolean; isTooMany: (named: Named) => boolean };
+type Tests = { isExcused: (deleted: Deleted) => boolean; isTooMany: (record: Named) => boolean };
 
 async function judgeKeys({ keys, watchedFolders, survives }: Deletion, { isExcused, isTooMany }: Tests) {
-  const isInWatchedFolder = within(watchedFolders.map(toFolder));
+  const isInWatchedFolder = createKeyPathMatcher(watchedFolders.map(toFolder));
   const isWatched = (key: Named): boolean => isInWatchedFolder(key) && isWatchable(key.name);
   const [lost, watched, big] = [createNameSet(), createNameSet(), createNameSet()];
   function addLost(deleted: DeletedKey): void {
@@ -123,16 +123,17 @@ async function judgeKeys({ keys, watchedFolders, survives }: Deletion, { isExcus
     for (const deleted of batch) {
       if (!isExcused(deleted)) addKey(unexcusedKeys, deleted.key);
       else if (!isTooMany(deleted) && !isWatched(deleted)) continue;
-      emptiedFolders.add(emptiedFolderOf(deleted, survives));
+      emptiedFolders.add(findEmptiedFolder(deleted, survives));
       addLost(deleted);
     }
   emptiedFolders.delete(null);
   for await (const batch of emptiedFolders.size === 0 ? [] : keys())
-    for (const deleted of batch) if (emptiedFolders.has(emptiedFolderOf(deleted, survives))) addLost(deleted);
+    for (const deleted of batch)
+      if (emptiedFolders.has(findEmptiedFolder(deleted, survives))) addLost(deleted);
   return { keys: lost.hashes(), watchedKeys: watched.hashes(), bigKeys: big.hashes(), unexcusedKeys };
 }
 
-function emptiedFolderOf({ name }: Named, survives: Deletion["survives"]): string | null {
+function findEmptiedFolder({ name }: Named, survives: Deletion["survives"]): string | null {
   for (let end = name.indexOf("/") + 1; end > 0; end = name.indexOf("/", end) + 1)
     if (!survives(name.slice(0, end))) return name.slice(0, end);
   return null;
@@ -150,20 +151,20 @@ function judgeRecords(records: readonly DeletedRecord[], { isExcused, isTooMany 
     ({ kind, record }) => `${record.isItem ? "config-entry" : kind} ${record.identity}`,
   );
   return {
-    unexcusedRecords: new Set([...unexcused].map(({ record }) => missingRecordKey(record))),
+    unexcusedRecords: new Set([...unexcused].map(({ record }) => toMissingRecordKey(record))),
     lostRecords: [...wholes.values()]
       .filter((whole) => whole.some(isLost) || whole.every(({ record }) => record.isItem))
       .flatMap((whole) => whole.flatMap(({ record, isClaimed }) => (isClaimed ? [] : record))),
   };
 }
 
-async function* agedIn({ records, keys }: Deletion): AsyncGenerator<readonly Aged[]> {
+async function* streamAgedRecords({ records, keys }: Deletion): AsyncGenerator<readonly Aged[]> {
   yield records.filter(({ record }) => hasAge(record));
   yield* keys();
 }
 
 /** Whether the folder or type of a record loses more than it did in these summaries. */
-function unusualAmong(
+function createUnusualLossTest(
   history: readonly Summary[],
   { atMs, keyPaths }: Deletion,
   amounts: readonly LostPart[],
@@ -174,12 +175,12 @@ function unusualAmong(
     mostlyIn: [],
     removedFrom: keyPaths,
   });
-  const isInFolder = within(unusual.keyPaths);
-  return (named: Named): boolean =>
-    named.kind === "kv" ? isInFolder(named) : unusual.kinds.some(({ kind }) => kind === named.kind);
+  const isInFolder = createKeyPathMatcher(unusual.keyPaths);
+  return (record: Named): boolean =>
+    record.kind === "kv" ? isInFolder(record) : unusual.kinds.some(({ kind }) => kind === record.kind);
 }
 
-function within(keyPaths: readonly KeyPath[]): (key: Named) => boolean {
+function createKeyPathMatcher(keyPaths: readonly KeyPath[]): (key: Named) => boolean {
   const paths = keyPaths.map(({ keyId, isFolder }) => ({
     path: keyBytesOfId(keyId).toString("latin1"),
     isFolder,

@@ -1,21 +1,27 @@
 import { hashBytes } from "#core/engine/archive/changes/index.ts";
-import { type Followed, isLarge, isNotice, rankOf } from "../losses/loss.ts";
-import { type Missing, shownRecords, sizeOf, together, toNameSet } from "../losses/missing.ts";
+import { type Followed, isLarge, isNotice, rankLossLevel } from "../losses/loss.ts";
+import {
+  countMissingItems,
+  type Missing,
+  mergeMissing,
+  selectShownRecords,
+  toNameSet,
+} from "../losses/missing.ts";
 import type { LossLevel } from "../names.ts";
 import { fewerLeast } from "./counts.ts";
 
 /** One or two big keys go in ordinary life, with each retired host, certificate or application. */
 const bigKeysLeast = 3;
 
-const highest = (...levels: LossLevel[]): LossLevel =>
-  levels.reduce((a, b) => (rankOf(b) > rankOf(a) ? b : a));
+const pickHighestLevel = (...levels: LossLevel[]): LossLevel =>
+  levels.reduce((a, b) => (rankLossLevel(b) > rankLossLevel(a) ? b : a));
 
 /**
  * How severe a loss is by what it lacks. Ten keys, three big keys or one needed record without an excuse are a warning.
  * Excuses only lower `currentLevel`, which is shown and sent. `level` decides what is kept: a young config entry is a
  * notice, but its snapshot stays as long as that of an old one.
  */
-export function levelsOf(
+export function judgeLossLevels(
   missing: Missing,
   hasFallen: boolean,
 ): { currentLevel: LossLevel; level: LossLevel } {
@@ -23,21 +29,27 @@ export function levelsOf(
   const needed = records.filter(({ isNeeded }) => isNeeded);
   const unexcusedKeys = (keys.length - excusedKeys.length) / hashBytes;
   const unexcusedBigKeys = toNameSet(excusedKeys).lacking(bigKeys).length / hashBytes;
-  const currentLevel = highest(
+  const currentLevel = pickHighestLevel(
     hasFallen || watchedKeys.length > 0 ? "critical" : "small",
     unexcusedKeys >= fewerLeast || needed.some(({ isExcused }) => !isExcused) ? "warning" : "small",
     unexcusedBigKeys >= bigKeysLeast ? "warning" : "small",
     unexcusedBigKeys > 0 ? "notice" : "small",
-    sizeOf({ ...missing, records: shownRecords(records) }) >= fewerLeast ? "notice" : "small",
+    countMissingItems({ ...missing, records: selectShownRecords(records) }) >= fewerLeast
+      ? "notice"
+      : "small",
   );
-  return { currentLevel, level: highest(currentLevel, needed.length > 0 ? "warning" : "small") };
+  return { currentLevel, level: pickHighestLevel(currentLevel, needed.length > 0 ? "warning" : "small") };
 }
 
 /** Sets the levels of a loss again. One that gets worse needs a second look, unless channels have it already. */
 export function withLevels(loss: Followed, now: Date): Followed {
-  const { currentLevel, level } = levelsOf(loss.missing ?? together([]), isLarge(loss));
-  const next = { ...loss, currentLevel, level: loss.isSeenTwice ? highest(level, loss.level) : level };
-  if (rankOf(currentLevel) <= rankOf(loss.currentLevel)) return next;
+  const { currentLevel, level } = judgeLossLevels(loss.missing ?? mergeMissing([]), isLarge(loss));
+  const next = {
+    ...loss,
+    currentLevel,
+    level: loss.isSeenTwice ? pickHighestLevel(level, loss.level) : level,
+  };
+  if (rankLossLevel(currentLevel) <= rankLossLevel(loss.currentLevel)) return next;
   if (loss.alertedAt === null) return { ...next, startedAt: now, isSeenTwice: false };
   return isNotice(currentLevel) ? next : { ...next, alertedAt: now };
 }

@@ -1,10 +1,15 @@
 import { versionOf } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { ownerOf } from "#core/engine/archive/index.ts";
-import { type Inventory, snapshotInventory } from "../losses/inventory.ts";
-import { isLinkable, type MissingRecord, presenceOf } from "../losses/missing.ts";
+import { createSnapshotInventory, type Inventory } from "../losses/inventory.ts";
+import { checkRecordPresence, isLinkable, type MissingRecord } from "../losses/missing.ts";
 import { isForeign } from "../losses/owners.ts";
-import { boundId, itemsOf, namedRecords, type RecordKind } from "../losses/record-names.ts";
+import {
+  extractEntryItems,
+  type RecordKind,
+  readNamedRecords,
+  toBindingTargetId,
+} from "../losses/record-names.ts";
 import { lossKinds } from "../names.ts";
 import type { Observation } from "./observation.ts";
 
@@ -18,23 +23,24 @@ export async function findAbsentRecords(
   index: ContentsIndex,
   { inventory, primary }: Pick<Observation, "inventory" | "primary">,
 ): Promise<AbsentRecord[]> {
-  const before = snapshotInventory(index);
+  const before = createSnapshotInventory(index);
 
-  async function absentOf(kind: RecordKind): Promise<AbsentRecord[]> {
+  async function listAbsentByType(kind: RecordKind): Promise<AbsentRecord[]> {
     const present = await inventory.names(kind);
     if (present === null) return [];
     const absent: AbsentRecord[] = [];
-    for await (const record of namedRecords(index, kind)) {
+    for await (const record of readNamedRecords(index, kind)) {
       if (ownerOf(record) === "issuer" || isForeign(record, primary)) continue;
       const { identity, names, fields } = record;
-      const candidates = (kind === "config-entry" ? itemsOf(fields) : []).map(
+      const candidates = (kind === "config-entry" ? extractEntryItems(fields) : []).map(
         (item): AbsentRecord => ({ ...item, identity, isNeeded: true, isItem: true, createIndex: 0 }),
       );
       if (!present.has(Buffer.from(names[0] ?? ""))) {
         const whole = { kind, identity, names, createIndex: versionOf(fields).created };
-        candidates.push({ ...whole, ...(await needOf(whole, before, inventory)) });
+        candidates.push({ ...whole, ...(await judgeIfEssential(whole, before, inventory)) });
       }
-      for (const one of candidates) if ((await presenceOf(one, inventory)) !== "present") absent.push(one);
+      for (const candidate of candidates)
+        if ((await checkRecordPresence(candidate, inventory)) !== "present") absent.push(candidate);
     }
     if (kind !== "acl-token" || absent.length === 0) return absent;
     // Other programs issue tokens, too. If half of them were replaced, that is turnover.
@@ -42,16 +48,16 @@ export async function findAbsentRecords(
     return 2 * fewer > absent.length ? absent : absent.filter(({ isNeeded }) => isNeeded);
   }
 
-  const found: AbsentRecord[][] = [];
-  for (const kind of namedKinds) found.push(await absentOf(kind));
-  return found.flat();
+  const absentByType: AbsentRecord[][] = [];
+  for (const kind of namedKinds) absentByType.push(await listAbsentByType(kind));
+  return absentByType.flat();
 }
 
 const countManualTokens = async ({ names, turnover }: Inventory): Promise<number> =>
   ((await names("acl-token"))?.size() ?? 0) - ((await turnover("acl-token")) ?? 0);
 
 /** Applications depend on a linked policy or role, on the only token with its permissions, and on all other records. */
-async function needOf(
+async function judgeIfEssential(
   { kind, identity, names: [id = "", name = ""] }: Omit<MissingRecord, "isNeeded">,
   before: Inventory,
   now: Inventory,
@@ -62,5 +68,5 @@ async function needOf(
     return { isNeeded: !(await now.permissions())?.all.has(permissions), permissions };
   }
   const linked = isLinkable(kind) ? ((await now.linkedIds()) ?? (await before.linkedIds())) : null;
-  return { isNeeded: linked === null || linked.has(id) || linked.has(boundId(kind, name)) };
+  return { isNeeded: linked === null || linked.has(id) || linked.has(toBindingTargetId(kind, name)) };
 }

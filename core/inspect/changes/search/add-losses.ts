@@ -1,7 +1,7 @@
 import { toScopeKey } from "#core/kernel/scope.ts";
-import { continues, type Followed, newLoss } from "../losses/loss.ts";
-import { type Falls, fallsExplainedBy } from "../losses/lost-counts.ts";
-import { together } from "../losses/missing.ts";
+import { type Followed, isContinuedBy, newLoss } from "../losses/loss.ts";
+import { type Falls, selectExplainedFalls } from "../losses/lost-counts.ts";
+import { mergeMissing } from "../losses/missing.ts";
 import type { LossStore } from "../losses/store.ts";
 import { toParts } from "../losses/to-parts.ts";
 import type { ByGroup, Lesson } from "../rule/ages.ts";
@@ -10,7 +10,7 @@ import { judgeDeletion } from "../rule/judge.ts";
 import { withLevels } from "../rule/level.ts";
 import type { UsualCounts } from "../usual-counts.ts";
 import { readDeletion } from "./facts.ts";
-import { absentWithin, findAbsent } from "./find-absent.ts";
+import { findAbsent, findAbsentWithinLoss } from "./find-absent.ts";
 import { findLostCounts } from "./large.ts";
 import type { Observation } from "./observation.ts";
 
@@ -23,17 +23,18 @@ export type AddLossesDeps = {
 
 /**
  * Gives the rule the facts of an observation, and adds its answer to the losses.
- * @param known the losses so far, newest first. The result has them, too.
+ * @param knownLosses the losses so far, newest first. The result has them, too.
  * @returns `restoreId`: the restore that explains low counts
  */
 export async function addLosses(
   observation: Observation,
-  known: readonly Followed[],
+  knownLosses: readonly Followed[],
   { store, usualCounts, cleanups }: AddLossesDeps,
 ): Promise<{ losses: Followed[]; lesson: Lesson; restoreId: string | null }> {
   const { base, snapshot, percent, counts, at } = observation;
-  const deletion = await readDeletion(observation, known, store);
-  if (deletion === null && snapshot === null) return { losses: [...known], lesson: {}, restoreId: null };
+  const deletion = await readDeletion(observation, knownLosses, store);
+  if (deletion === null && snapshot === null)
+    return { losses: [...knownLosses], lesson: {}, restoreId: null };
   const { lostCounts, restoreId } = await findLostCounts(observation, usualCounts);
   const falls = { lostCounts, percent, before: base?.counts ?? {} };
   const last = cleanups.get(toScopeKey(observation));
@@ -42,7 +43,7 @@ export async function addLosses(
   cleanups.set(toScopeKey(observation), { baseId: base?.id, cleaned: answer?.cleaned ?? {} });
 
   // Only a snapshot shows whether the keys that the live check has missed were replaced.
-  let losses = known.map((loss) => {
+  let losses = knownLosses.map((loss) => {
     const isWaiting = !loss.isSeenTwice && loss.endedAt === null && loss.snapshotId === base?.id;
     if (answer === null || snapshot === null || !isWaiting || loss.missing === null) return loss;
     return withLevels({ ...loss, missing: answer.withExcuses(loss.missing) }, at);
@@ -50,7 +51,7 @@ export async function addLosses(
   if (answer?.loss) {
     const parts = await toParts(answer.loss.missing, base?.index ?? null);
     losses = await add(
-      { ...emptyLoss(observation, base), ...answer.loss, parts, counts },
+      { ...createEmptyLoss(observation, base), ...answer.loss, parts, counts },
       losses,
       observation,
     );
@@ -58,28 +59,31 @@ export async function addLosses(
   // The live check can't count everything, so a snapshot can show that its loss is large.
   let unclaimed = withoutNames(lostCounts, answer?.loss?.lostCounts ?? []);
   losses = losses.map((loss) => {
-    const own = claimedBy(loss, { ...falls, lostCounts: unclaimed }, observation);
-    unclaimed = withoutNames(unclaimed, own);
-    return own.length === 0
+    const claimedCounts = findClaimedCounts(loss, { ...falls, lostCounts: unclaimed }, observation);
+    unclaimed = withoutNames(unclaimed, claimedCounts);
+    return claimedCounts.length === 0
       ? loss
-      : grown({ ...loss, lostCounts: [...loss.lostCounts, ...own] }, observation);
+      : markGrown({ ...loss, lostCounts: [...loss.lostCounts, ...claimedCounts] }, observation);
   });
-  if (unclaimed.length > 0) losses.unshift(await drainOf(unclaimed, observation, usualCounts));
+  if (unclaimed.length > 0) losses.unshift(await buildDrainLoss(unclaimed, observation, usualCounts));
   return { losses, lesson: answer?.lesson ?? {}, restoreId };
 }
 
 const withoutNames = (lostCounts: readonly Lost[], others: readonly Lost[]): Lost[] =>
   lostCounts.filter((lost) => others.every(({ name }) => name !== lost.name));
 
-const claimedBy = (loss: Followed, falls: Falls, { base }: Observation): Lost[] =>
+const findClaimedCounts = (loss: Followed, falls: Falls, { base }: Observation): Lost[] =>
   loss.snapshotId === base?.id && loss.missing !== null && loss.largeUntil === null
-    ? withoutNames(fallsExplainedBy(loss.parts, falls), loss.lostCounts)
+    ? withoutNames(selectExplainedFalls(loss.parts, falls), loss.lostCounts)
     : [];
 
-const grown = (loss: Followed, { at, seenAt, counts }: Observation): Followed =>
+const markGrown = (loss: Followed, { at, seenAt, counts }: Observation): Followed =>
   withLevels({ ...loss, grewAt: at, seenAt, counts }, at);
 
-const emptyLoss = (observation: Observation, snapshot: { id: string; takenAt: Date } | null): Followed => ({
+const createEmptyLoss = (
+  observation: Observation,
+  snapshot: { id: string; takenAt: Date } | null,
+): Followed => ({
   ...newLoss(observation, observation),
   snapshotId: snapshot?.id ?? null,
   snapshotAt: snapshot?.takenAt ?? null,
@@ -92,33 +96,40 @@ async function add(
   losses: readonly Followed[],
   observation: Observation,
 ): Promise<Followed[]> {
-  const running = losses.find((loss) => loss.missing !== null && continues(loss, next));
+  const running = losses.find((loss) => loss.missing !== null && isContinuedBy(loss, next));
   if (running === undefined) return [next, ...losses];
-  const missing = { ...running.missing, ...together([running, next].flatMap((one) => one.missing ?? [])) };
+  const missing = {
+    ...running.missing,
+    ...mergeMissing([running, next].flatMap((sourceLoss) => sourceLoss.missing ?? [])),
+  };
   const lostCounts = [
     ...running.lostCounts.map((lost) => ({ ...lost, left: observation.counts[lost.name] ?? lost.left })),
     ...withoutNames(next.lostCounts, running.lostCounts),
   ];
   const parts = await toParts(missing, observation.base?.index ?? null);
   return [
-    grown({ ...running, missing, lostCounts, parts }, observation),
+    markGrown({ ...running, missing, lostCounts, parts }, observation),
     ...losses.filter((loss) => loss !== running),
   ];
 }
 
 /** No single deletion was large, but their sum is. The loss has all that is gone since the last full snapshot. */
-async function drainOf(
+async function buildDrainLoss(
   lostCounts: Lost[],
   observation: Observation,
   usualCounts: UsualCounts,
 ): Promise<Followed> {
   const full = await usualCounts.findBefore(observation, lostCounts, observation.at);
-  const loss = grown(
-    { ...emptyLoss(observation, full && { id: full.id, takenAt: new Date(full.atMs) }), lostCounts },
+  const loss = markGrown(
+    { ...createEmptyLoss(observation, full && { id: full.id, takenAt: new Date(full.atMs) }), lostCounts },
     observation,
   );
   const index = await observation.open(loss.snapshotId);
   if (index === null) return loss;
-  const missing = await absentWithin(await findAbsent(index, observation), loss, observation.watchedFolders);
+  const missing = await findAbsentWithinLoss(
+    await findAbsent(index, observation),
+    loss,
+    observation.watchedFolders,
+  );
   return { ...loss, missing, parts: await toParts(missing, index) };
 }

@@ -13,16 +13,16 @@ export async function examine(observation: Observation, deps: AddLossesDeps): Pr
   // The usual counts depend on which losses have ended.
   await store.save(stored, followed);
 
-  const known = followed.filter(({ endedAt, markedBy }) => endedAt === null || markedBy !== null);
-  const found = await addLosses(observation, known, deps);
-  const losses = found.losses.map((loss) => noteSnapshot(confirm(loss, observation), observation));
-  await store.save(known, losses);
+  const knownLosses = followed.filter(({ endedAt, markedBy }) => endedAt === null || markedBy !== null);
+  const additions = await addLosses(observation, knownLosses, deps);
+  const losses = additions.losses.map((loss) => noteSnapshot(confirm(loss, observation), observation));
+  await store.save(knownLosses, losses);
 
   const open = losses.filter(({ endedAt }) => endedAt === null);
   if (snapshot === null) return open;
-  await store.noteShown(snapshot.id, open.find(isLarge)?.id ?? found.restoreId);
+  await store.noteShown(snapshot.id, open.find(isLarge)?.id ?? additions.restoreId);
   const isWipe = losses.some((loss) => isLarge(loss) && loss.missingInId === snapshot.id);
-  await store.ages.put(observation, snapshot, isWipe ? {} : found.lesson);
+  await store.ages.put(observation, snapshot, isWipe ? {} : additions.lesson);
   return open;
 }
 

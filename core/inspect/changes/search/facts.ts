@@ -9,17 +9,17 @@ import {
   rootFolder,
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { snapshotInventory } from "../losses/inventory.ts";
+import { createSnapshotInventory } from "../losses/inventory.ts";
 import type { Followed } from "../losses/loss.ts";
 import { countOfParts } from "../losses/lost-counts.ts";
-import { missingRecordKey, together, toNameSet } from "../losses/missing.ts";
+import { mergeMissing, toMissingRecordKey, toNameSet } from "../losses/missing.ts";
 import { toFolder } from "../losses/missing-parts.ts";
 import type { LossStore } from "../losses/store.ts";
 import { learnedMs, type Named } from "../rule/ages.ts";
 import { routineMs } from "../rule/amounts.ts";
 import { type DeletedKey, type DeletedRecord, type Deletion, hasAge } from "../rule/judge.ts";
 import { findAbsentRecords } from "./absent-records.ts";
-import { addFolders, findAbsent, rawName } from "./find-absent.ts";
+import { addFolders, findAbsent, toRawKeyName } from "./find-absent.ts";
 import type { Observation } from "./observation.ts";
 import { createItemIndexes, readWeekAgo } from "./past-names.ts";
 import { readRestored } from "./restored.ts";
@@ -34,14 +34,14 @@ export async function readDeletion(
   if (base === null) return null;
   const absent = await findAbsent(base.index, observation);
   // After a restore, the base can have what a loss of another snapshot lacks.
-  const claimed = together(
+  const claimed = mergeMissing(
     losses.flatMap(({ missing, snapshotId }) =>
       missing === null ? [] : { ...missing, shortfalls: snapshotId === base.id ? missing.shortfalls : [] },
     ),
   );
   const [claimedKeys, claimedRecords] = [
     toNameSet(claimed.keys),
-    new Set(claimed.records.map(missingRecordKey)),
+    new Set(claimed.records.map(toMissingRecordKey)),
   ];
   const keyPaths =
     claimed.keys.length === 0 || absent.keyPaths.length === 0
@@ -51,20 +51,20 @@ export async function readDeletion(
     const counted = countOfParts(claimed.shortfalls.filter(({ kind }) => kind === shortfall.kind));
     return count > counted ? { ...shortfall, count: count - counted, of: of - counted } : [];
   });
-  const hasNewRecords = absent.records.some((record) => !claimedRecords.has(missingRecordKey(record)));
+  const hasNewRecords = absent.records.some((record) => !claimedRecords.has(toMissingRecordKey(record)));
   if (snapshot === null && keyPaths.length + shortfalls.length === 0 && !hasNewRecords) return null;
 
   const since = new Date(at.getTime() - learnedMs);
   const weekAgo = await readWeekAgo(absent, observation, store);
   const restored = await readRestored(observation, since, store);
   const { lastIndex } = base.index.facts;
-  const ageOf = (createIndex: number): number | null =>
+  const toIndexAge = (createIndex: number): number | null =>
     createIndex > 0 && createIndex <= lastIndex ? lastIndex - createIndex + 1 : null;
   const toDeleted = (key: ListedKey): DeletedKey => ({
     key,
     kind: "kv",
-    name: rawName(key),
-    age: ageOf(key.createIndex),
+    name: toRawKeyName(key),
+    age: toIndexAge(key.createIndex),
     isYoung: weekAgo.lacksKey(key),
     wasRestored: restored.hasKey(key),
     isClaimed: isAmong(claimedKeys, key),
@@ -76,10 +76,10 @@ export async function readDeletion(
       record,
       kind: record.kind,
       name: record.identity,
-      age: ageOf(record.isItem ? await itemIndexOf(record) : record.createIndex),
+      age: toIndexAge(record.isItem ? await itemIndexOf(record) : record.createIndex),
       isYoung: weekAgo.lacksRecord(record),
       wasRestored: restored.hasRecord(record),
-      isClaimed: claimedRecords.has(missingRecordKey(record)),
+      isClaimed: claimedRecords.has(toMissingRecordKey(record)),
     });
   const isEarlier = ({ id }: { id: string }) => id !== snapshot?.id;
   return {
@@ -91,26 +91,32 @@ export async function readDeletion(
     keyPaths,
     shortfalls,
     watchedFolders: observation.watchedFolders,
-    added: addedSince(base.index, observation),
-    survives: await survivingFolders(absent.keyPaths, base.index, observation),
+    added: streamAddedRecords(base.index, observation),
+    survives: await readSurvivingFolders(absent.keyPaths, base.index, observation),
     lessons: (await store.ages.since(observation, since)).filter(isEarlier),
-    firstLessonAt: await store.ages.firstAt(observation),
+    firstLessonAt: await store.ages.findFirstSnapshotTime(observation),
     summaries: (await store.history(observation, new Date(at.getTime() - routineMs), at)).filter(isEarlier),
   };
 }
 
 /** The live check only has hashes, so it can't tell in which folder a new key is. Its second look can. */
-async function* addedSince(base: ContentsIndex, { snapshot, primary }: Observation): AsyncGenerator<Named[]> {
+async function* streamAddedRecords(
+  base: ContentsIndex,
+  { snapshot, primary }: Observation,
+): AsyncGenerator<Named[]> {
   if (snapshot === null) return;
-  const records = await findAbsentRecords(snapshot.index, { inventory: snapshotInventory(base), primary });
+  const records = await findAbsentRecords(snapshot.index, {
+    inventory: createSnapshotInventory(base),
+    primary,
+  });
   yield records.filter(hasAge).map(({ kind, identity }) => ({ kind, name: identity }));
   const before = await keyNamesIn(base);
   for await (const keys of findMissingKeys(snapshot.index, (key) => !isAmong(before, key)).list([rootFolder]))
-    yield keys.map((key) => ({ kind: "kv", name: rawName(key) }));
+    yield keys.map((key) => ({ kind: "kv", name: toRawKeyName(key) }));
 }
 
 /** A lock doesn't keep its folder alive: an application takes it again as soon as it was deleted. */
-async function survivingFolders(
+async function readSurvivingFolders(
   keyPaths: Deletion["keyPaths"],
   base: ContentsIndex,
   { snapshot, inventory }: Observation,

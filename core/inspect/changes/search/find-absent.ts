@@ -8,8 +8,8 @@ import {
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { PathChange } from "../contract.ts";
 import type { StoredLoss } from "../losses/loss.ts";
-import { foldersOf, isCountedIn } from "../losses/lost-counts.ts";
-import { type Missing, type Shortfall, together, toNameSet } from "../losses/missing.ts";
+import { isCountedIn, toLostFolders } from "../losses/lost-counts.ts";
+import { type Missing, mergeMissing, type Shortfall, toNameSet } from "../losses/missing.ts";
 import { toFolder } from "../losses/missing-parts.ts";
 import type { LossKind } from "../names.ts";
 import { isBig, isWatchable } from "../rule/keys.ts";
@@ -27,7 +27,8 @@ export type Absent = {
 };
 
 /** One character for each byte, so that names which aren't UTF-8 stay apart. */
-export const rawName = ({ bytes, start, end }: ListedKey): string => bytes.toString("latin1", start, end);
+export const toRawKeyName = ({ bytes, start, end }: ListedKey): string =>
+  bytes.toString("latin1", start, end);
 
 /** Adds the folders above a key, up to that of all keys. Those above a known folder are known, too. */
 export function addFolders(folders: NameSet, { bytes, start, end }: ListedKey): void {
@@ -46,7 +47,7 @@ export async function findAbsent(
   const present = await inventory.names("kv");
   const keys = findMissingKeys(index, (key) => present !== null && !isAmong(present, key))
     .where((key) => deleted === null || !isAmong(deleted.keys, key))
-    .where((key) => !vaultLeader.test(rawName(key)));
+    .where((key) => !vaultLeader.test(toRawKeyName(key)));
   const records = await findAbsentRecords(index, later);
   return {
     keys,
@@ -57,19 +58,19 @@ export async function findAbsent(
 }
 
 /** The absent records in the folders and types of a loss's parts or, if it has none yet, of its lost counts. */
-export async function absentWithin(
+export async function findAbsentWithinLoss(
   absent: Absent,
   { parts, lostCounts }: Pick<StoredLoss, "parts" | "lostCounts">,
   watchedFolders: readonly string[],
 ): Promise<Missing> {
-  const keyPaths = parts.length > 0 ? parts.flatMap((part) => part.place ?? []) : foldersOf(lostCounts);
-  const isWithin = (one: { kind: LossKind }) =>
-    isCountedIn(lostCounts, one) || parts.some(({ kind }) => kind === one.kind);
+  const keyPaths = parts.length > 0 ? parts.flatMap((part) => part.place ?? []) : toLostFolders(lostCounts);
+  const isWithin = (record: { kind: LossKind }) =>
+    isCountedIn(lostCounts, record) || parts.some(({ kind }) => kind === record.kind);
   const keys = await absent.keys.hashes(keyPaths);
-  const watchable = absent.keys.where((key) => isWatchable(rawName(key)));
+  const watchable = absent.keys.where((key) => isWatchable(toRawKeyName(key)));
   const unwatched = toNameSet(await watchable.hashes(watchedFolders.map(toFolder))).lacking(keys);
   return {
-    ...together([]),
+    ...mergeMissing([]),
     keys,
     watchedKeys: toNameSet(unwatched).lacking(keys),
     bigKeys: await absent.keys.where(isBig).hashes(keyPaths),

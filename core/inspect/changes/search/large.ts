@@ -1,13 +1,20 @@
 // Finds the counts of which a datacenter has lost a large part.
 import { isAmong, listKeys, type NameSet, type RecordCounts } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { countedFolder } from "../losses/lost-counts.ts";
+import { parseCountedFolder } from "../losses/lost-counts.ts";
 import { toFolder } from "../losses/missing-parts.ts";
 import { countForeign } from "../losses/owners.ts";
-import { type Explanation, findLost, isLargeFall, type Lost, referencesAt, scaling } from "../rule/counts.ts";
+import {
+  type Explanation,
+  findLost,
+  findReferenceCounts,
+  isLargeFall,
+  type Lost,
+  scaling,
+} from "../rule/counts.ts";
 import { isWatchable } from "../rule/keys.ts";
 import type { UsualCounts } from "../usual-counts.ts";
-import { rawName } from "./find-absent.ts";
+import { toRawKeyName } from "./find-absent.ts";
 import type { Observation } from "./observation.ts";
 
 /** @returns `restoreId`: the restore by Snapkeep that explains other low counts */
@@ -19,22 +26,22 @@ export async function findLostCounts(observation: Observation, usualCounts: Usua
     counts,
   );
   const earlier = history.filter(({ id }) => id !== snapshot?.id);
-  const lostDespite = (all: readonly Explanation[]) =>
-    findLost(counts, referencesAt(at.getTime(), earlier, all), percent);
-  const lostCounts = await lostBesidePeers(
+  const findUnexplainedFalls = (appliedExplanations: readonly Explanation[]) =>
+    findLost(counts, findReferenceCounts(at.getTime(), earlier, appliedExplanations), percent);
+  const lostCounts = await findFallsHiddenByPeers(
     observation,
-    referencesAt(at.getTime(), earlier, explanations).usual,
+    findReferenceCounts(at.getTime(), earlier, explanations).usual,
   );
-  for (const lost of lostDespite(explanations)) {
+  for (const lost of findUnexplainedFalls(explanations)) {
     const isKnown = lostCounts.some(({ name }) => name === lost.name);
     if (!isKnown && (await isOwn(lost, observation, usualCounts))) lostCounts.push(lost);
   }
-  const needsRestore = restoreId !== null && lostDespite(explanations.slice(0, -1)).length > 0;
+  const needsRestore = restoreId !== null && findUnexplainedFalls(explanations.slice(0, -1)).length > 0;
   return { lostCounts, restoreId: needsRestore ? restoreId : null };
 }
 
 /** In the counts, many nodes and services of peers would hide the fall of the datacenter's own since the snapshot before. */
-export async function lostBesidePeers(
+export async function findFallsHiddenByPeers(
   { base, snapshot, counts, percent }: Pick<Observation, "base" | "snapshot" | "counts" | "percent">,
   usual: RecordCounts,
 ): Promise<Lost[]> {
@@ -58,7 +65,7 @@ export async function lostBesidePeers(
 async function isOwn(lost: Lost, observation: Observation, usualCounts: UsualCounts): Promise<boolean> {
   const { name, usual, left } = lost;
   const { snapshot, primary, percent } = observation;
-  const folder = countedFolder(name);
+  const folder = parseCountedFolder(name);
   if (folder !== null) return folder === "" || isWatchedFall(lost, folder, observation, usualCounts);
   // Besides keys, the live check only counts types that a primary replicates.
   if (snapshot === null) return primary === null;
@@ -91,7 +98,7 @@ async function countWatched(index: ContentsIndex, folder: string, present: NameS
   const counts = { unwatched: 0, had: 0, left: 0 };
   for await (const batch of listKeys(index, toFolder(folder))) {
     const keys = batch.filter(({ isLock }) => !isLock);
-    const watchedKeys = keys.filter((key) => isWatchable(rawName(key)));
+    const watchedKeys = keys.filter((key) => isWatchable(toRawKeyName(key)));
     counts.unwatched += keys.length - watchedKeys.length;
     counts.had += watchedKeys.length;
     counts.left += watchedKeys.filter((key) => isAmong(present, key)).length;

@@ -2,16 +2,16 @@ import { countRecords } from "#core/engine/archive/changes/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
+  createLiveInventory,
+  createSnapshotInventory,
+  createUnreadableIndexError,
+  estimateLiveCounts,
   type IndexDeps,
   type Lists,
-  liveCounts,
-  liveInventory,
   openIndex,
-  snapshotInventory,
-  unreadableIndex,
 } from "../losses/inventory.ts";
 import type { Taken } from "../losses/store.ts";
-import { watchedPrefixes } from "../names.ts";
+import { toWatchedPrefixes } from "../names.ts";
 import type { AddLossesDeps } from "./add-losses.ts";
 import type { Observation, OpenSnapshot, OwnDeletions, OwnRestore } from "./observation.ts";
 import { createPrimaries, type PrimaryDeps } from "./primaries.ts";
@@ -21,8 +21,8 @@ export type ObserverDeps = IndexDeps &
   PrimaryDeps & {
     clusters: Pick<ClusterService, "get">;
     /** The latest restore between two times that may have replaced all data. */
-    restoredIn: (dc: Datacenter, since: Date, until: Date) => Promise<OwnRestore | null>;
-    deletedIn: (dc: Datacenter, since: Date, until: Date) => Promise<OwnDeletions>;
+    findReplacingRestore: (dc: Datacenter, since: Date, until: Date) => Promise<OwnRestore | null>;
+    readDeletedNames: (dc: Datacenter, since: Date, until: Date) => Promise<OwnDeletions>;
   };
 
 /** Turns a snapshot or the lists of a live check into an observation. In each function, `last` is the snapshot before. */
@@ -34,11 +34,11 @@ export function createObserver(deps: ObserverDeps, stopping: AbortSignal) {
 
   /** After a restore, the datacenter is meant to have what the restored snapshot has. */
   async function baseAfter(dc: Datacenter, last: Taken | null, until: Date) {
-    const restore = last && (await deps.restoredIn(dc, last.takenAt, until));
+    const restore = last && (await deps.findReplacingRestore(dc, last.takenAt, until));
     return { restore, base: restore === null ? last : await store.good(restore.snapshotId) };
   }
 
-  async function surroundings({ clusterId, datacenter }: Datacenter, last: Taken | null, at: Date) {
+  async function loadObservationContext({ clusterId, datacenter }: Datacenter, last: Taken | null, at: Date) {
     const dc = { clusterId, datacenter };
     const { name, removalPercent, watchedFolders } = await clusters.get(clusterId);
     const { restore, base } = await baseAfter(dc, last, at);
@@ -47,14 +47,14 @@ export function createObserver(deps: ObserverDeps, stopping: AbortSignal) {
       ...dc,
       clusterName: name,
       percent: removalPercent,
-      watchedFolders: watchedPrefixes(watchedFolders),
+      watchedFolders: toWatchedPrefixes(watchedFolders),
       primary: await primaryOf(dc),
       at,
-      base: base && index && { ...base, index, counts: (await usualCounts.countsOf(base.id)) ?? {} },
+      base: base && index && { ...base, index, counts: (await usualCounts.readRecordCounts(base.id)) ?? {} },
       previousId: last?.id ?? null,
       restore,
       // An unreadable plan explains nothing, and must not stop the search.
-      deleted: last && (await deps.deletedIn(dc, last.takenAt, at).catch(() => null)),
+      deleted: last && (await deps.readDeletedNames(dc, last.takenAt, at).catch(() => null)),
       open,
     };
   }
@@ -67,17 +67,23 @@ export function createObserver(deps: ObserverDeps, stopping: AbortSignal) {
       last: Taken | null,
     ): Promise<Observation> {
       const { index, takenAt, seenAt } = snapshot;
-      const common = await surroundings(dc, last, takenAt);
+      const common = await loadObservationContext(dc, last, takenAt);
       const counts = await countRecords(index, common.watchedFolders);
-      return { ...common, seenAt, snapshot, counts, inventory: snapshotInventory(index, common.primary) };
+      return {
+        ...common,
+        seenAt,
+        snapshot,
+        counts,
+        inventory: createSnapshotInventory(index, common.primary),
+      };
     },
     async ofLists(dc: Datacenter, lists: Lists, last: Taken): Promise<Observation> {
       const seenAt = new Date(clock.seenMs());
-      const common = await surroundings(dc, last, new Date(clock.nowMs()));
+      const common = await loadObservationContext(dc, last, new Date(clock.nowMs()));
       const index = common.base?.index ?? (await open(last.id));
-      if (index === null) throw unreadableIndex();
-      const counts = common.base === null ? {} : await liveCounts(lists, index, common.base.counts);
-      return { ...common, seenAt, snapshot: null, counts, inventory: liveInventory(lists, index) };
+      if (index === null) throw createUnreadableIndexError();
+      const counts = common.base === null ? {} : await estimateLiveCounts(lists, index, common.base.counts);
+      return { ...common, seenAt, snapshot: null, counts, inventory: createLiveInventory(lists, index) };
     },
   };
 }

@@ -1,12 +1,12 @@
 // Looks up in earlier snapshots since when a name has existed.
 import { isAmong, type KeyTest, keyNamesIn } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { snapshotInventory } from "../losses/inventory.ts";
-import { wasLargeAt } from "../losses/loss.ts";
-import { type MissingRecord, missingRecordKey } from "../losses/missing.ts";
-import { recordNamesIn } from "../losses/record-names.ts";
+import { createSnapshotInventory } from "../losses/inventory.ts";
+import { wasLargeAtTime } from "../losses/loss.ts";
+import { type MissingRecord, toMissingRecordKey } from "../losses/missing.ts";
+import { readRecordNameSet } from "../losses/record-names.ts";
 import type { LossStore } from "../losses/store.ts";
-import { remembered } from "../remembered.ts";
+import { memoize } from "../remembered.ts";
 import { youngMs } from "../rule/ages.ts";
 import type { Absent } from "./find-absent.ts";
 import type { Observation } from "./observation.ts";
@@ -14,11 +14,11 @@ import type { Observation } from "./observation.ts";
 type WeekAgo = { lacksKey: KeyTest; lacksRecord: (record: MissingRecord) => boolean };
 
 /** The snapshots since a time that show no large loss, oldest first. */
-async function wholeSince(since: Date, observation: Observation, store: LossStore) {
+async function listCompleteSnapshots(since: Date, observation: Observation, store: LossStore) {
   const large = await store.largeSince(observation, since);
   return (await store.takenBetween(observation, since, observation.at)).filter(
     ({ id, takenAt }) =>
-      id !== observation.snapshot?.id && !large.some((loss) => wasLargeAt(loss, takenAt.getTime())),
+      id !== observation.snapshot?.id && !large.some((loss) => wasLargeAtTime(loss, takenAt.getTime())),
   );
 }
 
@@ -28,17 +28,21 @@ export async function readWeekAgo(
   observation: Observation,
   store: LossStore,
 ): Promise<WeekAgo> {
-  for (const { id } of await wholeSince(new Date(observation.at.getTime() - youngMs), observation, store)) {
+  for (const { id } of await listCompleteSnapshots(
+    new Date(observation.at.getTime() - youngMs),
+    observation,
+    store,
+  )) {
     const index = await observation.open(id);
-    const found = index && (await lookUp(absent, index).catch(() => null));
-    if (found !== null) return found;
+    const weekAgo = index && (await readPastPresence(absent, index).catch(() => null));
+    if (weekAgo !== null) return weekAgo;
   }
   return { lacksKey: () => false, lacksRecord: () => false };
 }
 
-async function lookUp({ keyPaths, records }: Absent, index: ContentsIndex): Promise<WeekAgo> {
+async function readPastPresence({ keyPaths, records }: Absent, index: ContentsIndex): Promise<WeekAgo> {
   const keys = await keyNamesIn(index, keyPaths);
-  const then = snapshotInventory(index);
+  const then = createSnapshotInventory(index);
   const existed = new Set<string>();
   for (const record of records) {
     const { kind, names, permissions } = record;
@@ -47,11 +51,11 @@ async function lookUp({ keyPaths, records }: Absent, index: ContentsIndex): Prom
     const hadTwin = permissions !== undefined && (await then.permissions())?.all.has(permissions);
     const entries = record.isItem ? await then.names("config-entry") : null;
     if (hadTwin || names.some((name) => [present, entries].some((set) => set?.has(Buffer.from(name)))))
-      existed.add(missingRecordKey(record));
+      existed.add(toMissingRecordKey(record));
   }
   return {
     lacksKey: (key) => !isAmong(keys, key),
-    lacksRecord: (record) => !existed.has(missingRecordKey(record)),
+    lacksRecord: (record) => !existed.has(toMissingRecordKey(record)),
   };
 }
 
@@ -60,24 +64,28 @@ async function lookUp({ keyPaths, records }: Absent, index: ContentsIndex): Prom
  * index of the last snapshot without it by bisection, or 0 if there is none.
  */
 export function createItemIndexes(observation: Observation, store: LossStore) {
-  const snapshotsOf = remembered((one: Observation) => wholeSince(new Date(0), one, store));
-  const read = remembered(async (id: string | null) => {
+  const snapshotsOf = memoize((currentObservation: Observation) =>
+    listCompleteSnapshots(new Date(0), currentObservation, store),
+  );
+  const read = memoize(async (id: string | null) => {
     const index = await observation.open(id);
-    return index && { lastIndex: index.facts.lastIndex, names: await recordNamesIn(index, "config-entry") };
+    return (
+      index && { lastIndex: index.facts.lastIndex, names: await readRecordNameSet(index, "config-entry") }
+    );
   });
 
   return async ({ names }: MissingRecord): Promise<number> => {
     const snapshots = await snapshotsOf(observation);
-    let found = 0;
+    let lastAbsentIndex = 0;
     for (let from = 0, to = snapshots.length; from < to; ) {
       const middle = Math.floor((from + to) / 2);
       const then = await read(snapshots[middle]?.id ?? null).catch(() => null);
       if (names.some((name) => then?.names.has(Buffer.from(name)))) to = middle;
       else {
         from = middle + 1;
-        found = then?.lastIndex ?? found;
+        lastAbsentIndex = then?.lastIndex ?? lastAbsentIndex;
       }
     }
-    return found;
+    return lastAbsentIndex;
   };
 }

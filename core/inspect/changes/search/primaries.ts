@@ -21,20 +21,20 @@ export function createPrimaries({ store, clusters, datacenters, clock }: Primary
   const answers = new Map<string, { primary: Primary | null; untilMs: number }>();
 
   async function ask(dc: Datacenter): Promise<Primary | null> {
-    const known = answers.get(toScopeKey(dc));
-    if (known !== undefined && clock.monotonicMs() < known.untilMs) return known.primary;
+    const cachedAnswer = answers.get(toScopeKey(dc));
+    if (cachedAnswer !== undefined && clock.monotonicMs() < cachedAnswer.untilMs) return cachedAnswer.primary;
     try {
       const primary = await readPrimary(await clusters.client(dc.clusterId), dc.datacenter);
       answers.set(toScopeKey(dc), { primary, untilMs: clock.monotonicMs() + hourMs });
       return primary;
     } catch {
-      return known?.primary ?? null;
+      return cachedAnswer?.primary ?? null;
     }
   }
 
   return async (dc: Datacenter): Promise<Primary | null> => {
     const reached = datacenters()
-      .filter((one) => one.clusterId === dc.clusterId && troubleOf(one) === null)
+      .filter((candidate) => candidate.clusterId === dc.clusterId && troubleOf(candidate) === null)
       .map(({ datacenter }) => datacenter);
     const primary = reached.length > 1 && reached.includes(dc.datacenter) ? await ask(dc) : null;
     if (primary === null || !reached.includes(primary.datacenter)) return null;

@@ -13,27 +13,27 @@ import {
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { toNameSet } from "../losses/missing.ts";
-import { itemsOf, namedRecords, recordNamesIn } from "../losses/record-names.ts";
+import { extractEntryItems, readNamedRecords, readRecordNameSet } from "../losses/record-names.ts";
 import type { LossStore } from "../losses/store.ts";
 import { type AbsentRecord, namedKinds } from "./absent-records.ts";
 import { addFolders } from "./find-absent.ts";
 import type { OpenSnapshot } from "./observation.ts";
 
 /** A restored record can have a new ID, so only its last name counts. */
-const storedName = ({ kind, names }: Pick<AbsentRecord, "kind" | "names">) =>
+const toStoredName = ({ kind, names }: Pick<AbsentRecord, "kind" | "names">) =>
   Buffer.from(`\0${kind} ${names.at(-1)}`);
 
 /** Says which records Snapkeep has restored since a time. */
 export async function readRestored(dc: Datacenter, since: Date, store: LossStore) {
-  const all = (await store.ages.restoredSince(dc, since)).map((one) => ({
-    ...one,
-    names: toNameSet(one.names),
+  const restores = (await store.ages.restoredSince(dc, since)).map((restore) => ({
+    ...restore,
+    names: toNameSet(restore.names),
   }));
   const has = (createIndex: number, isIn: (names: NameSet) => boolean) =>
-    all.some(({ names, lastIndex }) => createIndex <= lastIndex && isIn(names));
+    restores.some(({ names, lastIndex }) => createIndex <= lastIndex && isIn(names));
   return {
     hasKey: (key: ListedKey) => has(key.createIndex, (names) => isAmong(names, key)),
-    hasRecord: (record: AbsentRecord) => has(record.createIndex, (names) => names.has(storedName(record))),
+    hasRecord: (record: AbsentRecord) => has(record.createIndex, (names) => names.has(toStoredName(record))),
   };
 }
 
@@ -54,13 +54,13 @@ export async function learnFromRestores(
   const names = createNameSet();
   for (const { index, takenAt } of sources) {
     const groups = createNameSet();
-    for await (const keys of restoredKeys(index, { before, after }))
+    for await (const keys of streamRestoredKeys(index, { before, after }))
       for (const key of keys) {
         addKey(names, key);
         addFolders(groups, key);
       }
-    for await (const record of restoredRecords(index, { before, after })) {
-      names.add(storedName(record));
+    for await (const record of streamRestoredRecords(index, { before, after })) {
+      names.add(toStoredName(record));
       groups.add(Buffer.from(record.kind));
     }
     await store.ages.forget(dc, takenAt, (group) => groups.has(Buffer.from(group, "latin1")));
@@ -70,18 +70,18 @@ export async function learnFromRestores(
 }
 
 /** A new CreateIndex shows a record that was deleted and restored without a snapshot in between. */
-async function* restoredKeys(source: ContentsIndex, { before, after }: Around) {
+async function* streamRestoredKeys(source: ContentsIndex, { before, after }: Around) {
   const [offered, had] = [await keyNamesIn(source), await keyNamesIn(before)];
   yield* findMissingKeys(after, (key) => key.createIndex > before.facts.lastIndex || !isAmong(had, key))
     .where((key) => isAmong(offered, key))
     .list([rootFolder]);
 }
 
-async function* restoredRecords(source: ContentsIndex, { before, after }: Around) {
+async function* streamRestoredRecords(source: ContentsIndex, { before, after }: Around) {
   for (const kind of namedKinds) {
-    const [offered, had] = [await recordNamesIn(source, kind), await recordNamesIn(before, kind)];
-    for await (const { names, fields } of namedRecords(after, kind))
-      for (const record of [{ kind, names }, ...(kind === "config-entry" ? itemsOf(fields) : [])]) {
+    const [offered, had] = [await readRecordNameSet(source, kind), await readRecordNameSet(before, kind)];
+    for await (const { names, fields } of readNamedRecords(after, kind))
+      for (const record of [{ kind, names }, ...(kind === "config-entry" ? extractEntryItems(fields) : [])]) {
         const name = Buffer.from(record.names.at(-1) ?? "");
         if (offered.has(name) && (versionOf(fields).created > before.facts.lastIndex || !had.has(name)))
           yield record;

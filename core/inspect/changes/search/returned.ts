@@ -1,9 +1,9 @@
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { type IndexDeps, openIndex, snapshotInventory } from "../losses/inventory.ts";
-import { originalPartsOf, type StoredLoss } from "../losses/loss.ts";
+import { createSnapshotInventory, type IndexDeps, openIndex } from "../losses/inventory.ts";
+import { getLargestLossParts, type StoredLoss } from "../losses/loss.ts";
 import type { Missing } from "../losses/missing.ts";
-import { lostRecordsIn } from "../losses/records-in.ts";
-import { absentWithin, findAbsent } from "./find-absent.ts";
+import { countLostRecordsPresent } from "../losses/records-in.ts";
+import { findAbsent, findAbsentWithinLoss } from "./find-absent.ts";
 
 export type LossOutline = Pick<
   StoredLoss,
@@ -11,18 +11,18 @@ export type LossOutline = Pick<
 >;
 
 /** The records of a loss that a snapshot lacks. They come from the indexes, because a loss forgets those that are back. */
-export async function findLostIn(
+export async function findLostBetweenIndexes(
   loss: LossOutline,
   complete: ContentsIndex,
   lacking: ContentsIndex,
   watchedFolders: readonly string[],
 ): Promise<Missing> {
   const absent = await findAbsent(complete, {
-    inventory: snapshotInventory(lacking),
+    inventory: createSnapshotInventory(lacking),
     primary: null,
     deleted: null,
   });
-  return absentWithin(absent, { ...loss, parts: originalPartsOf(loss) }, watchedFolders);
+  return findAbsentWithinLoss(absent, { ...loss, parts: getLargestLossParts(loss) }, watchedFolders);
 }
 
 /** Whether one snapshot lacks records of a loss that a later one has again. false if an index can't be read. */
@@ -35,6 +35,6 @@ export async function hasReturnedRecords(
   const complete = loss.snapshotId === null ? null : await openIndex(deps, loss.snapshotId);
   const lacking = await openIndex(deps, lackingId);
   if (complete === null || lacking === null || later === null) return false;
-  const lost = await findLostIn(loss, complete, lacking, []);
-  return (await lostRecordsIn(snapshotInventory(later), lost)).length > 0;
+  const lost = await findLostBetweenIndexes(loss, complete, lacking, []);
+  return (await countLostRecordsPresent(createSnapshotInventory(later), lost)).length > 0;
 }

@@ -36,7 +36,7 @@ export function createSearch(deps: SearchDeps) {
   const judging = { ...deps, cleanups: new Map() };
   const turns = createTurns();
   /** One observation at a time for each datacenter, because each builds on the one before. */
-  const inTurn = <T>(dc: Datacenter, work: () => Promise<T>): Promise<T> =>
+  const runInTurn = <T>(dc: Datacenter, work: () => Promise<T>): Promise<T> =>
     turns.inTurn(work, toScopeKey(dc));
 
   async function learnRestored(dc: Datacenter, last: Taken, next: OpenSnapshot) {
@@ -50,7 +50,7 @@ export function createSearch(deps: SearchDeps) {
   }
 
   /** A damaged block of an earlier index must not stop the search for good. */
-  function unlessDamaged<T>(work: Promise<T>, snapshotId: string): Promise<T | null> {
+  function catchDamagedIndex<T>(work: Promise<T>, snapshotId: string): Promise<T | null> {
     return work.catch((error: unknown) => {
       if (!(error instanceof ContentsIndexError)) throw error;
       log.warn({ err: error, snapshotId }, "snapshot could not be searched for losses");
@@ -63,15 +63,15 @@ export function createSearch(deps: SearchDeps) {
     const { id } = taken;
     const index = await openIndex(deps, id);
     if (index === null) return false;
-    await unlessDamaged(deps.judgeHistory(dc, id), id);
+    await catchDamagedIndex(deps.judgeHistory(dc, id), id);
     const snapshot = { ...taken, index };
-    const observation = await unlessDamaged(observer.ofSnapshot(dc, snapshot, last), id);
+    const observation = await catchDamagedIndex(observer.ofSnapshot(dc, snapshot, last), id);
     if (observation === null) return false;
-    const found =
-      (await unlessDamaged(examine(observation, judging), id)) ??
-      (await unlessDamaged(examine({ ...observation, base: null, open: async () => null }, judging), id));
-    if (found === null) return false;
-    if (last !== null) await unlessDamaged(learnRestored(dc, last, snapshot), id);
+    const openLosses =
+      (await catchDamagedIndex(examine(observation, judging), id)) ??
+      (await catchDamagedIndex(examine({ ...observation, base: null, open: async () => null }, judging), id));
+    if (openLosses === null) return false;
+    if (last !== null) await catchDamagedIndex(learnRestored(dc, last, snapshot), id);
     return true;
   }
 
@@ -81,7 +81,7 @@ export function createSearch(deps: SearchDeps) {
    * @returns false if the search waits for the download of an earlier snapshot, or for the next start
    */
   const snapshots = (dc: Datacenter): Promise<boolean> =>
-    inTurn(dc, async () => {
+    runInTurn(dc, async () => {
       const waiting = await store.unsearched(dc, clock.seenMs());
       // Snapshots outlive their cluster.
       if (waiting[0] === undefined || !(await clusters.exists(dc.clusterId))) return true;
@@ -121,7 +121,7 @@ export function createSearch(deps: SearchDeps) {
      * @returns `isSettled`: whether the same lists would show nothing new later
      */
     live: (dc: Datacenter, latest: Taken, lists: Lists): Promise<{ isSettled: boolean }> =>
-      inTurn(dc, async () => {
+      runInTurn(dc, async () => {
         if ((await store.takenUntil(dc, clock.seenMs()))?.id !== latest.id) return { isSettled: false };
         const observation = await observer.ofLists(dc, lists, latest);
         const open = await examine(observation, judging);

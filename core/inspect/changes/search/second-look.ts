@@ -30,10 +30,10 @@ export function createSecondLooks(deps: {
   /** Datacenters that Snapkeep is writing to, by `toScopeKey`. */
   restoringDatacenters: () => Promise<ReadonlySet<string>>;
   /** When Snapkeep last wrote something back there, since then. */
-  writtenAt: (dc: Datacenter, since: Date) => Promise<Date | null>;
+  findLastWriteTime: (dc: Datacenter, since: Date) => Promise<Date | null>;
   restoresFromOffers: (since: Date) => Promise<readonly (Datacenter & { appliedAt: Date | null })[]>;
   /** When Snapkeep last found that the datacenter had gone back in time. */
-  wentBackAt: (dc: Datacenter) => Promise<Date | null>;
+  findWentBackTime: (dc: Datacenter) => Promise<Date | null>;
   everyMs?: number | undefined;
   clock: SeenClock;
   log: Logger;
@@ -45,26 +45,26 @@ export function createSecondLooks(deps: {
   async function runRound(): Promise<void> {
     await store.forget(new Date(clock.seenMs() - keptMs));
     const since = new Date(clock.nowMs() - hourMs);
-    const [all, restores] = [await store.urgent(since), await deps.restoresFromOffers(since)];
-    if (all.every(({ isSeenTwice }) => isSeenTwice)) wantedMs.clear();
-    if (all.length + restores.length === 0) return;
+    const [urgentLosses, restores] = [await store.urgent(since), await deps.restoresFromOffers(since)];
+    if (urgentLosses.every(({ isSeenTwice }) => isSeenTwice)) wantedMs.clear();
+    if (urgentLosses.length + restores.length === 0) return;
     const restoring = await deps.restoringDatacenters();
-    const idle = all.filter((loss) => !restoring.has(toScopeKey(loss)));
-    await Promise.all([...groupBy(idle, toScopeKey).values()].map(attendInTurn));
+    const idle = urgentLosses.filter((loss) => !restoring.has(toScopeKey(loss)));
+    await Promise.all([...groupBy(idle, toScopeKey).values()].map(followUpLosses));
     for (const { appliedAt, ...dc } of restores.filter((restore) => !restoring.has(toScopeKey(restore))))
       await takeUnlessSince(dc, appliedAt).catch((error: unknown) =>
         log.info({ err: error, ...dc }, "snapshot of the restored writes could not be taken yet"),
       );
   }
 
-  async function attendInTurn(losses: readonly StoredLoss[]): Promise<void> {
+  async function followUpLosses(losses: readonly StoredLoss[]): Promise<void> {
     for (const loss of losses)
-      await attend(loss).catch((error: unknown) =>
+      await followUpLoss(loss).catch((error: unknown) =>
         log.info({ err: error, lossId: loss.id }, "second snapshot could not be taken yet"),
       );
   }
 
-  async function attend(loss: StoredLoss): Promise<void> {
+  async function followUpLoss(loss: StoredLoss): Promise<void> {
     if (!(await clusters.exists(loss.clusterId))) return;
     const isOpen = loss.endedAt === null;
     if (isOpen && isLarge(loss) && (await clusters.get(loss.clusterId)).removalPercent === 0) {
@@ -74,10 +74,11 @@ export function createSecondLooks(deps: {
     if (isOpen && !loss.isSeenTwice) await takeSecondLook(loss);
     if (loss.missingInId !== null) await takeUnlessSince(loss, loss.endedAt ?? loss.largeUntil);
     // Going back may have returned some of its records. The complete snapshot is only offered once a new one shows that.
-    if (isOpen && loss.missingInId !== null) await takeUnlessSince(loss, await deps.wentBackAt(loss));
+    if (isOpen && loss.missingInId !== null) await takeUnlessSince(loss, await deps.findWentBackTime(loss));
     // If a user has restored the records before any snapshot, nobody knows yet whether tokens went with them.
     const mayHideTokens = loss.missingInId === null && (loss.counts.acl ?? 0) > 0;
-    if (isOpen || mayHideTokens) await takeUnlessSince(loss, await deps.writtenAt(loss, loss.startedAt));
+    if (isOpen || mayHideTokens)
+      await takeUnlessSince(loss, await deps.findLastWriteTime(loss, loss.startedAt));
   }
 
   async function takeSecondLook(loss: StoredLoss): Promise<void> {

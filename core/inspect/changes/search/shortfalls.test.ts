@@ -6,10 +6,10 @@ import {
   sourceOf,
   testFacts,
 } from "#core/engine/archive/contents-index/index-for-tests.ts";
-import { snapshotInventory } from "../losses/inventory.ts";
-import { stillMissing, together } from "../losses/missing.ts";
-import { lostWords } from "../losses/words.ts";
-import { lostBesidePeers } from "./large.ts";
+import { createSnapshotInventory } from "../losses/inventory.ts";
+import { findStillMissing, mergeMissing } from "../losses/missing.ts";
+import { describeLostCounts } from "../losses/words.ts";
+import { findFallsHiddenByPeers } from "./large.ts";
 import { findShortfalls } from "./shortfalls.ts";
 
 function indexWith(own: number, imported: number) {
@@ -31,7 +31,7 @@ it.each([
 ])(
   "counts only own instances as missing, if %d of 20 own and %d of a peer's 50 are left",
   async (own, imported, expected) => {
-    const inventory = snapshotInventory(await indexWith(own, imported));
+    const inventory = createSnapshotInventory(await indexWith(own, imported));
     expect(await findShortfalls(await indexWith(20, 50), { inventory, primary: null })).toMatchObject(
       expected,
     );
@@ -54,7 +54,7 @@ it.each([
       counts: { services: own + imported },
       percent: 50,
     };
-    expect(lostWords(await lostBesidePeers(observation, { services: usual }))).toBe(words);
+    expect(describeLostCounts(await findFallsHiddenByPeers(observation, { services: usual }))).toBe(words);
   },
 );
 
@@ -63,6 +63,8 @@ it.each([
   ["leaves out peers", { isOwn: true } as const, 1],
 ])("a stored shortfall that %s is counted again in the same way", async (_, marks, left) => {
   const shortfalls = [{ kind: "service" as const, count: 60, of: 70, names: [], ...marks }];
-  const inventory = snapshotInventory(await indexWith(20, 50));
-  expect((await stillMissing({ ...together([]), shortfalls }, inventory)).left.shortfalls).toHaveLength(left);
+  const inventory = createSnapshotInventory(await indexWith(20, 50));
+  expect(
+    (await findStillMissing({ ...mergeMissing([]), shortfalls }, inventory)).left.shortfalls,
+  ).toHaveLength(left);
 });

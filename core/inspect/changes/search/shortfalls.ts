@@ -1,10 +1,15 @@
 import { agentNodesOf } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { recordName } from "#core/engine/archive/index.ts";
-import { type Inventory, snapshotInventory, type TurnoverKind, turnoverKinds } from "../losses/inventory.ts";
+import {
+  createSnapshotInventory,
+  type Inventory,
+  type TurnoverKind,
+  turnoverKinds,
+} from "../losses/inventory.ts";
 import type { Shortfall } from "../losses/missing.ts";
 import { namesShown } from "../losses/missing-parts.ts";
-import { namedRecords } from "../losses/record-names.ts";
+import { readNamedRecords } from "../losses/record-names.ts";
 import type { Observation } from "./observation.ts";
 
 /** How many fewer nodes, service instances and issued tokens a datacenter owns than in a snapshot. */
@@ -12,7 +17,7 @@ export async function findShortfalls(
   index: ContentsIndex,
   { inventory, primary }: Pick<Observation, "inventory" | "primary">,
 ): Promise<Shortfall[]> {
-  const before = snapshotInventory(index, primary);
+  const before = createSnapshotInventory(index, primary);
   const shortfalls: Shortfall[] = [];
   for (const kind of turnoverKinds) {
     const [had, has] = [await before.turnover(kind), await inventory.turnover(kind)];
@@ -32,7 +37,7 @@ async function describeShortfall(kind: TurnoverKind, index: ContentsIndex, inven
   const names = new Set<string>();
   const gone = { agents: 0, others: 0 };
   const left = { agents: 0, others: 0 };
-  for await (const { fields } of namedRecords(index, kind)) {
+  for await (const { fields } of readNamedRecords(index, kind)) {
     const name = recordName(kind, fields);
     const tally = present?.has(Buffer.from(name)) ? left : gone;
     tally[agentNodes.has(recordName("node", fields)) ? "agents" : "others"] += 1;

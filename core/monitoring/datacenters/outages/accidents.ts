@@ -58,8 +58,8 @@ export async function findBeforeAccident(
   const latest = await findBeforeLoss(deps, dc, snapshot, await openIndex(deps, later.id));
   if (latest !== undefined) return latest.id;
   const [counts, laterCounts] = [
-    (await deps.countsOf(snapshot.id)) ?? {},
-    (await deps.countsOf(later.id)) ?? {},
+    (await deps.readRecordCounts(snapshot.id)) ?? {},
+    (await deps.readRecordCounts(later.id)) ?? {},
   ];
   // After a cleanup, both can be depleted, and the earlier one is then an ordinary snapshot.
   const isAsDepleted = later.isWreck && counts.keys !== 0 && !isRefilled(counts, laterCounts);

@@ -176,7 +176,7 @@ export function createOutages(deps: Deps) {
       ) ||
       (live !== undefined && isAccidentVisibleLive(deps, dc, offeredId, live, clock.seenMs())),
     /** The time of the latest proof whose offer is still open. */
-    async wentBackAt(dc: Datacenter): Promise<Date | null> {
+    async findWentBackTime(dc: Datacenter): Promise<Date | null> {
       const times = (await store.list(dc)).flatMap(({ proof }) => (proof ? Date.parse(proof.foundAt) : []));
       return times.length === 0 ? null : new Date(Math.max(...times));
     },

@@ -37,13 +37,13 @@ async function judgeInTurn(
   const findToRestore = createFindToRestore({
     store: createChoiceStore(scene.db),
     snapshots: { get: () => expect.unreachable(), lastSuggested: () => expect.unreachable() },
-    countsOf,
+    readRecordCounts: countsOf,
     lossesIn: async () => [],
   });
   const deps = {
     store: scene.store,
     contents: { openWhole: indexOf },
-    countsOf,
+    readRecordCounts: countsOf,
     findToRestore,
     lossesSince: async () => losses,
   };

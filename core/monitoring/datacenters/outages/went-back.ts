@@ -27,7 +27,7 @@ export async function judgeHistory(
   const taken = await store.taken(dc, snapshotId);
   const previous = taken && (await store.endedBefore(dc, taken.seenMs));
   if (taken === undefined || previous === undefined) return;
-  const readCountsOrEmpty = async ({ id }: TakenSnapshot) => (await deps.countsOf(id)) ?? {};
+  const readCountsOrEmpty = async ({ id }: TakenSnapshot) => (await deps.readRecordCounts(id)) ?? {};
   const now = await readCountsOrEmpty(taken);
   const direct = await compareSnapshots(deps, previous, taken);
   // Finding a wreck reads the counts of a month, which an ordinary snapshot doesn't need.

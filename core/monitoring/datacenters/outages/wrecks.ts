@@ -10,7 +10,7 @@ export type WreckDeps = {
   store: OutageStore;
   findToRestore: FindToRestore;
   /** null: the snapshot can't be read. */
-  countsOf: (snapshotId: string) => Promise<RecordCounts | null>;
+  readRecordCounts: (snapshotId: string) => Promise<RecordCounts | null>;
 };
 
 /** A datacenter that only serves the catalog can have a year of snapshots without keys. */
@@ -23,7 +23,7 @@ export const isRefilled = (earlier: RecordCounts, later: RecordCounts): boolean 
 
 /** @returns the ID of the last complete snapshot before a wreck. null: this snapshot is no wreck. */
 export async function findComplete(
-  { store, findToRestore, countsOf }: WreckDeps,
+  { store, findToRestore, readRecordCounts }: WreckDeps,
   dc: Datacenter,
   snapshot: TakenSnapshot,
 ): Promise<string | null> {
@@ -32,7 +32,8 @@ export async function findComplete(
   // Fewer than ten keys are too few to count as depleted.
   let candidate: TakenSnapshot | undefined = snapshot;
   for (let count = 0; candidate !== undefined && count < keylessMax; count += 1) {
-    if ((await countsOf(candidate.id))?.keys !== 0) return candidate === snapshot ? null : candidate.id;
+    if ((await readRecordCounts(candidate.id))?.keys !== 0)
+      return candidate === snapshot ? null : candidate.id;
     candidate = await store.endedBefore(dc, candidate.seenMs - 1);
   }
   return null;

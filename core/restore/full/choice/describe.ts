@@ -1,4 +1,4 @@
-import { lostWords } from "#core/inspect/changes/index.ts";
+import { describeLostCounts } from "#core/inspect/changes/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { formatAndList, pluralize } from "#core/kernel/words.ts";
 import type { Candidate, Choice } from "./choose.ts";
@@ -9,7 +9,7 @@ export function describeChoice(choice: Choice): SnapshotChoice {
   const latest = toOffered(choice.latest);
   if (choice.pick === "latest") return onlyLatest(latest);
   const { pick, complete, lacks } = choice;
-  const what = lostWords(
+  const what = describeLostCounts(
     lacks.map((lack) => ({ ...lack, usual: Math.max(lack.usual, complete.counts[lack.name] ?? 0) })),
   );
   const days = Math.floor(Math.min(...lacks.map(({ forMs }) => forMs)) / dayMs);

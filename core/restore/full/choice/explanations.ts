@@ -1,5 +1,5 @@
 import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
-import { type Counted, countedAs, type Explanation, type StoredLoss } from "#core/inspect/changes/index.ts";
+import { type Counted, type Explanation, type StoredLoss, toCountName } from "#core/inspect/changes/index.ts";
 import { parseFacts, removedByUndo } from "#core/restore/partial/index.ts";
 import type { Candidate } from "./choose.ts";
 import type { ChoiceStore } from "./store.ts";
@@ -59,7 +59,7 @@ export async function explainCounts(
 function ofLoss({ parts, lostCounts, snapshotAt, grewAt }: StoredLoss): Explanation[] {
   const left = Object.fromEntries(lostCounts.map((lost) => [lost.name, lost.left]));
   const removed: Record<string, number> = {};
-  for (const { kind, count } of parts) removed[countedAs(kind)] = (removed[countedAs(kind)] ?? 0) + count;
+  for (const { kind, count } of parts) removed[toCountName(kind)] = (removed[toCountName(kind)] ?? 0) + count;
   return [
     { untilMs: (snapshotAt ?? grewAt).getTime(), removed },
     { untilMs: grewAt.getTime(), left },

@@ -23,7 +23,7 @@ type Deps = {
   store: ChoiceStore;
   snapshots: Pick<SnapshotService, "get" | "lastSuggested">;
   /** From the summary or the index of a snapshot. null: it has neither. */
-  countsOf: (snapshotId: string) => Promise<RecordCounts | null>;
+  readRecordCounts: (snapshotId: string) => Promise<RecordCounts | null>;
   /** The large losses that are open, and all that were marked as intended. */
   lossesIn: (dc: Datacenter) => Promise<StoredLoss[]>;
 };
@@ -31,13 +31,13 @@ type Deps = {
 /** Usually only the newest snapshot waits for its summary. After Snapkeep's own restore, its later copies do. */
 const uncountedMax = 200;
 
-export function createFindToRestore({ store, snapshots, countsOf, lossesIn }: Deps): FindToRestore {
+export function createFindToRestore({ store, snapshots, readRecordCounts, lossesIn }: Deps): FindToRestore {
   /** Cached per datacenter, because an open page polls every few seconds, and a month can have thousands of snapshots. */
   const cache = new Map<string, { basis: string; choice: SnapshotChoice }>();
 
   /** A copy that is only in its destination has no index, but its verification has counted its keys. */
   async function count(id: string): Promise<RecordCounts> {
-    const counts = await countsOf(id);
+    const counts = await readRecordCounts(id);
     if (counts !== null) return counts;
     const records = (await snapshots.get(id).catch(nullIfExpected))?.records ?? [];
     return records.length === 0 ? {} : { keys: records.find(({ name }) => name === "KVS")?.count ?? 0 };
@@ -80,7 +80,7 @@ export function createFindToRestore({ store, snapshots, countsOf, lossesIn }: De
 
     const latest = { id: row.id, atMs, counts: await count(row.id), isRestorable: true };
     const earlier = await readEarlier(dc, latest, since);
-    const explained = await explainCounts(decisions, [latest, ...earlier], countsOf);
+    const explained = await explainCounts(decisions, [latest, ...earlier], readRecordCounts);
     const choice = describeChoice(chooseSnapshot(latest, earlier, { ...explained, sinceMs }));
     cache.set(cacheKey, { basis, choice });
     return choice;

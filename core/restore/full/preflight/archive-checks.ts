@@ -137,7 +137,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
           liveBytes,
         };
       }
-      failure = comparisons.failureOf(comparison.id);
+      failure = comparisons.getFailure(comparison.id);
     }
     const report = await verifyStored(await snapshots.stored(target.snapshotId), context.signal);
     if (!report.ok) await snapshots.recheckArchive(target.snapshotId);

@@ -1,5 +1,5 @@
 import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
-import { findLost, lostWords } from "#core/inspect/changes/index.ts";
+import { describeLostCounts, findLost } from "#core/inspect/changes/index.ts";
 import { type CheckResult, warning } from "./line.ts";
 
 /**
@@ -16,7 +16,7 @@ export function fewerLine(
   return warning("fewer", `The snapshot has far fewer records than ${datacenter} has now`, {
     reason: lost.map(({ name }) => name).join(" "),
     extent: lost.reduce((sum, { usual, left }) => sum + usual - left, 0),
-    detail: `It lacks ${lostWords(lost)}. It may have been taken after they were removed from ${datacenter}, or before they were written.`,
+    detail: `It lacks ${describeLostCounts(lost)}. It may have been taken after they were removed from ${datacenter}, or before they were written.`,
     todo: "Check whether you chose the right snapshot.",
     accept: `${datacenter} will have fewer records than it has now`,
   });

@@ -1,4 +1,4 @@
-import { type LossKind, lossKinds, lossWords } from "#core/inspect/changes/names.ts";
+import { formatLossCounts, type LossKind, lossKinds } from "#core/inspect/changes/names.ts";
 import type { RemovedRecords } from "../contract.ts";
 
 /** `added` is missing if it wasn't counted. */
@@ -27,7 +27,7 @@ export function describeReplaced(
 ): RemovedCounts {
   const total = (how: "removed" | "changed" | "added") => ({
     count: replaced.reduce((sum, counts) => sum + (counts[how] ?? 0), 0),
-    words: lossWords(replaced.map((counts) => ({ kind: counts.kind, count: counts[how] ?? 0 }))),
+    words: formatLossCounts(replaced.map((counts) => ({ kind: counts.kind, count: counts[how] ?? 0 }))),
   });
   const [removed, changed, added] = [total("removed"), total("changed"), total("added")];
   const others = [

@@ -1,10 +1,12 @@
 import { type ActContext, operation } from "#core/engine/db/index.ts";
-import { chooseDisclosure, judgeValues, keyLabel } from "#core/inspect/contents/index.ts";
+import { chooseDisclosure, formatKeyLabel, judgeValues } from "#core/inspect/contents/index.ts";
 import { itemValues, itemValuesInput, plannedValues, revealItemInput } from "../contract.ts";
 import { createTargets, type TargetDeps } from "../targets.ts";
 
 const itemLabel = (item: string): string =>
-  item.startsWith("kv:") ? `key ${keyLabel(item.slice("kv:".length))}` : item.replace(":", " ").slice(0, 200);
+  item.startsWith("kv:")
+    ? `key ${formatKeyLabel(item.slice("kv:".length))}`
+    : item.replace(":", " ").slice(0, 200);
 
 export function createValueOperations(deps: TargetDeps) {
   const { partialRestores } = deps;

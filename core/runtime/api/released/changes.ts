@@ -3,10 +3,10 @@ import { changesPage } from "#core/inspect/changes/contract.ts";
 import {
   type ChangeStore,
   type createChangeOperations,
+  findSingleDatacenter,
   type LossReports,
   parseKinds,
-  sinceOf,
-  singleDatacenterOf,
+  parseSince,
 } from "#core/inspect/changes/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { removal, toRemoval } from "./removal.ts";
@@ -42,8 +42,8 @@ export const releasedChanges = (
       const { clusterId, datacenter } = input;
       const page = await today.run(context, input);
       const [large = null] = await losses.openLarge({ clusterId, datacenter, reach });
-      const dc = singleDatacenterOf(input, reach);
-      const since = sinceOf(input.since, clock.nowMs());
+      const dc = findSingleDatacenter(input, reach);
+      const since = parseSince(input.since, clock.nowMs());
       const bars = dc === null ? [] : toBars(await stores.changes.counts({ ...dc, reach, since }));
       return { ...page, removal: large && toRemoval(large), bars };
     },

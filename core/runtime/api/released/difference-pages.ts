@@ -1,6 +1,6 @@
 import { operation } from "#core/engine/db/index.ts";
 import { differencesInput, differencesPage } from "#core/inspect/comparisons/contract.ts";
-import { type ComparisonService, comparisonTarget } from "#core/inspect/comparisons/index.ts";
+import { type ComparisonService, toComparisonTarget } from "#core/inspect/comparisons/index.ts";
 
 /** The differences of one record type as a flat list. Pages read the outline instead. */
 export const createDifferencePageOperations = ({ comparisons }: { comparisons: ComparisonService }) => ({
@@ -13,7 +13,7 @@ export const createDifferencePageOperations = ({ comparisons }: { comparisons: C
     audit: "none",
     auditAction: "snapshot.compare",
     seenWith: "snapshot.read",
-    target: (_, input) => comparisonTarget(comparisons.get(input.id)),
+    target: (_, input) => toComparisonTarget(comparisons.get(input.id)),
     run: (_, input) => comparisons.differences(input),
   }),
 });

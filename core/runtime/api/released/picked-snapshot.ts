@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { ChangedPath } from "#core/engine/archive/changes/index.ts";
 import { isConsulsOwn } from "#core/engine/archive/names.ts";
-import { lossWords } from "#core/inspect/changes/contract.ts";
+import { formatLossCounts } from "#core/inspect/changes/contract.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { groupNamesMax, type PickGroup, pickGroup } from "#core/monitoring/datacenters/contract.ts";
@@ -55,7 +55,7 @@ function changedEntryGroups(identities: readonly string[]): PickGroup[] {
     id: `changed:${kind}:${batch}`,
     title: say("Config entries"),
     count: entries.length,
-    countText: lossWords([{ kind, count: entries.length }]),
+    countText: formatLossCounts([{ kind, count: entries.length }]),
     note: "",
     names: entries.slice(0, groupNamesMax).map(([, identity]) => identity),
     isPreselected: false,

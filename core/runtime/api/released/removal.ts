@@ -1,11 +1,11 @@
 // Released answers call a large loss a removal.
 import { z } from "zod";
 import {
-  countedFolder,
-  goodSnapshotOf,
-  heldBy,
+  parseCountedFolder,
   type ShownLoss,
   type StoredLoss,
+  toRestorableSnapshot,
+  toSnapshotMoment,
 } from "#core/inspect/changes/index.ts";
 
 /**
@@ -62,18 +62,18 @@ export function toRemoval(loss: ShownLoss): Removal {
     clusterName,
     datacenter,
     state: stateOf(loss),
-    first: heldBy(loss.missingInId, loss.missingInAt) ?? {
+    first: toSnapshotMoment(loss.missingInId, loss.missingInAt) ?? {
       snapshotId: "",
       takenAt: loss.startedAt.toISOString(),
     },
     beforeAt: loss.snapshotAt?.toISOString() ?? null,
     lost: loss.lostCounts.map(({ name, usual, left, ofPeers = 0 }) => ({
       what: removalKinds.find((kind) => kind === name) ?? "folder",
-      folder: countedFolder(name) || null,
+      folder: parseCountedFolder(name) || null,
       usual: usual - ofPeers,
       left: Math.max(0, left - ofPeers),
     })),
-    lastFull: goodSnapshotOf(loss),
+    lastFull: toRestorableSnapshot(loss),
     confirmed:
       markedBy === null || endedAt === null
         ? null
