@@ -15,9 +15,9 @@ import { createLogger, getSharedStdout } from "#core/kernel/logger.ts";
 import { commit } from "#core/kernel/release.ts";
 import {
   buildRuntime,
-  databaseUrl,
   isAnyFolderBlocked,
   type Runtime,
+  readDatabaseUrl,
   removeFormerPrograms,
 } from "#core/runtime/index.ts";
 import { loadBuiltSettings } from "./built-settings.ts";
@@ -99,7 +99,7 @@ async function main(): Promise<void> {
     log.debug({ err: error }, "metrics port isn't available yet");
     return null;
   });
-  const url = databaseUrl(env);
+  const url = readDatabaseUrl(env);
   const standby = url === null ? null : await startStandby({ env, log, url, migrationsFolder });
   if (standby !== null) stopOnSignal(standby.stop);
   // Loads the pages while this instance is waiting.

@@ -4,7 +4,7 @@ import { cpSync, existsSync, mkdirSync, rmSync } from "node:fs";
 import path from "node:path";
 import Sqlite from "better-sqlite3";
 import { type Database, openDatabase } from "#core/engine/db/index.ts";
-import { numbered } from "#core/engine/db/postgresql/numbered.ts";
+import { numberPlaceholders } from "#core/engine/db/postgresql/numbered.ts";
 import { openPostgresql } from "#core/engine/db/postgresql/open.ts";
 import { layFreshRecords, migrationsFolder } from "./fresh-records.ts";
 import { askPostgres } from "./servers/postgres.ts";
@@ -100,7 +100,7 @@ export async function askRecords<Row extends Record<string, unknown>>(
   text: string,
   ...values: unknown[]
 ): Promise<Row[]> {
-  if (isOnPostgresql) return askPostgres<Row>(databaseUrlOf(dataFolder), numbered(text), values);
+  if (isOnPostgresql) return askPostgres<Row>(databaseUrlOf(dataFolder), numberPlaceholders(text), values);
   return withRecordsFile(dataFolder, (db) => {
     const statement = db.prepare(text);
     if (statement.reader) return statement.all(...values) as Row[];

@@ -1,4 +1,4 @@
-import { exportKeys, mixedPartitionsFault } from "#core/engine/archive/index.ts";
+import { describeMixedPartitions, exportKeys } from "#core/engine/archive/index.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { type ExitCode, exitCodes } from "./exit.ts";
@@ -37,7 +37,7 @@ export async function writeExport(archive: ArchiveFile, prefix: string, io: Comm
   if (!isIntact) return exitCodes.found;
   await heldOutput.release();
   if (counts.keys === 0) await complain(io, "No keys found. The export is empty.");
-  const mixed = mixedPartitionsFault(partitions);
+  const mixed = describeMixedPartitions(partitions);
   if (mixed !== null) {
     const todo = 'Split it by the field "partition", and import each part into its own partition.';
     await complain(io, `The export ${visible(mixed)}. ${todo}`);

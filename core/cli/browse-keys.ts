@@ -5,7 +5,7 @@ import type {
   KvEntry,
 } from "#core/engine/archive/contents-index/index.ts";
 import { ContentsQueryError } from "#core/engine/archive/contents-index/index.ts";
-import { credentialRule } from "#core/engine/archive/redaction/index.ts";
+import { findCredentialRule } from "#core/engine/archive/redaction/index.ts";
 import { formatNamespace, isElsewhere, isOneOfSeveral } from "#core/inspect/contents/names.ts";
 import { formatCount, pluralize } from "#core/kernel/words.ts";
 import type { ArchiveFile } from "./archive-file.ts";
@@ -146,5 +146,5 @@ function toJsonChild({ name, path, isFolder, keys, valueBytes, entry }: KvChild)
 
 /** `closed` is the name pattern that makes Snapkeep redact this key's value on its pages. */
 function toJsonEntry({ keyId, text, flags, offset: _, bytes: __, ...rest }: KvEntry): object {
-  return { key: text, keyId, ...rest, flags: String(flags), closed: credentialRule(text) };
+  return { key: text, keyId, ...rest, flags: String(flags), closed: findCredentialRule(text) };
 }

@@ -1,4 +1,8 @@
-import { isSameNamespace, keyIdIn, type WantedKey } from "#core/engine/archive/contents-index/index.ts";
+import {
+  isSameNamespace,
+  toNamespacedKeyId,
+  type WantedKey,
+} from "#core/engine/archive/contents-index/index.ts";
 import { verifyArchive } from "#core/engine/archive/index.ts";
 import { formatNamespace } from "#core/inspect/contents/names.ts";
 import type { ArchiveFile } from "./archive-file.ts";
@@ -56,7 +60,7 @@ function requireSingleMatch([firstMatch, ...otherMatches]: readonly KeyMatch[], 
   if (otherMatches.length === 0) return firstMatch;
   const id = key.toString("base64url");
   const choices = [firstMatch, ...otherMatches].map(
-    (match) => `  --get-id ${keyIdIn(id, match)}  ${visible(formatNamespace(match))}`,
+    (match) => `  --get-id ${toNamespacedKeyId(id, match)}  ${visible(formatNamespace(match))}`,
   );
   throw new UsageError(`Key ${name} exists ${choices.length} times. Choose one:\n${choices.join("\n")}`);
 }

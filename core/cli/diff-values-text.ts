@@ -6,7 +6,7 @@ import {
   type FieldDifference,
   type TextDiff,
 } from "#core/engine/archive/compare/index.ts";
-import { toPlainJson, virtualAddress } from "#core/engine/archive/index.ts";
+import { decodeVirtualIp, toPlainJson } from "#core/engine/archive/index.ts";
 import { isRedactedValue } from "#core/engine/archive/redaction/index.ts";
 import type { DifferenceValues, ShownValue } from "./diff-values.ts";
 import { formatBytes } from "./numbers.ts";
@@ -64,7 +64,7 @@ function toFieldText(
   if (value === undefined) return "none";
   if (isRedactedValue(value))
     return `redacted (${formatBytes(value.bytes)}, fingerprint ${value.fingerprint})`;
-  const address = value instanceof Uint8Array ? virtualAddress(value) : null;
+  const address = value instanceof Uint8Array ? decodeVirtualIp(value) : null;
   const text = address ?? visible(JSON.stringify(filterJson(toPlainJson(value))));
   return text.length <= fieldCharsMax ? text : `${text.slice(0, fieldCharsMax)}… (${text.length} characters)`;
 }

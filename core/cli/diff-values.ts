@@ -1,5 +1,9 @@
 import { type Difference, diffFields, type FieldDifference } from "#core/engine/archive/compare/index.ts";
-import { credentialRule, type Fingerprinter, redactFields } from "#core/engine/archive/redaction/index.ts";
+import {
+  type Fingerprinter,
+  findCredentialRule,
+  redactFields,
+} from "#core/engine/archive/redaction/index.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import type { DiffQuestion } from "./diff-question.ts";
 import { createSideReader, type FoundRecord, type SideReader } from "./diff-side.ts";
@@ -64,7 +68,7 @@ function toValues(
   fingerprintOf: Fingerprinter,
 ): DifferenceValues {
   if (difference.kind === "kv") {
-    const rule = reveal ? null : credentialRule(Buffer.from(difference.key).toString("utf8"));
+    const rule = reveal ? null : findCredentialRule(Buffer.from(difference.key).toString("utf8"));
     const shown = (record: FoundRecord | null) => record && toShownValue(record, rule, fingerprintOf);
     return { of: "key", before: shown(before), after: shown(after) };
   }

@@ -1,5 +1,5 @@
 import type { ArchiveFinding, ArchiveFindingCode } from "#core/engine/archive/contract.ts";
-import { adviceFor } from "#core/engine/archive/index.ts";
+import { describeFindingAdvice } from "#core/engine/archive/index.ts";
 import { formatCount } from "#core/kernel/words.ts";
 import { type CommandIo, complain } from "./io.ts";
 import { type Row, writeTable } from "./table.ts";
@@ -14,7 +14,7 @@ export async function writeFindings(
   findings: readonly ArchiveFinding[],
 ): Promise<void> {
   await writeTable(write, ["  CODE", "WHERE", "WHAT"], findings.map(toRow));
-  const advice = findings[0] && adviceFor(findings[0].code);
+  const advice = findings[0] && describeFindingAdvice(findings[0].code);
   if (advice) await write(`  ${advice}\n`);
 }
 

@@ -1,5 +1,5 @@
 import { isCutValue } from "#core/engine/archive/contents-index/index.ts";
-import { portWords, type RecordKind, virtualAddress } from "#core/engine/archive/contract.ts";
+import { decodeVirtualIp, formatServicePorts, type RecordKind } from "#core/engine/archive/contract.ts";
 import { type FieldValue, type RecordFields, toPlainJson } from "#core/engine/archive/index.ts";
 import { isRedactedValue } from "#core/engine/archive/redaction/index.ts";
 import { formatBytes } from "./numbers.ts";
@@ -52,7 +52,7 @@ export function toRecordRow(kind: RecordKind, { identity, fields }: ShownRecord)
 function shownAt(fields: FieldValue, path: string): FieldValue | undefined {
   const service = fieldAt(fields, ["Service"]);
   // For a service with several ports, the original field is 0.
-  if (path === "Service.Port" && isMap(service)) return portWords(service);
+  if (path === "Service.Port" && isMap(service)) return formatServicePorts(service);
   return fieldAt(fields, path.split("."));
 }
 
@@ -73,7 +73,7 @@ function toCell(value: FieldValue | undefined, charsMax = cellCharsMax): string 
 /** Lists of policies and tags as their names. */
 function toText(value: FieldValue): string {
   if (typeof value === "string") return value;
-  if (value instanceof Uint8Array) return virtualAddress(value) ?? JSON.stringify(toPlainJson(value));
+  if (value instanceof Uint8Array) return decodeVirtualIp(value) ?? JSON.stringify(toPlainJson(value));
   if (Array.isArray(value) && value.length > 0) {
     const items = value.map((item: FieldValue) => (isMap(item) ? (item.Name ?? item.ID) : item));
     if (items.every((item) => typeof item === "string")) return items.join(", ");

@@ -7,7 +7,7 @@ export {
   writeBackup,
 } from "#core/backup/self/index.ts";
 export type { Lease, Seen } from "#core/engine/db/index.ts";
-export { databaseUrl } from "#core/engine/db/index.ts";
+export { readDatabaseUrl } from "#core/engine/db/index.ts";
 export { isAnyFolderBlocked } from "#core/engine/storage/index.ts";
 export { renderInactiveMetrics } from "#core/monitoring/metrics/index.ts";
 export { networkOf } from "#core/platform/access/index.ts";

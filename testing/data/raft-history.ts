@@ -1,10 +1,10 @@
 // A model of Consul's state with raft indexes, for tests that need thousands of histories.
 import type { History } from "#core/engine/archive/changes/index.ts";
 import {
-  kvRecord,
+  createTestIndexSource,
+  createTestKvRecord,
+  createTestRecord,
   makeIndex,
-  otherRecord,
-  sourceOf,
 } from "#core/engine/archive/contents-index/index-for-tests.ts";
 import { openContentsIndex } from "#core/engine/archive/contents-index/open.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
@@ -35,12 +35,17 @@ export function replay(writes: readonly Write[]): State {
 
 export async function toHistory({ raftIndex, records, tableIndexes }: State): Promise<History> {
   const stored = [...records.values()].map(({ kind, name, created, modified }) => {
-    if (kind === "kv") return kvRecord(name, { createIndex: created, modifyIndex: modified });
+    if (kind === "kv") return createTestKvRecord(name, { createIndex: created, modifyIndex: modified });
     const indexes = { CreateIndex: created, ModifyIndex: modified };
-    return otherRecord(kind, name, kind === "config-entry" ? { Entry: indexes } : indexes, 0);
+    return createTestRecord(kind, name, kind === "config-entry" ? { Entry: indexes } : indexes, 0);
   });
-  const indexRecords = [...tableIndexes].map(([Key, Value]) => otherRecord("index", Key, { Key, Value }, 0));
-  return { raftIndex, index: await openContentsIndex(sourceOf(makeIndex([...stored, ...indexRecords]))) };
+  const indexRecords = [...tableIndexes].map(([Key, Value]) =>
+    createTestRecord("index", Key, { Key, Value }, 0),
+  );
+  return {
+    raftIndex,
+    index: await openContentsIndex(createTestIndexSource(makeIndex([...stored, ...indexRecords]))),
+  };
 }
 
 /** The records whose values differ, each with its line in a comparison. */

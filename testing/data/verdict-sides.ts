@@ -1,6 +1,6 @@
 // Small archives for tests of the verdict.
 import { Readable } from "node:stream";
-import { idOfRecord } from "#core/engine/archive/identity/index.ts";
+import { toKindAndIdentityKey } from "#core/engine/archive/identity/index.ts";
 import type { Side } from "#core/restore/verdict/index.ts";
 import { kvsEntry, type TestRecord, writeArchive } from "./archive-writer.ts";
 
@@ -22,6 +22,6 @@ export function sideOf(records: readonly TestRecord[], tokenExpiresMs = Number.P
   return {
     open: async () => Readable.from([writeArchive({ records })]),
     endsByItself: async (beforeMs) =>
-      tokenExpiresMs < beforeMs ? [idOfRecord("acl-token", "accessor")] : [],
+      tokenExpiresMs < beforeMs ? [toKindAndIdentityKey("acl-token", "accessor")] : [],
   };
 }

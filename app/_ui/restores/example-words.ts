@@ -1,4 +1,4 @@
-import { kindWords } from "#core/engine/archive/names.ts";
+import { getRecordKindLabels } from "#core/engine/archive/names.ts";
 
 const predicates = new Map([
   ["unknown", "isn't in the snapshot"],
@@ -12,5 +12,5 @@ export function exampleWords(stored: string): string {
   const [, change = "", kind = "", name] = /^(\S+) (\S+) (.*)$/s.exec(stored) ?? [];
   const predicate = predicates.get(change);
   if (predicate === undefined) return stored;
-  return `${kindWords(kind as Parameters<typeof kindWords>[0], kind).one} ${name} ${predicate}`;
+  return `${getRecordKindLabels(kind as Parameters<typeof getRecordKindLabels>[0], kind).one} ${name} ${predicate}`;
 }

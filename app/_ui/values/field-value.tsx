@@ -1,4 +1,4 @@
-import { virtualAddress } from "#core/engine/archive/contract.ts";
+import { decodeVirtualIp } from "#core/engine/archive/contract.ts";
 import type { FieldDifference } from "#core/inspect/comparisons/contract.ts";
 import type { RedactedValue } from "#core/inspect/contents/contract.ts";
 import { formatBytes, formatDigest } from "../text/format.ts";
@@ -55,7 +55,7 @@ const digestBytesMax = 64;
 function bytesText(base64: string): string {
   const bytes = fromBase64(base64);
   if (bytes.length > digestBytesMax) return `${formatBytes(bytes.length)} of binary data`;
-  const address = virtualAddress(bytes);
+  const address = decodeVirtualIp(bytes);
   if (address !== null) return address;
   return formatDigest([...bytes].map((byte) => byte.toString(16).padStart(2, "0")).join(""));
 }

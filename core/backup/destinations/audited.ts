@@ -1,4 +1,8 @@
-import { configSecrets, locationWords, shownConfig } from "#core/engine/storage/contract.ts";
+import {
+  extractConfigSecrets,
+  formatDestinationLocation,
+  toConfigFormFields,
+} from "#core/engine/storage/contract.ts";
 import type { Drivers } from "./drivers.ts";
 import type { DestinationRecord } from "./store.ts";
 
@@ -24,8 +28,8 @@ export function toAudited(drivers: Drivers, record: DestinationRecord) {
   if (config === null) return record;
   return {
     ...record,
-    location: locationWords(config),
-    config: shownConfig(config),
-    secrets: configSecrets(config),
+    location: formatDestinationLocation(config),
+    config: toConfigFormFields(config),
+    secrets: extractConfigSecrets(config),
   };
 }

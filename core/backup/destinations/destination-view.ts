@@ -1,5 +1,5 @@
-import { locationWords, shownConfig } from "#core/engine/storage/contract.ts";
-import { restoreLocationOf } from "#core/engine/storage/index.ts";
+import { formatDestinationLocation, toConfigFormFields } from "#core/engine/storage/contract.ts";
+import { toRestoreLocation } from "#core/engine/storage/index.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
 import type { Destination, HeldReason } from "./contract.ts";
 import type { Drivers } from "./drivers.ts";
@@ -55,9 +55,9 @@ export function createDestinationView(deps: {
     ]);
     return {
       ...rest,
-      place: config === null ? "unknown" : locationWords(config),
-      location: config && restoreLocationOf(config),
-      placeFields: config === null ? {} : shownConfig(config),
+      place: config === null ? "unknown" : formatDestinationLocation(config),
+      location: config && toRestoreLocation(config),
+      placeFields: config === null ? {} : toConfigFormFields(config),
       fixed: managed.why(record.id),
       isSealed: drivers.isEncrypted(record),
       rules: ownRules(record),

@@ -5,7 +5,7 @@ import {
   createEncryptingDriver,
   createReadOnlyDriver,
   type Driver,
-  noResponseText,
+  describeUnresponsiveFolder,
   openDriver,
 } from "#core/engine/storage/index.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
@@ -71,7 +71,7 @@ export function createDrivers({
     /** Says that its folder doesn't respond right now, or null. */
     noResponseText(destination: DestinationRecord): string | null {
       const config = knownConfigOf(destination);
-      return config?.kind === "folder" ? noResponseText(config.path) : null;
+      return config?.kind === "folder" ? describeUnresponsiveFolder(config.path) : null;
     },
     /** Whether locks follow the retention rules. */
     locksByRules(destination: DestinationRecord): boolean {

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { effect } from "#core/backup/retention/contract.ts";
-import { operation } from "#core/engine/db/index.ts";
-import { locationWords } from "#core/engine/storage/contract.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
+import { formatDestinationLocation } from "#core/engine/storage/contract.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import { readsForeignWords } from "#core/platform/access/contract.ts";
 import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
@@ -33,7 +33,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
   const targetOf = async (id: string) => ({ ...own, id, label: (await copies.find(id)).name });
   const managing = { permission: "destination.manage", output: destinationRef } as const;
   return {
-    "copies.destinations": operation({
+    "copies.destinations": defineOperation({
       api: ["GET /destinations", "List destinations"],
       sharesRun: true,
       output: destinationList,
@@ -43,7 +43,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       target: () => own,
       run: () => copies.list(),
     }),
-    "copies.coverage": operation({
+    "copies.coverage": defineOperation({
       api: ["GET /copies/coverage", "Get what would be left if the Snapkeep host was lost"],
       sharesRun: true,
       output: answeredCoverage,
@@ -53,7 +53,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       target: () => ({ kind: "copy", id: null, label: "copies" }),
       run: ({ reach, caller }) => copies.coverage(reach, readsForeignWords(caller)),
     }),
-    "copies.saveDestination": operation({
+    "copies.saveDestination": defineOperation({
       api: ["PUT /destinations", "Add or update a destination"],
       ...managing,
       input: saveDestinationInput,
@@ -71,7 +71,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
         return { id: after.id };
       },
     }),
-    "copies.preview": operation({
+    "copies.preview": defineOperation({
       api: ["GET /destinations/{id}/preview", "Preview which copies new rules would delete"],
       uses: "preview",
       input: keepPreviewInput,
@@ -82,7 +82,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       target: () => own,
       run: (_, input) => copies.preview(input),
     }),
-    "copies.removeDestination": operation({
+    "copies.removeDestination": defineOperation({
       api: ["DELETE /destinations/{id}", "Remove a destination; existing copies are kept"],
       ...managing,
       input: destinationRef,
@@ -98,7 +98,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
         return { id };
       },
     }),
-    "copies.copyOlder": operation({
+    "copies.copyOlder": defineOperation({
       api: ["POST /destinations/{id}/copy-older", "Copy existing snapshots to a destination"],
       ...managing,
       input: copyOlderInput,
@@ -113,7 +113,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
         return { id };
       },
     }),
-    "copies.retry": operation({
+    "copies.retry": defineOperation({
       api: ["POST /destinations/{id}/retry", "Retry the waiting copies of a destination now"],
       ...managing,
       input: destinationRef,
@@ -125,7 +125,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
         return { id };
       },
     }),
-    "copies.confirmDestination": operation({
+    "copies.confirmDestination": defineOperation({
       api: ["POST /destinations/{id}/confirm", "Confirm the location of a destination on hold"],
       ...managing,
       input: destinationRef,
@@ -138,7 +138,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
         return { id };
       },
     }),
-    "copies.chooseDatabase": operation({
+    "copies.chooseDatabase": defineOperation({
       api: [
         "POST /destinations/{id}/database",
         "Decide whether a destination for one cluster gets Snapkeep's database, which has data of all clusters",
@@ -158,7 +158,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
         return { id };
       },
     }),
-    "copies.beginKeys": operation({
+    "copies.beginKeys": defineOperation({
       api: [
         "POST /destinations/{id}/recovery-kit",
         "Create encryption keys; the recovery key is returned only once",
@@ -172,7 +172,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       target: (_, { id }) => targetOf(id),
       run: async (context, { id }) => ({ recoveryKey: await copies.beginKeys(id, context.tx) }),
     }),
-    "copies.confirmKeys": operation({
+    "copies.confirmKeys": defineOperation({
       api: ["POST /destinations/{id}/encrypt", "Turn on encryption, confirmed with the recovery key"],
       ...managing,
       input: confirmKitInput,
@@ -189,7 +189,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
         return { id };
       },
     }),
-    "copies.test": operation({
+    "copies.test": defineOperation({
       api: [
         "POST /destinations/{id}/test",
         "Test a destination by writing, reading, listing and deleting a small file",
@@ -205,7 +205,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
         return { id };
       },
     }),
-    "copies.tryDestination": operation({
+    "copies.tryDestination": defineOperation({
       api: ["POST /destinations/test", "Test a destination without saving it"],
       permission: "destination.manage",
       uses: "answer",
@@ -215,13 +215,13 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       signIn: "recent",
       auditAction: "destination.test",
       target: (_, { name }) => ({ ...own, label: name }),
-      detail: ({ config }) => locationWords(config),
+      detail: ({ config }) => formatDestinationLocation(config),
       run: async (_, { config }) => {
         await copies.tryOut(config);
         return {};
       },
     }),
-    "copies.list": operation({
+    "copies.list": defineOperation({
       api: ["GET /copies", "List copies, newest first"],
       input: copyListInput,
       output: copyPage,
@@ -231,7 +231,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       target: () => ({ kind: "copy", id: null, label: "copies" }),
       run: (context, input) => copies.page(input, context.reach, readsForeignWords(context.caller)),
     }),
-    "copies.bringBack": operation({
+    "copies.bringBack": defineOperation({
       api: ["POST /copies/{id}/bring-back", "Restore a deleted snapshot to the history from a copy"],
       uses: "fetch",
       input: copyRef,

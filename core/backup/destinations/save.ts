@@ -1,10 +1,10 @@
 import type { z } from "zod";
 import type { Tx } from "#core/engine/db/index.ts";
 import {
-  changedConfig,
+  applyConfigChanges,
   type DriverConfig,
-  locationWords,
-  retypedConfig,
+  formatDestinationLocation,
+  keepSavedAddressingStyle,
 } from "#core/engine/storage/contract.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
@@ -40,8 +40,8 @@ export function createSave(deps: {
     const known = before === null ? null : drivers.knownConfigOf(before);
     const config =
       before === null || placeChanges === undefined
-        ? typed && retypedConfig(known, typed)
-        : changedConfig(drivers.configOf(before), placeChanges);
+        ? typed && keepSavedAddressingStyle(known, typed)
+        : applyConfigChanges(drivers.configOf(before), placeChanges);
     return {
       known,
       config,
@@ -131,4 +131,4 @@ const markerOf = ({ marker, nextMarker, heldFor, heldText, heldSince }: Destinat
 const isSameScope = (one: DestinationRecord, other: SaveInput): boolean =>
   one.clusterId === other.clusterId && one.datacenter === other.datacenter;
 const isSameLocation = (one: DriverConfig, other: DriverConfig): boolean =>
-  locationWords(one) === locationWords(other);
+  formatDestinationLocation(one) === formatDestinationLocation(other);

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { operation, type Tx } from "#core/engine/db/index.ts";
+import { defineOperation, type Tx } from "#core/engine/db/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import { type KeptList, keptList } from "./contract.ts";
@@ -55,7 +55,7 @@ async function releaseKept({ stores, oldDatabase }: Deps, tx: Tx): Promise<void>
 
 /** Lists and releases what an outdated database keeps, together with the unknown snapshots in destinations. */
 export const createKeptOperations = (deps: Deps) => ({
-  "retention.kept": operation({
+  "retention.kept": defineOperation({
     api: ["GET /retention/kept", "List the snapshots that are kept beyond the rules"],
     output: keptList,
     permission: "snapshot.read",
@@ -65,7 +65,7 @@ export const createKeptOperations = (deps: Deps) => ({
     // The list covers all clusters.
     run: async ({ reach }) => (reach === null ? listKept(deps) : nothing),
   }),
-  "retention.releaseKept": operation({
+  "retention.releaseKept": defineOperation({
     api: ["POST /retention/kept/release", "Apply the rules to all snapshots that are kept beyond them"],
     output: z.object({}),
     permission: "destination.manage",

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { datacenterTarget, type SnapshotService, snapshotTarget } from "#core/backup/snapshots/index.ts";
-import { operation } from "#core/engine/db/index.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
@@ -28,7 +28,7 @@ export const createOutlookOperations = (deps: {
   /** Updates open pages and the alerts. */
   onReleased: () => void;
 }) => ({
-  "retention.outlook": operation({
+  "retention.outlook": defineOperation({
     api: ["GET /retention/outlook", "Show what retention keeps and deletes next"],
     uses: "outlook",
     sharesRun: true,
@@ -40,7 +40,7 @@ export const createOutlookOperations = (deps: {
     target: () => all,
     run: (context, input) => deps.outlook.withForecast(input, context.reach),
   }),
-  "retention.stored": operation({
+  "retention.stored": defineOperation({
     api: ["GET /retention/stored", "Show what retention keeps, without the forecast of deletions"],
     sharesRun: true,
     output: z.object({ datacenters: outlook.shape.places }),
@@ -50,7 +50,7 @@ export const createOutlookOperations = (deps: {
     target: () => all,
     run: async ({ reach }) => ({ datacenters: await deps.outlook.stored(reach) }),
   }),
-  "retention.release": operation({
+  "retention.release": defineOperation({
     api: ["POST /retention/release", "Apply the rules to the snapshots that an outdated database keeps"],
     output: z.object({}),
     permission: "destination.manage",
@@ -72,7 +72,7 @@ export function createRetentionOperations(deps: {
 }) {
   const { retention, clusters, snapshots } = deps;
   return {
-    "retention.list": operation({
+    "retention.list": defineOperation({
       api: ["GET /retention", "List retention rules and the last deletions"],
       output: retentionList,
       permission: "snapshot.read",
@@ -82,7 +82,7 @@ export function createRetentionOperations(deps: {
       target: () => all,
       run: (context) => retention.list(context.reach),
     }),
-    "retention.preview": operation({
+    "retention.preview": defineOperation({
       api: ["GET /retention/preview", "Preview the effect of retention rules"],
       uses: "preview",
       input: previewInput,
@@ -93,7 +93,7 @@ export function createRetentionOperations(deps: {
       target: () => all,
       run: (context, input) => retention.preview(input, context.reach),
     }),
-    "retention.why": operation({
+    "retention.why": defineOperation({
       api: ["GET /snapshots/{id}/retention", "Show why and until when a snapshot is kept"],
       uses: "preview",
       input: z.object({ id: z.string().min(1).max(60) }),
@@ -105,7 +105,7 @@ export function createRetentionOperations(deps: {
       target: (_, { id }) => snapshotTarget(snapshots, id),
       run: (_, { id }) => retention.why(id),
     }),
-    "retention.save": operation({
+    "retention.save": defineOperation({
       api: ["PUT /retention", "Set the retention rules of a cluster or datacenter"],
       input: saveRetentionInput,
       output: savedRef,
@@ -122,7 +122,7 @@ export function createRetentionOperations(deps: {
         return { id: after.id };
       },
     }),
-    "retention.remove": operation({
+    "retention.remove": defineOperation({
       api: ["DELETE /retention/{id}", "Remove retention rules"],
       input: retentionRef,
       output: savedRef,

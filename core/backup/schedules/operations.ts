@@ -1,7 +1,7 @@
 import { ruleNames } from "#core/backup/retention/contract.ts";
 import type { RetentionService } from "#core/backup/retention/index.ts";
 import { datacenterTarget } from "#core/backup/snapshots/index.ts";
-import { operation } from "#core/engine/db/index.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
 import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
@@ -49,7 +49,7 @@ export function createScheduleOperations(deps: {
   const { schedules, clusters, retention, reschedule } = deps;
   const reading = { permission: "snapshot.read" as const, audit: "none" as const, target: () => all };
   return {
-    "schedules.list": operation({
+    "schedules.list": defineOperation({
       api: ["GET /schedules", "List schedules"],
       sharesRun: true,
       output: scheduleList,
@@ -57,7 +57,7 @@ export function createScheduleOperations(deps: {
       auditAction: "schedule.list",
       run: (context) => schedules.list(context.reach),
     }),
-    "schedules.runs": operation({
+    "schedules.runs": defineOperation({
       api: ["GET /schedules/runs", "List scheduled runs, newest first"],
       input: runListInput,
       output: scheduleRunPage,
@@ -65,7 +65,7 @@ export function createScheduleOperations(deps: {
       auditAction: "schedule.runs",
       run: (context, input) => schedules.runs(input, context.reach),
     }),
-    "schedules.recent": operation({
+    "schedules.recent": defineOperation({
       api: ["GET /schedules/recent", "Summarize the scheduled runs of the last 30 days"],
       sharesRun: true,
       output: recentRuns,
@@ -73,7 +73,7 @@ export function createScheduleOperations(deps: {
       auditAction: "schedule.recent",
       run: (context) => schedules.recent(context.reach),
     }),
-    "schedules.preview": operation({
+    "schedules.preview": defineOperation({
       api: ["GET /schedules/preview", "Describe a cron expression and its next runs"],
       uses: "preview",
       input: previewInput,
@@ -82,7 +82,7 @@ export function createScheduleOperations(deps: {
       auditAction: "schedule.preview",
       run: async (_, input) => schedules.preview(input),
     }),
-    "schedules.save": operation({
+    "schedules.save": defineOperation({
       api: ["PUT /schedules", "Set the schedule of a cluster or datacenter"],
       input: saveScheduleWithRulesInput,
       output: savedRef,
@@ -104,7 +104,7 @@ export function createScheduleOperations(deps: {
         return { id: after.id };
       },
     }),
-    "schedules.remove": operation({
+    "schedules.remove": defineOperation({
       api: ["DELETE /schedules/{id}", "Delete a schedule"],
       input: removeScheduleInput,
       output: savedRef,

@@ -1,7 +1,7 @@
 import type { Dirent } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import path from "node:path";
-import { databaseUrl, openFault, postgresqlMarkName } from "#core/engine/db/index.ts";
+import { openFault, postgresqlMarkName, readDatabaseUrl } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import { databaseName } from "./held.ts";
@@ -16,7 +16,7 @@ import { journalName, lockName, unfinishedSuffix } from "./leftovers.ts";
 export async function assertRestorable(env: Env, archives: string | null): Promise<void> {
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
   const names = (await entriesIn(dataFolder)).map(({ name }) => name);
-  if (env.isRehearsal || names.includes(postgresqlMarkName) || databaseUrl(env) !== null) {
+  if (env.isRehearsal || names.includes(postgresqlMarkName) || readDatabaseUrl(env) !== null) {
     const rule = `${env.isRehearsal ? "A rehearsal" : "With PostgreSQL, a restore"} needs an empty folder.`;
     const journal = await readFile(path.join(dataFolder, journalName), "utf8").catch(() => "");
     const restoredFiles = new Set(journal.split("\n"));

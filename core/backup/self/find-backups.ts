@@ -1,4 +1,4 @@
-import { type DriverConfig, locationWords } from "#core/engine/storage/contract.ts";
+import { type DriverConfig, formatDestinationLocation } from "#core/engine/storage/contract.ts";
 import { openDriver, withOwnRegion } from "#core/engine/storage/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
@@ -15,7 +15,7 @@ export async function findBackups(configs: readonly DriverConfig[], targets: Tar
   const empty: string[] = [];
   let hiddenFault: string | null = null;
   for (const config of configs) {
-    const where = locationWords(config);
+    const where = formatDestinationLocation(config);
     const { signal } = new AbortController();
     const contents = await listWithHidden(
       await openDriver(await withOwnRegion(config, targets), { targets, signal }),

@@ -3,7 +3,7 @@ import { backupPrefix, type Deletion } from "#core/backup/deletion/index.ts";
 import type { createDrivers, createOwnership, DestinationRecord } from "#core/backup/destinations/index.ts";
 import { getsDatabase } from "#core/backup/destinations/names.ts";
 import type { OldDatabase } from "#core/backup/retention/index.ts";
-import { type Database, markOf } from "#core/engine/db/index.ts";
+import { computeKeyMark, type Database } from "#core/engine/db/index.ts";
 import type { Driver, Listed } from "#core/engine/storage/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
@@ -37,7 +37,7 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
       destination.sealedConfig,
       drivers.kitOf(destination),
       getsDatabase(destination),
-      markOf(deps.box),
+      computeKeyMark(deps.box),
     ].join();
 
   /** An unmounted location would fill the disk below it, and look like a destination with other contents. */

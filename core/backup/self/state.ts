@@ -2,7 +2,7 @@ import type { Destination } from "#core/backup/destinations/contract.ts";
 import type { createDrivers, DestinationRecord } from "#core/backup/destinations/index.ts";
 import { backupKeyOf, type DatabaseUse, getsDatabase } from "#core/backup/destinations/names.ts";
 import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
-import { locationWords } from "#core/engine/storage/contract.ts";
+import { formatDestinationLocation } from "#core/engine/storage/contract.ts";
 import type { Env } from "#core/kernel/env.ts";
 
 /** The state of the backups in one destination. */
@@ -21,7 +21,7 @@ export function createBackupStates(deps: {
 
   function locationOf(destination: DestinationRecord): string | null {
     const config = deps.drivers.knownConfigOf(destination);
-    return config && locationWords(config);
+    return config && formatDestinationLocation(config);
   }
   /** Unchanged settings aren't parsed, because they can be unreadable. */
   const isSameLocation = (one: DestinationRecord, other: DestinationRecord): boolean =>

@@ -1,6 +1,6 @@
 import { readdir } from "node:fs/promises";
 import path from "node:path";
-import { snapshotIdsInCopy } from "#core/engine/db/index.ts";
+import { readSnapshotIdsFromCopy } from "#core/engine/db/index.ts";
 import { resolveArchivesFolder } from "#core/kernel/archives-folder.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { nullIfMissing } from "#core/kernel/missing-file.ts";
@@ -9,7 +9,7 @@ import { databaseName } from "./held.ts";
 /** Counts the archives that a restored database doesn't know, usually because they are newer than its backup. */
 export async function countUnlistedArchives(env: Env): Promise<number> {
   const names = (await readdir(resolveArchivesFolder(env)).catch(nullIfMissing)) ?? [];
-  const listedIds = snapshotIdsInCopy(path.join(env.SNAPKEEP_DATA, databaseName));
+  const listedIds = readSnapshotIdsFromCopy(path.join(env.SNAPKEEP_DATA, databaseName));
   return names.filter((name) => name.endsWith(".snap") && !listedIds.has(path.basename(name, ".snap")))
     .length;
 }

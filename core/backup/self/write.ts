@@ -3,12 +3,12 @@ import { readFile, rename, rm, stat } from "node:fs/promises";
 import path from "node:path";
 import {
   copyDatabase,
-  databaseUrl,
-  factsOfCopy,
   isKeyFileOf,
-  keyFileOf,
   lockInstance,
   openFault,
+  readDatabaseCopyFacts,
+  readDatabaseUrl,
+  toKeyFilePath,
 } from "#core/engine/db/index.ts";
 import { resolveArchivesFolder } from "#core/kernel/archives-folder.ts";
 import type { Env } from "#core/kernel/env.ts";
@@ -55,7 +55,7 @@ export async function writeBackup(options: BackupOptions): Promise<BackupReport>
   const file = path.resolve(options.file);
   // Its file could replace that of production.
   if (options.env.isRehearsal) throw createRehearsalError("backups");
-  if (databaseUrl(options.env) !== null)
+  if (readDatabaseUrl(options.env) !== null)
     throw new AppError({
       code: "conflict",
       userMessage: `This installation uses PostgreSQL. Back up the database with pg_dump, and the data folder ${dataFolder} as files.`,
@@ -112,13 +112,13 @@ async function fill(tar: TarFile, { env, dataFolder, copy, withArchives }: Filli
     await archives?.addAll();
     copyDatabase(path.join(dataFolder, databaseName), copy);
     await archives?.addAll();
-    const now = archives?.missing(factsOfCopy(copy).stored) ?? [];
+    const now = archives?.missing(readDatabaseCopyFacts(copy).stored) ?? [];
     // An archive that was added and deleted during the copy isn't in a later copy. If it is missing twice, it is really
     // missing.
     if (now.every((id) => missing.includes(id))) break;
     missing = now;
   }
-  const { keyMark, lastEntry, stored, remoteOnly } = factsOfCopy(copy);
+  const { keyMark, lastEntry, stored, remoteOnly } = readDatabaseCopyFacts(copy);
   await archives?.forgetDeleted(stored);
   const count = [...tar.sums.keys()].filter(isArchive).length;
   const absent = archives?.missing(stored) ?? [];
@@ -130,8 +130,8 @@ async function fill(tar: TarFile, { env, dataFolder, copy, withArchives }: Filli
       userMessage: `${folder} contains none of the stored archives. Mount its disk, set SNAPKEEP_ARCHIVES as for the server, or use --without-archives.`,
     });
 
-  const hasKey = keyMark === null ? existsSync(keyFileOf(dataFolder)) : isKeyFileOf(dataFolder, keyMark);
-  if (hasKey) await tar.addBytes(keyName, await readFile(keyFileOf(dataFolder)));
+  const hasKey = keyMark === null ? existsSync(toKeyFilePath(dataFolder)) : isKeyFileOf(dataFolder, keyMark);
+  if (hasKey) await tar.addBytes(keyName, await readFile(toKeyFilePath(dataFolder)));
   for (const folder of heldFolders) {
     for (const name of await wholeFilesOf(path.join(dataFolder, folder))) {
       const held = `${folder}/${name}`;

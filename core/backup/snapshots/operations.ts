@@ -1,4 +1,4 @@
-import { operation } from "#core/engine/db/index.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
 import type { TicketService } from "#core/platform/access/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
@@ -33,7 +33,7 @@ export function createSnapshotOperations(deps: {
   const targetOf = (id: string) => snapshotTarget(snapshots, id);
 
   return {
-    "snapshots.list": operation({
+    "snapshots.list": defineOperation({
       api: ["GET /snapshots", "List snapshots, by default newest first"],
       input: listInput,
       output: snapshotPage,
@@ -43,7 +43,7 @@ export function createSnapshotOperations(deps: {
       target: () => history,
       run: (context, input) => snapshots.page(input, context.reach),
     }),
-    "snapshots.get": operation({
+    "snapshots.get": defineOperation({
       api: ["GET /snapshots/{id}", "Get a snapshot"],
       input: snapshotRef,
       output: snapshotDetail,
@@ -54,7 +54,7 @@ export function createSnapshotOperations(deps: {
       target: (_, input) => targetOf(input.id),
       run: ({ reach }, input) => snapshots.get(input.id, reach),
     }),
-    "snapshots.status": operation({
+    "snapshots.status": defineOperation({
       api: ["GET /snapshots/status", "Get the number of stored snapshots, and the running and latest ones"],
       output: snapshotStatus,
       permission: "snapshot.read",
@@ -63,7 +63,7 @@ export function createSnapshotOperations(deps: {
       target: () => history,
       run: ({ reach }) => snapshots.status(reach),
     }),
-    "snapshots.trends": operation({
+    "snapshots.trends": defineOperation({
       api: [
         "GET /snapshots/trends",
         "Get size, duration and staleness over time for up to three datacenters",
@@ -77,7 +77,7 @@ export function createSnapshotOperations(deps: {
       target: () => history,
       run: ({ reach }, input) => snapshots.trends(reach, input),
     }),
-    "snapshots.take": operation({
+    "snapshots.take": defineOperation({
       api: ["POST /snapshots", "Take a snapshot", { status: 202 }],
       uses: "snapshot",
       input: takeInput,
@@ -92,7 +92,7 @@ export function createSnapshotOperations(deps: {
         return beginAfterCommit(context, await snapshots.prepareTake(input, by, context.tx));
       },
     }),
-    "snapshots.save": operation({
+    "snapshots.save": defineOperation({
       uses: "snapshot",
       input: saveInput,
       output: snapshotRef,
@@ -112,7 +112,7 @@ export function createSnapshotOperations(deps: {
         );
       },
     }),
-    "snapshots.cancel": operation({
+    "snapshots.cancel": defineOperation({
       api: ["POST /snapshots/{id}/cancel", "Cancel a running snapshot"],
       input: snapshotRef,
       output: snapshotRef,
@@ -126,7 +126,7 @@ export function createSnapshotOperations(deps: {
         return { id: input.id };
       },
     }),
-    "snapshots.pin": operation({
+    "snapshots.pin": defineOperation({
       api: ["PUT /snapshots/{id}/pin", "Pin or unpin a snapshot"],
       input: pinInput,
       output: snapshotRef,
@@ -150,7 +150,7 @@ export function createSnapshotOperations(deps: {
         return { id: input.id };
       },
     }),
-    "snapshots.note": operation({
+    "snapshots.note": defineOperation({
       api: ["PUT /snapshots/{id}/note", "Change the note of a snapshot"],
       input: noteInput,
       output: snapshotRef,
@@ -167,7 +167,7 @@ export function createSnapshotOperations(deps: {
         return { id: input.id };
       },
     }),
-    "snapshots.delete": operation({
+    "snapshots.delete": defineOperation({
       api: ["DELETE /snapshots/{id}", "Delete a snapshot and its archive"],
       input: snapshotRef,
       output: snapshotRef.extend({ fileName: snapshotDetail.shape.fileName }),

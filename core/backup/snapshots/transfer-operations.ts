@@ -1,4 +1,4 @@
-import { operation } from "#core/engine/db/index.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
 import { newSnapshotId } from "#core/kernel/ids.ts";
 import { requireTicketOwnerId } from "#core/kernel/operation.ts";
 import type { TicketService } from "#core/platform/access/index.ts";
@@ -18,7 +18,7 @@ export function createTransferOperations(deps: {
   const targetOf = (id: string) => snapshotTarget(snapshots, id);
 
   return {
-    "snapshots.archive": operation({
+    "snapshots.archive": defineOperation({
       api: [
         "HEAD /snapshots/{id}/archive",
         "Get the size and SHA-256 (ETag) of the archive",
@@ -36,7 +36,7 @@ export function createTransferOperations(deps: {
         return { bytes, sha256, fileName };
       },
     }),
-    "snapshots.fetch": operation({
+    "snapshots.fetch": defineOperation({
       api: [
         "POST /snapshots/{id}/fetch",
         "Download a remote-only archive to the Snapkeep host",
@@ -57,7 +57,7 @@ export function createTransferOperations(deps: {
         return { id: input.id };
       },
     }),
-    "snapshots.download": operation({
+    "snapshots.download": defineOperation({
       api: [
         "GET /snapshots/{id}/archive",
         "Download the original archive; supports range requests",
@@ -86,7 +86,7 @@ export function createTransferOperations(deps: {
         return { url: `/stream/downloads/${issued.text}`, expiresAt: issued.expiresAt.toISOString() };
       },
     }),
-    "snapshots.beginUpload": operation({
+    "snapshots.beginUpload": defineOperation({
       api: [
         "POST /snapshots/upload",
         "Upload an archive in the request body, with its details in the query",

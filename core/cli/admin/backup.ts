@@ -1,9 +1,9 @@
 import { existsSync } from "node:fs";
 import { stat } from "node:fs/promises";
 import path from "node:path";
-import { keyFileOf } from "#core/engine/db/index.ts";
+import { toKeyFilePath } from "#core/engine/db/index.ts";
 import { addressingStyles, type DriverConfig } from "#core/engine/storage/contract.ts";
-import { type AddressOptions, configsOfAddress } from "#core/engine/storage/index.ts";
+import { type AddressOptions, parseDestinationAddress } from "#core/engine/storage/index.ts";
 import { readCommandEnv, resolveArchivesFolder, withNotedArchives } from "#core/kernel/archives-folder.ts";
 import { type Env, readEnv } from "#core/kernel/env.ts";
 import { formatFullMessage, isAppError } from "#core/kernel/errors.ts";
@@ -96,7 +96,7 @@ async function unlistedArchiveLines(env: Env): Promise<string[]> {
 
 /** The destinations that a URL or the path of a folder can mean. Empty for a backup file. */
 async function destinationsNamed(name: string, options: AddressOptions): Promise<DriverConfig[]> {
-  const configs = configsOfAddress(name, process.env, options);
+  const configs = parseDestinationAddress(name, process.env, options);
   if (configs.length > 0 || !(await stat(name).catch(nullIfMissing))?.isDirectory()) return configs;
   return [{ kind: "folder", path: path.resolve(name) }];
 }
@@ -177,7 +177,7 @@ function restoredLines(restored: Restored, { env, withArchives }: BackupOptions)
 }
 
 function missingKeyText(dataFolder: string): string {
-  const advice = existsSync(keyFileOf(dataFolder))
+  const advice = existsSync(toKeyFilePath(dataFolder))
     ? "Snapkeep tries the secret.key in the data folder. If the backup was made with another key, set SNAPKEEP_SECRET to that key."
     : "Set SNAPKEEP_SECRET to its previous value.";
   return `The backup doesn't contain the instance key. ${advice}`;

@@ -2,8 +2,8 @@ import { createReadStream } from "node:fs";
 import type { Imported } from "#core/backup/snapshots/index.ts";
 import {
   ArchiveFormatError,
+  detectFileKind,
   type FileKind,
-  kindOfFile,
   mayWrap,
   unwrap,
 } from "#core/engine/archive/index.ts";
@@ -40,7 +40,7 @@ export async function* importFile({ name, file }: FolderFile, store: Store): Asy
       };
       return;
     }
-    const fileKind = kindOfFile(await readStart(file));
+    const fileKind = detectFileKind(await readStart(file));
     if (mayWrap(fileKind)) yield* importWrapped(name, file, store);
     else if (!name.endsWith(".snap") && (await isUnrelatedZip(file)))
       yield { file: name, outcome: "other", text: "This zip file contains no Consul snapshot." };

@@ -1,6 +1,6 @@
 import { stat } from "node:fs/promises";
 import path from "node:path";
-import { kindOfFile } from "#core/engine/archive/index.ts";
+import { detectFileKind } from "#core/engine/archive/index.ts";
 import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
 import { decodeText } from "#core/kernel/text-file.ts";
 import { pluralize } from "#core/kernel/words.ts";
@@ -34,7 +34,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 async function isConfiguration(source: string): Promise<boolean> {
   if (!(await stat(source)).isFile()) return false;
   const start = await readStart(source);
-  const fileKind = kindOfFile(start);
+  const fileKind = detectFileKind(start);
   const text = decodeText(start).trimStart();
   if (fileKind.kind !== "other" || fileKind.inside !== "nothing" || text.startsWith("[")) return false;
   return /\.(?:json|hcl)$/i.test(source) || text.includes("snapshot_agent");

@@ -1,6 +1,6 @@
 import { type FileHandle, open } from "node:fs/promises";
 import { constants, inflateRawSync } from "node:zlib";
-import { kindOfFile, startBytes } from "#core/engine/archive/index.ts";
+import { detectFileKind, startBytes } from "#core/engine/archive/index.ts";
 
 // The offsets are those of PKWARE's APPNOTE, sections 4.3.7, 4.3.12 and 4.3.16.
 const signatures = { local: "PK\x03\x04", entry: "PK\x01\x02", end: "PK\x05\x06" };
@@ -14,7 +14,7 @@ export async function isUnrelatedZip(file: string): Promise<boolean> {
   try {
     if ((await readAt(handle, 0, 2)).toString("latin1") !== "PK") return false;
     for await (const { name, start } of membersOf(handle)) {
-      const fileKind = kindOfFile(start);
+      const fileKind = detectFileKind(start);
       if (name.endsWith(".snap") || fileKind.kind !== "other" || fileKind.inside !== "nothing") return false;
     }
     return true;

@@ -1,14 +1,14 @@
 import {
   type ConsulClient,
   createConsulClient,
+  describeFirstTokenHelp,
   findWriteRestriction,
-  firstTokenHelp,
+  followConnectionFromEnv,
   type ReportedPrimary,
   readAgentSelf,
   readAuthorized,
   readLeader,
   readReportedPrimary,
-  renewedConnectionFromEnv,
   tokenHelp,
 } from "#core/engine/consul/index.ts";
 import { type Env, readEnv } from "#core/kernel/env.ts";
@@ -103,7 +103,7 @@ async function explainDenial(error: unknown, client: ConsulClient, hasToken: boo
   if (!isAppError(error) || error.code !== "consul_denied") return error;
   const help = hasToken
     ? `${tokenHelp} It also needs agent:read.`
-    : `ACLs are enabled, but no token is set. Set CONSUL_HTTP_TOKEN to a management token. ${ensureFullStop(firstTokenHelp(await readReportedPrimary(client, "")))}`;
+    : `ACLs are enabled, but no token is set. Set CONSUL_HTTP_TOKEN to a management token. ${ensureFullStop(describeFirstTokenHelp(await readReportedPrimary(client, "")))}`;
   const userMessage = `${ensureFullStop(error.userMessage)} ${help}`;
   return new AppError({ code: error.code, userMessage, cause: error });
 }
@@ -111,7 +111,7 @@ async function explainDenial(error: unknown, client: ConsulClient, hasToken: boo
 function connect(): { env: Env; client: ConsulClient; hasToken: boolean } {
   const env = readEnvOf(readEnv);
   try {
-    const connection = renewedConnectionFromEnv({
+    const connection = followConnectionFromEnv({
       ...env,
       CONSUL_HTTP_ADDR: env.CONSUL_HTTP_ADDR ?? defaultAddress,
     });

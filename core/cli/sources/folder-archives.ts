@@ -1,6 +1,6 @@
 import path from "node:path";
 import { parseCopyName } from "#core/backup/destinations/index.ts";
-import { inspectArchive, kindOfFile } from "#core/engine/archive/index.ts";
+import { detectFileKind, inspectArchive } from "#core/engine/archive/index.ts";
 import { type ArchiveFile, openFile, readStart, unreadable } from "../archive-file.ts";
 import { UsageError } from "../exit.ts";
 import { type CommandIo, complain } from "../io.ts";
@@ -54,7 +54,7 @@ function fromName({ file }: FolderFile): FolderArchive | null {
 
 async function fromStart({ file, changedMs }: FolderFile, keys: readonly string[], io: CommandIo) {
   const start = await startOf(file);
-  if (kindOfFile(start).kind === "other" && !isEncrypted(start) && !/\.snap\b/.test(path.basename(file)))
+  if (detectFileKind(start).kind === "other" && !isEncrypted(start) && !/\.snap\b/.test(path.basename(file)))
     return null;
   const { report, inspection } = await inspectArchive(frontOf(await openInFolder(file, keys, io)));
   if (report.meta === null) {

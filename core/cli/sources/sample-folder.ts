@@ -1,4 +1,4 @@
-import { outlineArchive } from "#core/engine/archive/changes/index.ts";
+import { readArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import {
   type Candidate,
   chooseSnapshot,
@@ -25,7 +25,7 @@ export async function chooseInFolder(
   async function readCandidate({ file, takenMs }: FolderArchive): Promise<Candidate> {
     // An earlier copy may be damaged, or need another recovery kit.
     const outline = await open(file)
-      .then((archive) => outlineArchive(archive.open(), createRunFingerprinter()))
+      .then((archive) => readArchiveOutline(archive.open(), createRunFingerprinter()))
       .catch(() => null);
     return { id: file, atMs: takenMs, counts: outline?.counts ?? {}, isRestorable: outline !== null };
   }

@@ -1,21 +1,27 @@
-export { allowsAclWrite, globalManagementId } from "./acl-rules.ts";
+export { globalManagementId, hasAclWriteRule } from "./acl-rules.ts";
 export { readStateRange } from "./container/state-range.ts";
 export * from "./contract.ts";
 export { ArchiveFormatError } from "./format-error.ts";
 export { toConsulInspectJson, toConsulInspectTable } from "./inspect/consul-output.ts";
 export { inspectArchive } from "./inspect/inspect-archive.ts";
 export { inspectState } from "./inspect/inspect-state.ts";
-export { exportKeys, importFault, mixedPartitionsFault } from "./kv-export.ts";
-export { fieldsOf, listIn, textOf } from "./records/identity.ts";
+export { describeMixedPartitions, exportKeys, importFault } from "./kv-export.ts";
+export { getListField, getMapField, getTextField } from "./records/identity.ts";
 export { isFields } from "./records/msgpack-reader.ts";
-export { ownerOf, type RecordOwner } from "./records/owners.ts";
+export { findRecordOwner, type RecordOwner } from "./records/owners.ts";
 export { toPlainFields, toPlainJson } from "./records/plain-json.ts";
 export { decodeRecord, isKvRecord } from "./records/record-decoder.ts";
 export { registerType } from "./records/record-forms.ts";
-export { entryItemKind, entryItemName, entryItemNames, namesOf, recordName } from "./records/record-names.ts";
-export { createVaultFinder, vaultMarks, vaultStorageOf } from "./vault-storage.ts";
-export { adviceFor } from "./verify/advice.ts";
-export { type FileKind, kindOfFile, startBytes } from "./verify/file-kind.ts";
+export {
+  listEntryItemNames,
+  toEntryItemKind,
+  toEntryItemName,
+  toRecordIdAndName,
+  toRecordName,
+} from "./records/record-names.ts";
+export { createVaultFinder, parseVaultStoragePath, vaultMarks } from "./vault-storage.ts";
+export { describeFindingAdvice } from "./verify/advice.ts";
+export { detectFileKind, type FileKind, startBytes } from "./verify/file-kind.ts";
 export { mayWrap, unwrap } from "./verify/unwrap.ts";
 export { createArchiveVerifier } from "./verify/verifier.ts";
 export { verifyArchive } from "./verify/verify-archive.ts";

@@ -62,7 +62,7 @@ export function importFault({ key, bytes }: Pick<KvRecord, "key" | "bytes">): st
 }
 
 /** Why keys of these Enterprise partitions can't be imported together, to follow a subject. null: there is only one. */
-export function mixedPartitionsFault(partitions: ReadonlySet<string>): string | null {
+export function describeMixedPartitions(partitions: ReadonlySet<string>): string | null {
   const names = [...new Set([...partitions].map((name) => name || "default"))].sort();
   if (names.length < 2) return null;
   return `has keys of several partitions (${cleanText(formatShortList(names), 200)}), and consul kv import would write them all into one`;

@@ -23,23 +23,23 @@ const words: Partial<Record<RecordKind, Words>> = {
   index: { title: "Indexes", one: "index", many: "indexes" },
 };
 
-export function kindWords(kind: RecordKind, typeName: string): Words {
+export function getRecordKindLabels(kind: RecordKind, typeName: string): Words {
   return words[kind] ?? { title: typeName, one: "record", many: "records" };
 }
 
 /** The name of a row in a table of record types. */
-export const kindTitle = ({ kind, typeName }: { kind: RecordKind; typeName: string }): string =>
-  kindWords(kind, typeName || kind).title;
+export const formatKindTitle = ({ kind, typeName }: { kind: RecordKind; typeName: string }): string =>
+  getRecordKindLabels(kind, typeName || kind).title;
 
 /** A token's description as one line for a list. */
-export const shortDescription = (description: string): string => cleanText(description, 120);
+export const shortenTokenDescription = (description: string): string => cleanText(description, 120);
 
 /**
  * `contractor (3f2a91c0)`: a token for users, who have to tell whose it is. Consul's CLI accepts the start of an
  * AccessorID. A token without a description has its whole AccessorID.
  */
-export function tokenLabel(accessorId: string, description: string): string {
-  const text = shortDescription(description);
+export function formatAclTokenLabel(accessorId: string, description: string): string {
+  const text = shortenTokenDescription(description);
   return text === "" ? accessorId : `${text} (${accessorId.slice(0, 8)})`;
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { portWords, virtualAddress } from "./service-address.ts";
+import { decodeVirtualIp, formatServicePorts } from "./service-address.ts";
 
 describe("the ports of a service", () => {
   it.each([
@@ -18,13 +18,13 @@ describe("the ports of a service", () => {
     ],
     ["of another shape", { Port: 80, Ports: [7, { Port: "x" }] }, "80"],
   ])("%s", (_which, service, words) => {
-    expect(portWords(service)).toBe(words);
+    expect(formatServicePorts(service)).toBe(words);
   });
 });
 
 it("a virtual IP reads as the address that Consul gives out", () => {
   const stored = (...last: number[]) => Uint8Array.from([...Array(10).fill(0), 255, 255, ...last]);
-  expect(virtualAddress(stored(0, 0, 1, 7))).toBe("240.0.1.7");
-  expect(virtualAddress(new Uint8Array(16))).toBeNull();
-  expect(virtualAddress(Uint8Array.from([0, 0, 0, 1]))).toBeNull();
+  expect(decodeVirtualIp(stored(0, 0, 1, 7))).toBe("240.0.1.7");
+  expect(decodeVirtualIp(new Uint8Array(16))).toBeNull();
+  expect(decodeVirtualIp(Uint8Array.from([0, 0, 0, 1]))).toBeNull();
 });

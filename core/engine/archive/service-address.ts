@@ -6,11 +6,11 @@
  * @param service the fields of a service, decoded or from JSON
  * @returns an empty text for a service without a port.
  */
-export function portWords(service: { readonly Port?: unknown; readonly Ports?: unknown }): string {
-  const named = Array.isArray(service.Ports) ? service.Ports.filter(isNamedPort) : [];
-  if (named.length > 0) {
-    const first = named.filter(({ Default }) => Default === true);
-    const rest = named.filter(({ Default }) => Default !== true);
+export function formatServicePorts(service: { readonly Port?: unknown; readonly Ports?: unknown }): string {
+  const namedPorts = Array.isArray(service.Ports) ? service.Ports.filter(isNamedPort) : [];
+  if (namedPorts.length > 0) {
+    const first = namedPorts.filter(({ Default }) => Default === true);
+    const rest = namedPorts.filter(({ Default }) => Default !== true);
     return [...first, ...rest].map(({ Name, Port }) => (Name ? `${Name}:${Port}` : `${Port}`)).join(", ");
   }
   return typeof service.Port === "number" && service.Port !== 0 ? String(service.Port) : "";
@@ -32,7 +32,7 @@ const virtualRangeStart = 240;
  * IPv6 (`::ffff:0.0.0.1` for 240.0.0.1). Since 2.1, the range can be changed. A snapshot doesn't contain it.
  * @returns null for bytes in another form.
  */
-export function virtualAddress(bytes: Uint8Array): string | null {
+export function decodeVirtualIp(bytes: Uint8Array): string | null {
   const isMapped =
     bytes.length === 16 &&
     bytes.subarray(0, 10).every((byte) => byte === 0) &&

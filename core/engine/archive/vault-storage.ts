@@ -5,7 +5,7 @@ export const vaultMarks = ["core/seal-config", "core/keyring"] as const;
  * The path of a Vault's storage with a trailing "/", empty for the root. Returns null if the key isn't one of its marks:
  * `hardcore/keyring` isn't from Vault.
  */
-export function vaultStorageOf(key: string): string | null {
+export function parseVaultStoragePath(key: string): string | null {
   const mark = vaultMarks.find((each) => key.endsWith(each));
   if (mark === undefined) return null;
   const path = key.slice(0, -mark.length);
@@ -21,7 +21,7 @@ export function createVaultFinder() {
     take(key: Uint8Array): void {
       // Most keys need no text.
       if (!lastBytes.has(key[key.length - 1] ?? 0)) return;
-      const path = vaultStorageOf(Buffer.from(key).toString("utf8"));
+      const path = parseVaultStoragePath(Buffer.from(key).toString("utf8"));
       if (path !== null && paths.size < 100) paths.add(path);
     },
     result: (): string[] => [...paths],

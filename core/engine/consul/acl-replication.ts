@@ -14,7 +14,10 @@ export const replicationSchema = z.object({
 });
 
 /** @returns null in the primary datacenter itself. */
-export const primaryIn = ({ Enabled, SourceDatacenter }: z.infer<typeof replicationSchema>): string | null =>
+export const toPrimaryDatacenterName = ({
+  Enabled,
+  SourceDatacenter,
+}: z.infer<typeof replicationSchema>): string | null =>
   Enabled && SourceDatacenter !== "" ? SourceDatacenter : null;
 
 /**
@@ -34,7 +37,7 @@ export async function explainRefusal(
   const answer = await ask(`${endpoint}?dc=${datacenter}`).catch(nullIfExpected);
   const replication = replicationSchema.safeParse(answer?.json).data;
   if (replication === undefined) return failure;
-  const primary = primaryIn(replication);
+  const primary = toPrimaryDatacenterName(replication);
   const help =
     primary === null
       ? "These servers have no ACL tokens yet, so they may be new and empty. Run consul acl bootstrap, and use that token."

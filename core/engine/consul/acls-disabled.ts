@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { ConsulClient } from "./client.ts";
-import { consulSays } from "./consul-texts.ts";
+import { hasConsulErrorText } from "./consul-texts.ts";
 
 const agentWithoutAcls = z.object({ Stats: z.object({ consul: z.object({ acl: z.literal("disabled") }) }) });
 /** An agent describes itself without asking a leader. */
@@ -15,7 +15,7 @@ const clientsWithAcls = new WeakSet<ConsulClient>();
  * enabled.
  * @param address set it if `read` asks one specific agent.
  */
-export async function unlessAclsDisabled<T>(
+export async function readUnlessAclsDisabled<T>(
   client: ConsulClient,
   read: () => Promise<T>,
   address?: string,
@@ -32,7 +32,7 @@ export async function unlessAclsDisabled<T>(
   try {
     return await read();
   } catch (error) {
-    if (!consulSays("aclsDisabled", error)) throw error;
+    if (!hasConsulErrorText("aclsDisabled", error)) throw error;
     clientsWithAcls.delete(client);
     return null;
   }

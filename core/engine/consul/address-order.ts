@@ -5,11 +5,11 @@ import type { ConsulAddress } from "./address.ts";
 import { fromFault } from "./errors.ts";
 import { RateLimitError } from "./rate-limit.ts";
 
-export const noAddress = () =>
+export const createNoAddressError = () =>
   new AppError({ code: "consul_unreachable", userMessage: "This cluster has no address." });
 
 /** The datacenter that a request is for. undefined: that of whichever agent responds. */
-export const datacenterIn = (path: string): string | undefined =>
+export const parseDatacenterParameter = (path: string): string | undefined =>
   new URLSearchParams(path.split("?")[1]).get("dc") ?? undefined;
 
 /**
@@ -42,9 +42,9 @@ export function createAddressOrder(addresses: readonly ConsulAddress[]) {
     },
 
     inOrder(datacenter?: string): ConsulAddress[] {
-      const rankOf = ({ text }: ConsulAddress): number =>
+      const rankAddress = ({ text }: ConsulAddress): number =>
         text === lastAnswered.get(datacenter) ? 2 : Number(text === lastAnswered.get(undefined));
-      return inUse().sort((a, b) => rankOf(b) - rankOf(a));
+      return inUse().sort((a, b) => rankAddress(b) - rankAddress(a));
     },
 
     /** The error of a request that could use any address, after none has helped. */
@@ -94,12 +94,12 @@ export async function readFromFirst<T>(addresses: readonly ConsulAddress[], read
     } catch (error) {
       const next = isAppError(error) ? error : fromFault(error, address.text);
       if (!mayDifferByAddress(next)) throw next;
-      failure = moreTelling(failure, next);
+      failure = pickMoreUsefulError(failure, next);
     }
   }
   // The server that limits requests may know more, and will say so in a moment.
   if (poorAnswer !== null && !(failure instanceof RateLimitError)) return poorAnswer.answer;
-  throw failure ?? noAddress();
+  throw failure ?? createNoAddressError();
 }
 
 export function mayDifferByAddress(failure: AppError): boolean {
@@ -116,8 +116,8 @@ const leastTellingFirst: readonly ErrorCode[] = [
   "consul_unknown_datacenter",
 ];
 
-export function moreTelling(before: AppError | null, next: AppError): AppError {
-  const rankOf = ({ code }: AppError): number =>
+export function pickMoreUsefulError(before: AppError | null, next: AppError): AppError {
+  const rankError = ({ code }: AppError): number =>
     leastTellingFirst.includes(code) ? leastTellingFirst.indexOf(code) : leastTellingFirst.length;
-  return before !== null && rankOf(before) > rankOf(next) ? before : next;
+  return before !== null && rankError(before) > rankError(next) ? before : next;
 }

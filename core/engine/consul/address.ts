@@ -28,18 +28,22 @@ export function parseConsulAddress(text: string, forceTls = false): ConsulAddres
   const [, scheme, rest = ""] = /^(?:([a-z][a-z0-9+.-]*):\/\/)?(.*)$/s.exec(written) ?? [];
   if (scheme === "unix") return toSocket(text, written, rest);
   if (scheme !== undefined && scheme !== "http" && scheme !== "https")
-    throw invalidAddress(text, `Consul's HTTP API doesn't support ${scheme}://. Use http:// or https://`);
+    throw createInvalidAddressError(
+      text,
+      `Consul's HTTP API doesn't support ${scheme}://. Use http:// or https://`,
+    );
   if (rest.includes("@"))
-    throw invalidAddress(text, "enter the username and password separately (CONSUL_HTTP_AUTH)");
+    throw createInvalidAddressError(text, "enter the username and password separately (CONSUL_HTTP_AUTH)");
 
   const protocol = scheme ?? (forceTls ? "https" : "http");
   const url = toUrl(`${protocol}://${rest}`);
-  if (url === null) throw invalidAddress(text, hintFor(rest));
+  if (url === null) throw createInvalidAddressError(text, describeAddressFix(rest));
   if (url.search !== "" || url.hash !== "")
-    throw invalidAddress(text, "remove everything from the ? or # on");
+    throw createInvalidAddressError(text, "remove everything from the ? or # on");
   const path = url.pathname.replace(/\/+$/, "");
   const consulPath = /\/v1$|^\/ui(?:\/.*)?$/.exec(path)?.[0];
-  if (consulPath !== undefined) throw invalidAddress(text, `remove ${consulPath} and everything after it`);
+  if (consulPath !== undefined)
+    throw createInvalidAddressError(text, `remove ${consulPath} and everything after it`);
 
   const tls = protocol === "https";
   // A host without a port most likely means Consul's default port. (Consul's own tools would use 80 or 443.)
@@ -51,7 +55,10 @@ export function parseConsulAddress(text: string, forceTls = false): ConsulAddres
 
 function toSocket(text: string, written: string, socketPath: string): ConsulAddress {
   if (!socketPath.startsWith("/"))
-    throw invalidAddress(text, "a Unix socket needs an absolute path, e.g. unix:///run/consul.sock");
+    throw createInvalidAddressError(
+      text,
+      "a Unix socket needs an absolute path, e.g. unix:///run/consul.sock",
+    );
   return { text: written, base: "http://localhost", host: "localhost", tls: false, socketPath };
 }
 
@@ -59,18 +66,20 @@ function toUrl(text: string): URL | null {
   return URL.canParse(text) ? new URL(text) : null;
 }
 
-function hintFor(rest: string): string {
+function describeAddressFix(rest: string): string {
   if (/^[0-9a-f]*:[0-9a-f]*:[0-9a-f:.]*$/i.test(rest))
     return "put the IPv6 address in brackets, e.g. [::1]:8500";
   if (rest.includes(",")) return "it is more than one address";
   return "use a format like 10.0.3.11:8500 or https://consul.example.com:8501";
 }
 
-function invalidAddress(text: string, why: string): AppError {
-  const shown = text.includes("@") ? text.replace(/^(\s*["'`]?(?:[^:/?#@]+:\/\/)?).*@/s, "$1…@") : text;
+function createInvalidAddressError(text: string, why: string): AppError {
+  const redactedAddress = text.includes("@")
+    ? text.replace(/^(\s*["'`]?(?:[^:/?#@]+:\/\/)?).*@/s, "$1…@")
+    : text;
   return new AppError({
     code: "invalid_input",
     field: "addresses",
-    userMessage: `Invalid address ${JSON.stringify(shown)}: ${why}.`,
+    userMessage: `Invalid address ${JSON.stringify(redactedAddress)}: ${why}.`,
   });
 }

@@ -8,7 +8,7 @@ export type Agent = { address: string; datacenter: string | null; version: strin
 export type Where = { datacenter: string; token: string | undefined };
 
 /** The responding agents that may reach a datacenter, in the order of requests. Each is only asked when it is needed. */
-export async function* agentsFor(client: ConsulClient, where: Where): AsyncGenerator<Agent> {
+export async function* fetchRespondingAgents(client: ConsulClient, where: Where): AsyncGenerator<Agent> {
   for (const address of client.addressesInOrder(where.datacenter)) {
     // This needs no permission, and is enough without a federation.
     const names = await readDatacenters(client, { address }).catch(toAppError);

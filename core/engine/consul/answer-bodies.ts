@@ -4,8 +4,8 @@ import { AppError } from "#core/kernel/errors.ts";
 import { formatByteSize } from "#core/kernel/words.ts";
 import type { QueryOptions } from "./client-types.ts";
 import type { ConsulAnswer } from "./gateway-answers.ts";
-import { headerOf, pairsOf } from "./headers.ts";
-import { jsonItems } from "./json-items.ts";
+import { findHeaderValue, toHeaderPairs } from "./headers.ts";
+import { splitJsonItems } from "./json-items.ts";
 import type { Answer, createSender } from "./sender.ts";
 
 const errorBytesMax = 64 * 1024;
@@ -19,8 +19,9 @@ export const bodyBufferBytes = 1024 * 1024;
 export const acceptGzip = { "accept-encoding": "gzip" };
 
 /** The uncompressed body. Consul doesn't compress short responses, and a gateway can uncompress others. */
-export function bodyOf(answer: Answer): Readable {
-  if (headerOf(pairsOf(answer), "content-encoding")?.toLowerCase() !== "gzip") return answer.body;
+export function openDecompressedBody(answer: Answer): Readable {
+  if (findHeaderValue(toHeaderPairs(answer), "content-encoding")?.toLowerCase() !== "gzip")
+    return answer.body;
   // The reader gets the errors of both streams.
   return pipeline(answer.body, createGunzip({ chunkSize: 64 * 1024 }), () => undefined);
 }
@@ -28,13 +29,13 @@ export function bodyOf(answer: Answer): Readable {
 /** Reads what Consul says when it refuses a request, without the secrets that the text may repeat. */
 export function createRefusalReader(sender: Pick<ReturnType<typeof createSender>, "clean">) {
   function toRefusal(answer: Answer, text: string, token: string | undefined): ConsulAnswer {
-    const server = headerOf(pairsOf(answer), "server");
+    const server = findHeaderValue(toHeaderPairs(answer), "server");
     return { status: answer.statusCode, text: sender.clean(text, token), server };
   }
-  const refusalIn = async (answer: Answer, token: string | undefined): Promise<ConsulAnswer> =>
-    toRefusal(answer, await readText(bodyOf(answer), errorBytesMax), token);
+  const readRefusal = async (answer: Answer, token: string | undefined): Promise<ConsulAnswer> =>
+    toRefusal(answer, await readText(openDecompressedBody(answer), errorBytesMax), token);
 
-  return { toRefusal, refusalIn };
+  return { toRefusal, readRefusal };
 }
 
 export function toJson(text: string): unknown {
@@ -72,10 +73,10 @@ export async function readJson(
 ): Promise<{ json: unknown; text: string }> {
   const chunks: Buffer[] = [];
   let bytes = 0;
-  const rest = startingWith([], body);
+  const rest = prependChunks([], body);
   for await (const chunk of rest) {
     if (keepOfItem !== undefined && bytes === 0 && chunk.toString("latin1", 0, 1) === "[")
-      return { json: await keepItems(startingWith([chunk], rest), bytesMax, keepOfItem), text: "" };
+      return { json: await keepItems(prependChunks([chunk], rest), bytesMax, keepOfItem), text: "" };
     bytes += chunk.length;
     if (bytes > bytesMax) {
       const userMessage = `The response is larger than ${formatByteSize(bytesMax)}, which is Snapkeep's limit for this request.`;
@@ -87,14 +88,14 @@ export async function readJson(
   return { json: toJson(text), text };
 }
 
-async function* startingWith(first: readonly Buffer[], rest: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+async function* prependChunks(first: readonly Buffer[], rest: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   yield* first;
   yield* rest;
 }
 
 async function keepItems(list: AsyncIterable<Buffer>, bytesMax: number, keep: (item: unknown) => unknown) {
   const items: unknown[] = [];
-  for await (const text of jsonItems(list, bytesMax)) {
+  for await (const text of splitJsonItems(list, bytesMax)) {
     const item = keep(toJson(text));
     if (item !== undefined) items.push(item);
   }

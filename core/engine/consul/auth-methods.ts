@@ -2,7 +2,7 @@ import { z } from "zod";
 import type { Where } from "./agents.ts";
 import type { AuthRoute } from "./auth-route.ts";
 import type { ConsulClient } from "./client.ts";
-import { consulSays } from "./consul-texts.ts";
+import { hasConsulErrorText } from "./consul-texts.ts";
 import { fromAnswer } from "./errors.ts";
 import { parseAs } from "./facts.ts";
 import { readList } from "./lists.ts";
@@ -14,25 +14,25 @@ type AuthMethodName = z.output<typeof authMethodName>;
 export const authMethod = z.looseObject({ Name: z.string(), Type: z.string() });
 export type AuthMethod = z.output<typeof authMethod>;
 
-const inDatacenter = ({ datacenter }: Where) => `dc=${encodeURIComponent(datacenter)}`;
+const formatDcQuery = ({ datacenter }: Where) => `dc=${encodeURIComponent(datacenter)}`;
 
 /** `/v1/acl/auth-methods`; none where ACLs are off. */
 export async function listAuthMethods(client: ConsulClient, where: Where): Promise<AuthMethodName[]> {
   try {
-    const path = `/v1/acl/auth-methods?${inDatacenter(where)}`;
+    const path = `/v1/acl/auth-methods?${formatDcQuery(where)}`;
     return (await readList(client, path, authMethod, where.token)).map(({ Name, Type }) => ({
       name: Name,
       type: Type,
     }));
   } catch (error) {
-    if (consulSays("aclsDisabled", error)) return [];
+    if (hasConsulErrorText("aclsDisabled", error)) return [];
     throw error;
   }
 }
 
 /** Reads an auth method with its Config, which the list leaves out. */
 export async function readAuthMethod(client: ConsulClient, where: Where, name: string): Promise<AuthMethod> {
-  const path = `/v1/acl/auth-method/${encodeURIComponent(name)}?${inDatacenter(where)}`;
+  const path = `/v1/acl/auth-method/${encodeURIComponent(name)}?${formatDcQuery(where)}`;
   return parseAs(authMethod, await client.getJson(path, { token: where.token }), path);
 }
 
@@ -44,7 +44,7 @@ export async function sendAuthMethod(
   const { CreateIndex: _, ModifyIndex: __, ...fields } = method;
   const body = JSON.stringify(fields);
   const { status, text } = await route.send("/v1/acl/auth-method", { method: "PUT", body });
-  return { status, text: status === 200 ? "" : redactAnswer(text, textsIn(method.Config)) };
+  return { status, text: status === 200 ? "" : redactAnswer(text, collectLongStrings(method.Config)) };
 }
 
 /** @throws AppError with Consul's words, without the secrets in the method's Config. */
@@ -54,7 +54,7 @@ export async function writeAuthMethod(route: AuthRoute, method: AuthMethod): Pro
 }
 
 /** Consul's errors repeat invalid values, which can be secrets. */
-function textsIn(value: unknown): string[] {
+function collectLongStrings(value: unknown): string[] {
   if (typeof value === "string") return value.length < 6 ? [] : [value];
-  return typeof value === "object" && value !== null ? Object.values(value).flatMap(textsIn) : [];
+  return typeof value === "object" && value !== null ? Object.values(value).flatMap(collectLongStrings) : [];
 }

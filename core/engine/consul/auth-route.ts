@@ -3,7 +3,7 @@
 
 import { type ConsulVersion, isOlder, parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { isNeverConnected } from "#core/kernel/network-faults.ts";
-import { type Agent, agentsFor, type Where } from "./agents.ts";
+import { type Agent, fetchRespondingAgents, type Where } from "./agents.ts";
 import type { ConsulClient } from "./client.ts";
 import type { ChangeRequest } from "./client-types.ts";
 
@@ -20,7 +20,7 @@ const fixedIn: readonly ConsulVersion[] = [
 ];
 
 /** null: the version is unknown. */
-function ignoresDc(agent: Agent): boolean | null {
+function isDcParameterIgnored(agent: Agent): boolean | null {
   const version = parseConsulVersion(agent.version);
   if (version === null) return null;
   const fixed = fixedIn.find(([major, minor]) => major === version[0] && minor === version[1]);
@@ -30,12 +30,13 @@ function ignoresDc(agent: Agent): boolean | null {
 /** Takes the first agent that is in the datacenter or forwards to it. Without one, it judges the usual agent. */
 async function findDestination(client: ConsulClient, where: Where): Promise<Destination> {
   let usual: Agent | undefined;
-  for await (const agent of agentsFor(client, where)) {
-    if (agent.datacenter === where.datacenter || ignoresDc(agent) === false)
+  for await (const agent of fetchRespondingAgents(client, where)) {
+    if (agent.datacenter === where.datacenter || isDcParameterIgnored(agent) === false)
       return { state: "safe", address: agent.address };
     usual ??= agent;
   }
-  if (usual === undefined || ignoresDc(usual) === null) return { state: "unknown", address: usual?.address };
+  if (usual === undefined || isDcParameterIgnored(usual) === null)
+    return { state: "unknown", address: usual?.address };
   return {
     state: "wrong",
     reason: `Consul ${usual.version} at ${usual.address} would change ${usual.datacenter} instead. Add the address of a running agent in ${where.datacenter} to the cluster`,
@@ -44,8 +45,8 @@ async function findDestination(client: ConsulClient, where: Where): Promise<Dest
 
 /** Sends the writes of auth methods and binding rules for one datacenter. */
 export function createAuthRoute(client: ConsulClient, where: Where) {
-  let found: Promise<Destination> | null = null;
-  const destination = (): Promise<Destination> => (found ??= findDestination(client, where));
+  let cachedDestination: Promise<Destination> | null = null;
+  const destination = (): Promise<Destination> => (cachedDestination ??= findDestination(client, where));
 
   async function sendOnce(path: string, request: ChangeRequest): Promise<{ status: number; text: string }> {
     const to = await destination();
@@ -60,18 +61,18 @@ export function createAuthRoute(client: ConsulClient, where: Where) {
     send: (path: string, request: Pick<ChangeRequest, "method" | "body" | "signal">) =>
       sendOnce(path, request).catch((error: unknown) => {
         if (!isNeverConnected(error)) throw error;
-        found = null;
+        cachedDestination = null;
         return sendOnce(path, request);
       }),
   };
 }
 
-export const unknownAgentWarning = (datacenter: string) => ({
+export const createUnknownAgentWarning = (datacenter: string) => ({
   title: "Auth methods may be changed in another datacenter",
   detail: `Snapkeep can't tell whether its agent is in ${datacenter}, or can forward there. Before Consul 1.9.16, 1.10.9 and 1.11.4, an agent writes auth methods and binding rules into its own datacenter.`,
   todo: `Give the cluster a token with agent:read, and the address of an agent in ${datacenter}.`,
 });
 
 /** For a write with an unknown destination that a later read doesn't show. */
-export const notArrivedText = (datacenter: string): string =>
+export const describeWriteNotArrived = (datacenter: string): string =>
   `Consul accepted the change, but ${datacenter} doesn't have it. Check the auth methods and binding rules in the datacenter of Snapkeep's agent, which may have been changed instead.`;

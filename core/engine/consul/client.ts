@@ -3,12 +3,18 @@ import { isNeverConnected } from "#core/kernel/network-faults.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { explainRefusal } from "./acl-replication.ts";
 import type { ConsulAddress } from "./address.ts";
-import { createAddressOrder, datacenterIn, isSilence, noAddress, readFromFirst } from "./address-order.ts";
+import {
+  createAddressOrder,
+  createNoAddressError,
+  isSilence,
+  parseDatacenterParameter,
+  readFromFirst,
+} from "./address-order.ts";
 import {
   acceptGzip,
   bodyBufferBytes,
-  bodyOf,
   createRefusalReader,
+  openDecompressedBody,
   readJson,
   readText,
 } from "./answer-bodies.ts";
@@ -16,14 +22,14 @@ import type { ChangeRequest, FreshAnswer, ItemsOptions, QueryOptions } from "./c
 import type { ConsulConnection } from "./connection.ts";
 import { fromAnswer } from "./errors.ts";
 import type { ConsulAnswer } from "./gateway-answers.ts";
-import { freshnessOf, headerOf, pairsOf } from "./headers.ts";
-import { jsonItems } from "./json-items.ts";
+import { findHeaderValue, parseStalenessHeaders, toHeaderPairs } from "./headers.ts";
+import { splitJsonItems } from "./json-items.ts";
 import { isLostStream, repeatAfterLostStream } from "./lost-stream.ts";
-import { onlyReads } from "./only-reads.ts";
+import { isReadOnlyRequest } from "./only-reads.ts";
 import { type Patience, waitOutRateLimit } from "./rate-limit.ts";
 import { type Answer, createSender, toFailure } from "./sender.ts";
 import { type AskAddress, readRaftStatus, restartedText, statusTimeoutMs } from "./server-status.ts";
-import { pageTitle } from "./server-text.ts";
+import { extractHtmlTitle } from "./server-text.ts";
 import { createSnapshotEndpoint } from "./snapshot-endpoint.ts";
 
 /** Answers of a fixed size and single items of a list are far below this. */
@@ -51,13 +57,13 @@ export function createConsulClient(
 ) {
   const sender = createSender(typeof source === "function" ? source : () => source, targets);
   const addressOrder = createAddressOrder(sender.addresses);
-  const { toRefusal, refusalIn } = createRefusalReader(sender);
+  const { toRefusal, readRefusal } = createRefusalReader(sender);
 
-  const askAt =
+  const createAddressQuery =
     (address: ConsulAddress, token?: string): AskAddress =>
     (path) =>
       queryFrom(address, path, { token, timeoutMs: statusTimeoutMs });
-  const askLeader = (address: ConsulAddress) => askAt(address)("/v1/status/leader");
+  const askLeader = (address: ConsulAddress) => createAddressQuery(address)("/v1/status/leader");
   const knowsLeader = (address: ConsulAddress): Promise<boolean> =>
     askLeader(address).then(
       ({ json }) => json !== "",
@@ -84,7 +90,7 @@ export function createConsulClient(
   }
 
   async function query(path: string, options: QueryOptions): Promise<FreshAnswer> {
-    const { address, isPoor, datacenter = datacenterIn(path) } = options;
+    const { address, isPoor, datacenter = parseDatacenterParameter(path) } = options;
     if (address !== undefined)
       return readFrom(addressOrder.only(address), options, (only) => queryFrom(only, path, options));
     const answer = await readFrom(
@@ -112,16 +118,17 @@ export function createConsulClient(
     });
     const { statusCode: status } = answer;
     if (status !== 200 && !options.acceptStatuses?.includes(status))
-      throw await explainUnloadedAcls(await refusalIn(answer, options.token), address, path);
-    const { json, text } = await readJson(bodyOf(answer), jsonBytesMax, options.keepOfItem);
+      throw await explainUnloadedAcls(await readRefusal(answer, options.token), address, path);
+    const { json, text } = await readJson(openDecompressedBody(answer), jsonBytesMax, options.keepOfItem);
     if (json !== undefined) {
-      const headers = pairsOf(answer);
-      const date = headerOf(headers, "date");
-      return { json, address: address.text, date, ...freshnessOf(headers) };
+      const headers = toHeaderPairs(answer);
+      const date = findHeaderValue(headers, "date");
+      return { json, address: address.text, date, ...parseStalenessHeaders(headers) };
     }
     // Autopilot uses status 429 for valid responses, and rate limits use it for refusals. A gateway that requires a
     // sign-in responds with 200 and a page.
-    if (status !== 200 || pageTitle(text) !== null) throw fromAnswer(toRefusal(answer, text, options.token));
+    if (status !== 200 || extractHtmlTitle(text) !== null)
+      throw fromAnswer(toRefusal(answer, text, options.token));
     throw new AppError({
       code: "consul_error",
       userMessage: `${address.text} doesn't seem to be Consul: the response to ${path} isn't JSON.`,
@@ -136,9 +143,10 @@ export function createConsulClient(
   ): Promise<AppError> {
     const failure = fromAnswer(refusal);
     if (failure.reason !== "not_bootstrapped" || path.startsWith("/v1/status/")) return failure;
-    const status = await readRaftStatus(askAt(address), "").catch(nullIfExpected);
+    const status = await readRaftStatus(createAddressQuery(address), "").catch(nullIfExpected);
     if (status === null) return failure;
-    if (status.hasLeader || status.peers.length === 0) return explainRefusal(refusal, askAt(address), path);
+    if (status.hasLeader || status.peers.length === 0)
+      return explainRefusal(refusal, createAddressQuery(address), path);
     return new AppError({ code: "consul_no_leader", userMessage: restartedText, retryable: true });
   }
 
@@ -148,7 +156,7 @@ export function createConsulClient(
     request: Omit<ItemsOptions, "itemBytesMax">,
     headers: Record<string, string> = {},
   ): Promise<Answer> =>
-    readFrom(addressOrder.inOrder(datacenterIn(path)), request, async (address) => {
+    readFrom(addressOrder.inOrder(parseDatacenterParameter(path)), request, async (address) => {
       const answer = await sender.get(address, path, {
         token: request.token,
         headers,
@@ -158,7 +166,7 @@ export function createConsulClient(
         signal: request.signal,
       });
       if (answer.statusCode === 200 || answer.statusCode === 404) return answer;
-      throw await explainRefusal(await refusalIn(answer, request.token), askAt(address), path);
+      throw await explainRefusal(await readRefusal(answer, request.token), createAddressQuery(address), path);
     }).catch(failAtAll);
 
   return {
@@ -188,7 +196,7 @@ export function createConsulClient(
     getItems: async function* (path: string, request: ItemsOptions): AsyncGenerator<string> {
       const answer = await openList(path, request);
       if (answer.statusCode === 404) await answer.body.dump();
-      else yield* jsonItems(answer.body, request.itemBytesMax);
+      else yield* splitJsonItems(answer.body, request.itemBytesMax);
     },
 
     /**
@@ -200,7 +208,7 @@ export function createConsulClient(
      */
     change: async (path: string, request: ChangeRequest): Promise<{ status: number; text: string }> => {
       const timeoutMs = request.timeoutMs ?? changeTimeoutMs;
-      const datacenter = datacenterIn(path);
+      const datacenter = parseDatacenterParameter(path);
       let lastFailure: AppError | null = null;
       for (const address of request.address === undefined
         ? addressOrder.inOrder(datacenter)
@@ -227,17 +235,17 @@ export function createConsulClient(
         try {
           const response = await send();
           const isRepeated =
-            response.status === 500 && isLostStream(response.text) && onlyReads(path, request);
+            response.status === 500 && isLostStream(response.text) && isReadOnlyRequest(path, request);
           return isRepeated ? await send() : response;
         } catch (error) {
           lastFailure = toFailure(error, signal, address.text);
           if (!isNeverConnected(error)) throw lastFailure;
         }
       }
-      throw addressOrder.explain(lastFailure ?? noAddress());
+      throw addressOrder.explain(lastFailure ?? createNoAddressError());
     },
 
-    ...createSnapshotEndpoint({ sender, addressOrder, isResponding, askAt }),
+    ...createSnapshotEndpoint({ sender, addressOrder, isResponding, createAddressQuery }),
 
     /** Finishes the running requests and accepts no new ones. */
     closeGently: () => sender.close(),

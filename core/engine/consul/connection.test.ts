@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { parseConsulAddress } from "./address.ts";
-import { assertTarget, bareServerName } from "./connection.ts";
+import { assertTarget, stripServerNamePort } from "./connection.ts";
 import { createSender } from "./sender.ts";
 
 const connection = {
@@ -47,5 +47,5 @@ it.each([
   ["fd00::11", "fd00::11"],
   ["", ""],
 ])("the server name %j, as CONSUL_TLS_SERVER_NAME may have it, is %j", (text, name) => {
-  expect(bareServerName(text)).toBe(name);
+  expect(stripServerNamePort(text)).toBe(name);
 });

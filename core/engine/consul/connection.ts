@@ -50,7 +50,7 @@ export function assertLiteral(address: ConsulAddress, targets: TargetPolicy): vo
 }
 
 /** CONSUL_TLS_SERVER_NAME can have a port like an address. The name in a certificate has none. */
-export function bareServerName(text: string): string {
+export function stripServerNamePort(text: string): string {
   const bracketed = /^\[(.*)\](?::\d*)?$/.exec(text)?.[1];
   if (bracketed !== undefined) return bracketed;
   return text.split(":").length === 2 ? text.replace(/:\d*$/, "") : text;

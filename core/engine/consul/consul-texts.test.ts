@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { type ConsulText, consulSays } from "./consul-texts.ts";
+import { type ConsulText, hasConsulErrorText } from "./consul-texts.ts";
 import { fromAnswer } from "./errors.ts";
 
 describe.each([0, 1, 2, 3])("an error that was forwarded %i times", (times) => {
@@ -17,15 +17,15 @@ describe.each([0, 1, 2, 3])("an error that was forwarded %i times", (times) => {
     ["serverLost", "raft apply failed: leadership lost while committing log"],
   ])("is recognized as %s: %s", (name, said) => {
     const text = forward(said);
-    expect(consulSays(name, text)).toBe(true);
-    expect(consulSays(name, fromAnswer({ status: 500, text }))).toBe(true);
+    expect(hasConsulErrorText(name, text)).toBe(true);
+    expect(hasConsulErrorText(name, fromAnswer({ status: 500, text }))).toBe(true);
   });
 
   it.each<ConsulText>(["nothingToUpdate", "notStarted", "rateLimited", "serverLost"])(
     "isn't %s because it quotes such words",
     (name) => {
       const said = 'Invalid Policy: invalid Name "cannot find No cluster leader, rate limit exceeded: EOF"';
-      expect(consulSays(name, forward(said))).toBe(false);
+      expect(hasConsulErrorText(name, forward(said))).toBe(false);
     },
   );
 });

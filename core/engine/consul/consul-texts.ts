@@ -65,13 +65,13 @@ export const textPatterns: readonly RegExp[] = [...Object.values(texts), unknown
  * Whether Consul has responded with this error, through however many agents.
  * @param response the text of a response, or the error that the client has made of it.
  */
-export function consulSays(name: ConsulText, response: unknown): boolean {
+export function hasConsulErrorText(name: ConsulText, response: unknown): boolean {
   const text = isAppError(response) ? response.userMessage : response;
   return typeof text === "string" && texts[name].test(withoutForwarding(text));
 }
 
 /** The fields of a request that this Consul doesn't know: all paths for a config entry, otherwise the first name. */
-export function unknownFieldsIn(text: string): { paths: string[]; name: string | undefined } {
+export function parseUnknownFields(text: string): { paths: string[]; name: string | undefined } {
   const paths = [...text.matchAll(unknownPath)].map(([, path = ""]) => path);
   return { paths, name: unknownName.exec(text)?.[1] };
 }

@@ -7,7 +7,7 @@ import { readTextFile } from "#core/kernel/text-file.ts";
 
 export const isPemText = (value: string): boolean => value.includes("-----BEGIN");
 
-function unusable(userMessage: string, cause?: unknown): AppError {
+function createUnusableFileError(userMessage: string, cause?: unknown): AppError {
   return new AppError({ code: "invalid_input", userMessage, cause });
 }
 
@@ -18,13 +18,13 @@ export function readPem(variable: string, value: string | undefined): string {
 }
 
 /** Certificate and key can be in one file. Screens must not show the key. */
-export function certificatesOf(text: string): string {
+export function stripPrivateKey(text: string): string {
   const blocks = text.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----\r?\n?/g);
   return text.includes("PRIVATE KEY-----") ? (blocks ?? []).join("") : text;
 }
 
 /** Like Consul, with the folders below; a link to a file counts, as in a mounted secret. */
-export function filesBelow(folder: string, variable = "CONSUL_CAPATH"): string[] {
+export function listCredentialFiles(folder: string, variable = "CONSUL_CAPATH"): string[] {
   try {
     return readdirSync(folder, { recursive: true, encoding: "utf8" })
       .map((name) => path.join(folder, name))
@@ -32,29 +32,29 @@ export function filesBelow(folder: string, variable = "CONSUL_CAPATH"): string[]
       .sort();
   } catch (cause) {
     const why = cause instanceof Error ? cause.message : String(cause);
-    throw unusable(`${variable}: can't read the folder: ${why}.`, cause);
+    throw createUnusableFileError(`${variable}: can't read the folder: ${why}.`, cause);
   }
 }
 
 /** @throws AppError if there is no certificate. Otherwise, TLS would silently trust the system's CAs. */
 export function readCa(env: Env): string {
-  if (env.CONSUL_CACERT !== undefined) return caOfFile("CONSUL_CACERT", env.CONSUL_CACERT);
-  return env.CONSUL_CAPATH === undefined ? "" : caOfFolder("CONSUL_CAPATH", env.CONSUL_CAPATH);
+  if (env.CONSUL_CACERT !== undefined) return readCaFromFile("CONSUL_CACERT", env.CONSUL_CACERT);
+  return env.CONSUL_CAPATH === undefined ? "" : readCaFromFolder("CONSUL_CAPATH", env.CONSUL_CAPATH);
 }
 
 /** @param variable the variable with the file's path, for the error message. */
-export function caOfFile(variable: string, file: string): string {
+export function readCaFromFile(variable: string, file: string): string {
   const text = readPem(variable, file);
-  if (text.includes("-----BEGIN CERTIFICATE-----")) return certificatesOf(text);
-  throw unusable(`${variable}: the file doesn't contain a PEM certificate.`);
+  if (text.includes("-----BEGIN CERTIFICATE-----")) return stripPrivateKey(text);
+  throw createUnusableFileError(`${variable}: the file doesn't contain a PEM certificate.`);
 }
 
-export function caOfFolder(variable: string, folder: string): string {
-  const certificates = filesBelow(folder, variable)
+export function readCaFromFolder(variable: string, folder: string): string {
+  const certificates = listCredentialFiles(folder, variable)
     .map((file) => readTextFile(variable, file))
     .filter((text) => text.includes("-----BEGIN CERTIFICATE-----"));
-  if (certificates.length > 0) return certificates.map(certificatesOf).join("\n");
-  throw unusable(`${variable}: the folder doesn't contain a PEM certificate.`);
+  if (certificates.length > 0) return certificates.map(stripPrivateKey).join("\n");
+  throw createUnusableFileError(`${variable}: the folder doesn't contain a PEM certificate.`);
 }
 
 type TlsTexts = { ca: string; clientCert: string; clientKey: string };
@@ -76,9 +76,9 @@ export function assertWhole(pem: TlsTexts, names = variables): void {
     const key = createPrivateKey(pem.clientKey);
     if (pem.clientCert === "" || new X509Certificate(pem.clientCert).checkPrivateKey(key)) return;
   } catch (cause) {
-    throw unusable(`${names.clientKey}: the file doesn't contain a complete PEM key.`, cause);
+    throw createUnusableFileError(`${names.clientKey}: the file doesn't contain a complete PEM key.`, cause);
   }
-  throw unusable(`${names.clientKey} doesn't match the certificate in ${names.clientCert}.`);
+  throw createUnusableFileError(`${names.clientKey} doesn't match the certificate in ${names.clientCert}.`);
 }
 
 function assertCertificates(variable: string, text: string): void {
@@ -87,6 +87,6 @@ function assertCertificates(variable: string, text: string): void {
     if (parts.length === 0 && text !== "") throw new Error("no PEM");
     for (const part of parts) new X509Certificate(part);
   } catch (cause) {
-    throw unusable(`${variable}: the file doesn't contain a complete PEM certificate.`, cause);
+    throw createUnusableFileError(`${variable}: the file doesn't contain a complete PEM certificate.`, cause);
   }
 }

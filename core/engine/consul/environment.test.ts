@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { readEnv } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { connectionFromEnv } from "./environment.ts";
+import { readConnectionFromEnv } from "./environment.ts";
 
 const pem = (name: string, kind = "CERTIFICATE") =>
   `-----BEGIN ${kind}-----\n${name}\n-----END ${kind}-----\n`;
@@ -28,7 +28,7 @@ beforeAll(() => {
 afterAll(() => removeTempFolder(folder));
 
 const addr = { CONSUL_HTTP_ADDR: "127.0.0.1:8500" };
-const read = (source: Record<string, string>) => connectionFromEnv(readEnv({ ...addr, ...source }));
+const read = (source: Record<string, string>) => readConnectionFromEnv(readEnv({ ...addr, ...source }));
 
 function refusal(source: Record<string, string>): string {
   try {
@@ -42,7 +42,7 @@ function refusal(source: Record<string, string>): string {
 
 describe("CONSUL_* variables work as for the consul command", () => {
   it("there is no connection without an address", () => {
-    expect(connectionFromEnv(readEnv({ CONSUL_HTTP_TOKEN: "t" }))).toBeNull();
+    expect(readConnectionFromEnv(readEnv({ CONSUL_HTTP_TOKEN: "t" }))).toBeNull();
   });
 
   it("with only an address, there is no token or certificate, and TLS verification is on", () => {

@@ -5,7 +5,7 @@ import { readSecretFile } from "#core/kernel/secret-file.ts";
 import { tidyAddress } from "#core/kernel/typed-text.ts";
 import { parseConsulAddress } from "./address.ts";
 import type { ConsulConnection } from "./connection.ts";
-import { certificatesOf, readCa, readPem } from "./credential-files.ts";
+import { readCa, readPem, stripPrivateKey } from "./credential-files.ts";
 
 /**
  * Adds the scheme, so that the saved address means the same without the variable. As in Consul's command line,
@@ -39,14 +39,14 @@ function readToken(env: Env): string | null {
  * @returns null if CONSUL_HTTP_ADDR is not set.
  * @throws AppError `invalid_input` with the names of the variable and the file.
  */
-export function connectionFromEnv(env: Env): ConsulConnection | null {
+export function readConnectionFromEnv(env: Env): ConsulConnection | null {
   if (env.CONSUL_HTTP_ADDR === undefined) return null;
   return {
     addresses: [readAddress(env.CONSUL_HTTP_ADDR, env.CONSUL_HTTP_SSL ?? false)],
     token: readToken(env),
     httpAuth: env.CONSUL_HTTP_AUTH ?? null,
     caPem: readCa(env),
-    clientCertPem: certificatesOf(readPem("CONSUL_CLIENT_CERT", env.CONSUL_CLIENT_CERT)),
+    clientCertPem: stripPrivateKey(readPem("CONSUL_CLIENT_CERT", env.CONSUL_CLIENT_CERT)),
     clientKeyPem: readPem("CONSUL_CLIENT_KEY", env.CONSUL_CLIENT_KEY),
     tlsServerName: env.CONSUL_TLS_SERVER_NAME ?? "",
     tlsVerify: env.CONSUL_HTTP_SSL_VERIFY ?? true,

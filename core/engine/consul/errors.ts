@@ -3,10 +3,10 @@ import { AppError, type ErrorReason, isAppError } from "#core/kernel/errors.ts";
 import { describeNetworkFault, findInnermostFault, type NetworkFault } from "#core/kernel/network-faults.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { toRefusal } from "./consul-refusals.ts";
-import { consulSays, withoutForwarding } from "./consul-texts.ts";
-import { type ConsulAnswer, foreignWords, gatewayWords } from "./gateway-answers.ts";
+import { hasConsulErrorText, withoutForwarding } from "./consul-texts.ts";
+import { type ConsulAnswer, describeGatewayResponse, extractNonConsulMessage } from "./gateway-answers.ts";
 import { isRateLimited, RateLimitError } from "./rate-limit.ts";
-import { closedAfterHandshake, tlsWords } from "./tls-faults.ts";
+import { closedAfterHandshake, describeConsulTlsFault } from "./tls-faults.ts";
 
 export const tooLargeHelp =
   "The request is too large for Consul or a gateway in front of it. Increase the limit (Consul: limits.http_max_request_body_size, nginx: client_max_body_size).";
@@ -24,31 +24,32 @@ export function fromAnswer(answer: ConsulAnswer, betterHelp?: string): AppError 
       ? new RateLimitError(words)
       : new AppError({ code, userMessage: words, retryable, response, ...(reason && { reason }) });
 
-  if (consulSays("needsHttps", consulText)) {
+  if (hasConsulErrorText("needsHttps", consulText)) {
     return fail("consul_tls", "This address uses HTTPS. Add https:// to it.");
   }
-  const refusal = foreignWords(text) === null ? toRefusal(consulText, answer.isSnapshot ?? false) : null;
+  const refusal =
+    extractNonConsulMessage(text) === null ? toRefusal(consulText, answer.isSnapshot ?? false) : null;
   if (refusal !== null) {
-    const words = sentences(withoutForwarding(consulText), betterHelp ?? refusal.help);
+    const words = appendHelp(withoutForwarding(consulText), betterHelp ?? refusal.help);
     return fail(refusal.code, words, refusal.retryable, refusal.reason);
   }
   const isBusy = status === 429 || status === 503;
-  const gateway = gatewayWords(answer);
+  const gateway = describeGatewayResponse(answer);
   if (gateway !== null) return fail("consul_error", gateway, isBusy || status === 502 || status === 504);
   const quoted = consulText === "" ? `Consul responded with ${status} and no message` : consulText;
   if (status === 403) {
     const help =
       "This doesn't look like a response from Consul. A proxy in front of it may have rejected the request.";
-    return fail("consul_error", sentences(quoted, help));
+    return fail("consul_error", appendHelp(quoted, help));
   }
-  if (status === 413) return fail("consul_error", sentences(quoted, tooLargeHelp));
+  if (status === 413) return fail("consul_error", appendHelp(quoted, tooLargeHelp));
   if (status === 404) {
     const help = "This Consul version doesn't have this endpoint, or the address isn't Consul.";
-    return fail("consul_error", sentences(quoted, help));
+    return fail("consul_error", appendHelp(quoted, help));
   }
   return fail(
     "consul_error",
-    sentences(quoted, isBusy ? "Consul is rate-limiting Snapkeep, or is overloaded." : ""),
+    appendHelp(quoted, isBusy ? "Consul is rate-limiting Snapkeep, or is overloaded." : ""),
     status >= 500,
   );
 }
@@ -57,7 +58,7 @@ export function fromAnswer(answer: ConsulAnswer, betterHelp?: string): AppError 
 export const isBareStatus = (error: unknown, status: number): boolean =>
   isAppError(error) && error.response?.status === status && !error.response.hasText;
 
-function sentences(consulText: string, help: string): string {
+function appendHelp(consulText: string, help: string): string {
   return help === "" ? consulText : `${ensureFullStop(consulText)} ${help}`;
 }
 
@@ -81,7 +82,7 @@ const otherPorts: Record<string, string> = {
   8600: "DNS",
 };
 
-function portHelp(addressText: string): string {
+function describePortMixup(addressText: string): string {
   const port = /:(\d+)\/?$/.exec(addressText)?.[1] ?? "";
   const use = otherPorts[port];
   return use === undefined
@@ -93,8 +94,8 @@ function portHelp(addressText: string): string {
 export function fromFault(error: unknown, addressText: string): AppError {
   const fault = findInnermostFault(error);
   const isClosed = isSilentClose(fault) && addressText.startsWith("https://");
-  const tls = isClosed ? closedAfterHandshake : tlsWords(fault);
-  const help = portHelp(addressText);
+  const tls = isClosed ? closedAfterHandshake : describeConsulTlsFault(fault);
+  const help = describePortMixup(addressText);
   if (tls !== null) {
     return new AppError({
       code: "consul_tls",

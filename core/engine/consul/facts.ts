@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { unlessAclsDisabled } from "./acls-disabled.ts";
+import { readUnlessAclsDisabled } from "./acls-disabled.ts";
 import type { ConsulClient } from "./client.ts";
 import type { QueryOptions } from "./client-types.ts";
-import { consulSays } from "./consul-texts.ts";
+import { hasConsulErrorText } from "./consul-texts.ts";
 import { readRights } from "./rights.ts";
 
 /**
@@ -27,7 +27,7 @@ export function parseAs<Schema extends z.ZodType>(
 }
 
 const leaderTimeoutMs = 5_000;
-const dcQuery = (datacenter: string) => `dc=${encodeURIComponent(datacenter)}`;
+const formatDcQuery = (datacenter: string) => `dc=${encodeURIComponent(datacenter)}`;
 
 /** `/v1/status/leader`: the leader's raft address, or null if no address knows one. */
 export async function readLeader(
@@ -35,7 +35,7 @@ export async function readLeader(
   datacenter: string,
   address?: string,
 ): Promise<string | null> {
-  const path = `/v1/status/leader?${dcQuery(datacenter)}`;
+  const path = `/v1/status/leader?${formatDcQuery(datacenter)}`;
   // A server without contact to its leader responds with an empty text. One that doesn't respond must not block the
   // others for long.
   const options = {
@@ -127,7 +127,7 @@ export async function readAutopilot(
   token?: string,
   options: Pick<QueryOptions, "address" | "timeoutMs"> = {},
 ): Promise<AutopilotHealth> {
-  const path = `/v1/operator/autopilot/health?${dcQuery(datacenter)}`;
+  const path = `/v1/operator/autopilot/health?${formatDcQuery(datacenter)}`;
   if (autopilotDenials.has(client)) {
     const right = { Resource: "operator", Access: "read" } as const;
     const allowed = await readRights(client, { datacenter, token }, [right]).catch((error: unknown) => {
@@ -137,7 +137,7 @@ export async function readAutopilot(
     });
     if (allowed?.[0] === false) {
       // Callers expect this function to fail with "no leader" if there is none, so it sends another request to the leader.
-      await client.getJson(`/v1/catalog/service/consul?${dcQuery(datacenter)}&leader=`, {
+      await client.getJson(`/v1/catalog/service/consul?${formatDcQuery(datacenter)}&leader=`, {
         ...options,
         token,
       });
@@ -151,7 +151,7 @@ export async function readAutopilot(
       path,
     );
   } catch (error) {
-    if (token === undefined && consulSays("denied", error)) autopilotDenials.set(client, error);
+    if (token === undefined && hasConsulErrorText("denied", error)) autopilotDenials.set(client, error);
     throw error;
   }
 }
@@ -172,7 +172,7 @@ export async function readTokenSelf(
   datacenter?: string,
   staleAt?: string,
 ) {
-  const path = `/v1/acl/token/self${datacenter === undefined ? "" : `?${dcQuery(datacenter)}`}`;
+  const path = `/v1/acl/token/self${datacenter === undefined ? "" : `?${formatDcQuery(datacenter)}`}`;
   async function read() {
     const json = await (staleAt === undefined
       ? client.getJson(path, { token })
@@ -185,7 +185,7 @@ export async function readTokenSelf(
       expiresAt: self.ExpirationTime ?? null,
     };
   }
-  return unlessAclsDisabled(client, read, staleAt);
+  return readUnlessAclsDisabled(client, read, staleAt);
 }
 
 /**
@@ -218,9 +218,9 @@ export async function readClusterId(
   datacenter: string,
   token?: string,
 ): Promise<string | null> {
-  const path = `/v1/connect/ca/roots?${dcQuery(datacenter)}`;
+  const path = `/v1/connect/ca/roots?${formatDcQuery(datacenter)}`;
   const response = await client.getJson(path, { token }).catch((error: unknown) => {
-    if (consulSays("connectDisabled", error)) return {};
+    if (hasConsulErrorText("connectDisabled", error)) return {};
     throw error;
   });
   const roots = parseAs(z.object({ TrustDomain: z.string().nullish() }), response, path);

@@ -1,6 +1,6 @@
 import { STATUS_CODES } from "node:http";
 import { cleanText } from "#core/kernel/clean-text.ts";
-import { pageTitle } from "./server-text.ts";
+import { extractHtmlTitle } from "./server-text.ts";
 
 /**
  * An error response: its status and text, and its sender according to the Server header. `isSnapshot`: it is one to
@@ -35,25 +35,25 @@ const helps: Record<number, string> = {
  * Describes a response that did not come from Consul but from a gateway.
  * @returns null if it may come from Consul.
  */
-export function gatewayWords(answer: ConsulAnswer): string | null {
-  const gatewayText = gatewayTextOf(answer);
+export function describeGatewayResponse(answer: ConsulAnswer): string | null {
+  const gatewayText = extractGatewayText(answer);
   if (gatewayText === null) return null;
   const status = String(answer.status);
   const phrase = gatewayText === "" ? (STATUS_CODES[answer.status] ?? "") : gatewayText;
   const what = phrase.startsWith(status) ? phrase : `${status} ${phrase}`.trimEnd();
   const help = helps[answer.status];
-  return `Response from ${gatewayName(answer)} instead of Consul: ${what}${help === undefined ? "" : `. ${help}`}`;
+  return `Response from ${extractGatewayName(answer)} instead of Consul: ${what}${help === undefined ? "" : `. ${help}`}`;
 }
 
 /** "nginx/1.18.0", if the gateway gives its name. */
-function gatewayName({ server, text }: Pick<ConsulAnswer, "server" | "text">): string {
+function extractGatewayName({ server, text }: Pick<ConsulAnswer, "server" | "text">): string {
   // Without the header, nginx still signs its pages.
   const signed = /<hr>\s*<center>([^<]{1,60})<\/center>/i.exec(text.slice(0, 4_096))?.[1];
   return cleanText(server ?? signed ?? "", 60) || "a gateway";
 }
 
-function gatewayTextOf({ status, text }: ConsulAnswer): string | null {
-  const foreign = foreignWords(text);
+function extractGatewayText({ status, text }: ConsulAnswer): string | null {
+  const foreign = extractNonConsulMessage(text);
   if (foreign !== null) return foreign;
   // Since 2.1, Consul can have a limit of its own, so plain text can come from either.
   if (status === 413) return null;
@@ -68,12 +68,12 @@ function gatewayTextOf({ status, text }: ConsulAnswer): string | null {
 }
 
 /** Returns the message of a text whose format shows that it isn't from Consul: a page, or JSON with a message. */
-export function foreignWords(text: string): string | null {
-  return pageTitle(text) ?? messageOf(text);
+export function extractNonConsulMessage(text: string): string | null {
+  return extractHtmlTitle(text) ?? parseJsonMessage(text);
 }
 
 /** API gateways answer `{"message": "…"}`; Consul's refusals are never JSON. */
-function messageOf(text: string): string | null {
+function parseJsonMessage(text: string): string | null {
   if (!text.trimStart().startsWith("{") || text.length > 16_384) return null;
   try {
     const parsed: unknown = JSON.parse(text);

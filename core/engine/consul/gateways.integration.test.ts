@@ -5,7 +5,7 @@ import { type ConsulCertificates, createConsulCertificates } from "#testing/cons
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { type Gateway, type GatewayOptions, startGateway } from "#testing/servers/gateway.ts";
 import { type ConsulClient, createConsulClient } from "./client.ts";
-import { connectionFromEnv } from "./environment.ts";
+import { readConnectionFromEnv } from "./environment.ts";
 import { readDatacenters } from "./facts.ts";
 
 let certificates: ConsulCertificates;
@@ -35,7 +35,7 @@ async function gateway(options: Omit<GatewayOptions, "target"> & { target?: stri
 }
 /** Creates a client from these variables. */
 function clientOf(variables: Record<string, string>, targets: TargetPolicy = createTargetPolicy(true)) {
-  const connection = connectionFromEnv(readEnv(variables));
+  const connection = readConnectionFromEnv(readEnv(variables));
   if (connection === null) throw new Error("There is no address.");
   const client = createConsulClient(connection, targets);
   clients.push(client);

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { jsonItems } from "./json-items.ts";
+import { splitJsonItems } from "./json-items.ts";
 
 async function* inPieces(text: string, bytes: number): AsyncGenerator<Buffer> {
   const all = Buffer.from(text);
@@ -8,7 +8,7 @@ async function* inPieces(text: string, bytes: number): AsyncGenerator<Buffer> {
 
 async function itemsOf(text: string, bytes: number): Promise<string[]> {
   const found: string[] = [];
-  for await (const item of jsonItems(inPieces(text, bytes), 1_000)) found.push(item);
+  for await (const item of splitJsonItems(inPieces(text, bytes), 1_000)) found.push(item);
   return found;
 }
 

@@ -14,14 +14,17 @@ const closeObject = 0x7d;
  * would round Consul's 64-bit numbers.
  * @throws AppError `consul_broken_stream` if the list is incomplete, `consul_error` if it isn't a list.
  */
-export async function* jsonItems(body: AsyncIterable<Buffer>, itemBytesMax: number): AsyncGenerator<string> {
+export async function* splitJsonItems(
+  body: AsyncIterable<Buffer>,
+  itemBytesMax: number,
+): AsyncGenerator<string> {
   const cutter = createCutter(itemBytesMax);
   try {
     for await (const chunk of body) for (const item of cutter.push(chunk)) yield item;
   } catch (error) {
-    throw interrupted(error);
+    throw toInterruptedResponseError(error);
   }
-  if (!cutter.isDone()) throw broken("Consul's response was incomplete.");
+  if (!cutter.isDone()) throw createBrokenStreamError("Consul's response was incomplete.");
 }
 
 function createCutter(itemBytesMax: number) {
@@ -82,7 +85,7 @@ function createCutter(itemBytesMax: number) {
         if (byte === quote) inText = true;
         else if (byte === openList || byte === openObject) {
           if (depth === 1) from = at;
-          if (depth === 0 && byte !== openList) throw notAList();
+          if (depth === 0 && byte !== openList) throw createNotAListError();
           depth += 1;
         } else if (byte === closeList || byte === closeObject) {
           depth -= 1;
@@ -91,7 +94,7 @@ function createCutter(itemBytesMax: number) {
             yield take();
           }
           if (depth === 0) done = true;
-        } else if (depth < 2 && byte !== comma && byte > 0x20) throw notAList();
+        } else if (depth < 2 && byte !== comma && byte > 0x20) throw createNotAListError();
         at += 1;
       }
       // The object continues in the next chunk.
@@ -100,15 +103,15 @@ function createCutter(itemBytesMax: number) {
   };
 }
 
-export const interrupted = (error: unknown): AppError =>
+export const toInterruptedResponseError = (error: unknown): AppError =>
   isAppError(error)
     ? error
-    : broken(`Consul's response was interrupted: ${describeNetworkFault(error)}.`, error);
+    : createBrokenStreamError(`Consul's response was interrupted: ${describeNetworkFault(error)}.`, error);
 
-export function notAList(): AppError {
+export function createNotAListError(): AppError {
   return new AppError({ code: "consul_error", userMessage: "This address doesn't seem to be Consul." });
 }
 
-export function broken(userMessage: string, cause?: unknown): AppError {
+export function createBrokenStreamError(userMessage: string, cause?: unknown): AppError {
   return new AppError({ code: "consul_broken_stream", userMessage, retryable: true, cause });
 }

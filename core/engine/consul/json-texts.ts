@@ -1,4 +1,4 @@
-import { broken, interrupted, notAList } from "./json-items.ts";
+import { createBrokenStreamError, createNotAListError, toInterruptedResponseError } from "./json-items.ts";
 
 const quote = 0x22;
 const backslash = 0x5c;
@@ -19,12 +19,12 @@ export async function readJsonTexts(body: AsyncIterable<Buffer>, onText: OnText)
     for await (const chunk of body) {
       const bytes = rest.length === 0 ? chunk : Buffer.concat([rest, chunk]);
       rest = bytes.subarray(cut(bytes, list, onText));
-      if (rest.length > textBytesMax) throw notAList();
+      if (rest.length > textBytesMax) throw createNotAListError();
     }
   } catch (error) {
-    throw interrupted(error);
+    throw toInterruptedResponseError(error);
   }
-  if (!list.isDone) throw broken("Consul's response was incomplete.");
+  if (!list.isDone) throw createBrokenStreamError("Consul's response was incomplete.");
 }
 
 /** @returns where a text starts that continues in the next chunk, or the length */
@@ -46,7 +46,7 @@ function cut(bytes: Buffer, list: { isOpen: boolean; isDone: boolean }, onText: 
       } else onText(bytes, start + 1, at);
     } else if (byte === 0x5b && !list.isOpen && !list.isDone) list.isOpen = true;
     else if (byte === 0x5d && list.isOpen) Object.assign(list, { isOpen: false, isDone: true });
-    else if (byte !== 0x2c && byte > 0x20) throw notAList();
+    else if (byte !== 0x2c && byte > 0x20) throw createNotAListError();
   }
   return bytes.length;
 }

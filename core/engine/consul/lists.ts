@@ -15,13 +15,13 @@ export async function readList<Item extends z.ZodObject>(
   return parseAs(z.array(item), json, path);
 }
 
-const checksPath = (state: string, { datacenter }: Where): string =>
+const buildChecksPath = (state: string, { datacenter }: Where): string =>
   `/v1/health/state/${state}?dc=${encodeURIComponent(datacenter)}`;
 const check = z.object({ Node: z.string(), CheckID: z.string(), Status: z.string() });
 
 /** The nodes with a Consul agent that the token can read. Only they have the check serfHealth. */
 export async function readAgentNodes(client: ConsulClient, where: Where) {
-  const path = `${checksPath("any", where)}&filter=${encodeURIComponent('CheckID == "serfHealth"')}`;
+  const path = `${buildChecksPath("any", where)}&filter=${encodeURIComponent('CheckID == "serfHealth"')}`;
   const checks = await readList(client, path, check, where.token);
   // Consul before 1.5 ignores the filter.
   return checks
@@ -33,11 +33,16 @@ export type CheckCounts = { total: number; passing: number };
 
 /** Counts the health checks that the token can read. Consul can't count, so it sends each with its output. */
 export async function countChecks(client: ConsulClient, where: Where): Promise<CheckCounts> {
-  const checks = await readList(client, checksPath("any", where), check.pick({ Status: true }), where.token);
+  const checks = await readList(
+    client,
+    buildChecksPath("any", where),
+    check.pick({ Status: true }),
+    where.token,
+  );
   return { total: checks.length, passing: checks.filter(({ Status }) => Status === "passing").length };
 }
 
 /** The raft index of the latest change to any health check. It comes with the list of a state that no check has. */
 export async function readChecksIndex(client: ConsulClient, where: Where): Promise<number | null> {
-  return (await client.getFresh(checksPath("unknown", where), { token: where.token })).index;
+  return (await client.getFresh(buildChecksPath("unknown", where), { token: where.token })).index;
 }

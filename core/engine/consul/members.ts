@@ -2,7 +2,7 @@ import { z } from "zod";
 import type { ConsulClient } from "./client.ts";
 import type { QueryOptions } from "./client-types.ts";
 import { parseAs } from "./facts.ts";
-import { raftAddressOf } from "./server-status.ts";
+import { formatMemberRaftAddress } from "./server-status.ts";
 
 /** An agent in a gossip pool. A tag that it doesn't have is empty. */
 export type GossipMember = {
@@ -67,7 +67,7 @@ export async function readGossipMembers(
     address: Addr,
     isAlive: Status === alive,
     isServer: Tags.role === "consul",
-    raftAddress: Tags.port === "" ? "" : raftAddressOf({ Addr, Tags }),
+    raftAddress: Tags.port === "" ? "" : formatMemberRaftAddress({ Addr, Tags }),
     segment: Tags.segment,
     build: Tags.build,
   }));

@@ -1,6 +1,6 @@
 import { isAppError } from "#core/kernel/errors.ts";
 import { isNeverConnected } from "#core/kernel/network-faults.ts";
-import { consulSays } from "./consul-texts.ts";
+import { hasConsulErrorText } from "./consul-texts.ts";
 import type { ConsulAnswer } from "./gateway-answers.ts";
 
 /**
@@ -8,7 +8,7 @@ import type { ConsulAnswer } from "./gateway-answers.ts";
  * gateway's 503, can come after Consul wrote the state to its disk.
  */
 export function isBeforeWork({ status, text }: ConsulAnswer): boolean {
-  return status === 429 || consulSays("notStarted", text);
+  return status === 429 || hasConsulErrorText("notStarted", text);
 }
 
 /** The same for a request without a response: there was no connection, or the TLS handshake failed. */

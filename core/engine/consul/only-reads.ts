@@ -5,7 +5,7 @@ import type { ChangeRequest } from "./client-types.ts";
 const readsOfKeys = z.array(z.strictObject({ KV: z.object({ Verb: z.string().startsWith("get") }) }));
 
 /** Consul takes questions about permissions, and reads of several keys, as requests with a body. */
-export function onlyReads(path: string, { body }: ChangeRequest): boolean {
+export function isReadOnlyRequest(path: string, { body }: ChangeRequest): boolean {
   const [route] = path.split("?");
   if (route === "/v1/internal/acl/authorize") return true;
   return route === "/v1/txn" && readsOfKeys.safeParse(toJson(String(body))).success;

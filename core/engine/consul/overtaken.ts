@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { consulSays } from "./consul-texts.ts";
+import { hasConsulErrorText } from "./consul-texts.ts";
 import type { ConsulAnswer } from "./gateway-answers.ts";
 
 /**
@@ -16,7 +16,7 @@ export async function retryIfOvertaken<Outcome extends { refusal?: ConsulAnswer 
 ): Promise<Outcome> {
   for (let tries = 1; ; tries += 1) {
     const outcome = await ask();
-    if (tries === triesMax || !consulSays("snapshotOvertaken", outcome.refusal?.text)) return outcome;
+    if (tries === triesMax || !hasConsulErrorText("snapshotOvertaken", outcome.refusal?.text)) return outcome;
     // A random pause, so that the same requests don't collide again.
     await sleep(Math.random() * longestPauseMs, undefined, { signal });
   }

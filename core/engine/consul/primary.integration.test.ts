@@ -4,7 +4,7 @@ import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { type Federation, type FederationOptions, startConsulFederation } from "#testing/consul-wan.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { type ConsulClient, createConsulClient } from "./client.ts";
-import { connectionFromEnv } from "./environment.ts";
+import { readConnectionFromEnv } from "./environment.ts";
 import { readPrimary } from "./primary.ts";
 
 let consul: Federation | undefined;
@@ -17,7 +17,9 @@ afterEach(async () => {
 /** dc1 and dc2, and a client of dc2 without a token. */
 async function open(options: FederationOptions): Promise<Federation> {
   consul = await startConsulFederation({ dev: true, ...options });
-  const connection = connectionFromEnv(readEnv({ CONSUL_HTTP_ADDR: consul.secondary.target().httpAddress }));
+  const connection = readConnectionFromEnv(
+    readEnv({ CONSUL_HTTP_ADDR: consul.secondary.target().httpAddress }),
+  );
   if (connection === null) throw new Error("An address was given.");
   client = createConsulClient(connection, createTargetPolicy(true));
   return consul;

@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { nullIfExpected } from "#core/kernel/errors.ts";
-import { primaryIn, replicationSchema } from "./acl-replication.ts";
+import { replicationSchema, toPrimaryDatacenterName } from "./acl-replication.ts";
 import type { ConsulClient } from "./client.ts";
-import { consulSays } from "./consul-texts.ts";
+import { hasConsulErrorText } from "./consul-texts.ts";
 import { parseAs } from "./facts.ts";
 
 /**
@@ -50,13 +50,13 @@ export async function readWriteTarget(client: ConsulClient, datacenter: string):
     const replication = parseAs(replicationSchema, await client.getJson(path), path);
     const { ReplicationType, LastSuccess, LastError } = replication;
     return {
-      datacenter: primaryIn(replication) ?? datacenter,
+      datacenter: toPrimaryDatacenterName(replication) ?? datacenter,
       acls: ReplicationType === "tokens" ? "tokens" : "policies",
       isReplicating: Date.parse(LastSuccess) >= Date.parse(LastError),
       isOwner: true,
     };
   } catch (error) {
-    if (consulSays("aclsDisabled", error)) return readTargetWithoutAcls(client, datacenter);
+    if (hasConsulErrorText("aclsDisabled", error)) return readTargetWithoutAcls(client, datacenter);
     throw error;
   }
 }
@@ -74,7 +74,7 @@ async function readTargetWithoutAcls(client: ConsulClient, datacenter: string): 
 }
 
 /** Where a user without a token gets one. Only a primary datacenter is ever bootstrapped. */
-export function firstTokenHelp(primary: ReportedPrimary): string {
+export function describeFirstTokenHelp(primary: ReportedPrimary): string {
   if (primary === undefined) return "A secondary datacenter needs a global token.";
   return primary === null
     ? "In a new cluster, create the first one with: consul acl bootstrap"

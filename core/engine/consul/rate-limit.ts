@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { AppError } from "#core/kernel/errors.ts";
-import { consulSays } from "./consul-texts.ts";
+import { hasConsulErrorText } from "./consul-texts.ts";
 import type { ConsulAnswer } from "./gateway-answers.ts";
 
 /** Consul, or a gateway in front of it, is reachable and asks Snapkeep to slow down. */
@@ -15,7 +15,7 @@ export class RateLimitError extends AppError {
  * before any work, so nothing was written. A 503 with another text can come after a write.
  */
 export function isRateLimited({ status, text }: ConsulAnswer): boolean {
-  return status === 429 || (status >= 500 && consulSays("rateLimited", text));
+  return status === 429 || (status >= 500 && hasConsulErrorText("rateLimited", text));
 }
 
 /** Consul's limits count by the second. */

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { deniedIn } from "./readable.ts";
+import { findDeniedResources } from "./readable.ts";
 
 it.each([
   ['acl = "write"\nkey_prefix "" { policy = "read" }', []],
@@ -9,5 +9,5 @@ it.each([
   ['{"acl": "write", "node": {"a": {"policy": "read"}}, "query": [{"b": [{"policy": "deny"}]}]}', ["query"]],
   ['namespace "a" { key "b" { policy = "deny" } }', ["acl", "intention", "key", "node", "query", "service"]],
 ])("finds what %j denies", (rules, denied) => {
-  expect(deniedIn(rules)).toEqual(denied);
+  expect(findDeniedResources(rules)).toEqual(denied);
 });

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { z } from "zod";
 import { type AppError, isAppError } from "#core/kernel/errors.ts";
-import { unlessAclsDisabled } from "./acls-disabled.ts";
+import { readUnlessAclsDisabled } from "./acls-disabled.ts";
 import type { ConsulClient } from "./client.ts";
 import { parseAs } from "./facts.ts";
 import { askForRights } from "./rights.ts";
@@ -28,7 +28,7 @@ export async function readFullyReadable(
     const path = `/v1/acl/${what}?dc=${encodeURIComponent(datacenter)}&stale=`;
     return parseAs(ruled, await client.getJson(path), path);
   };
-  const token = await unlessAclsDisabled(client, () => read("token/self"));
+  const token = await readUnlessAclsDisabled(client, () => read("token/self"));
   if (token === null) return new Set(resources);
   const Segment = randomUUID();
   const rights = resources.map((Resource) => ({ Resource, Segment, Access: "read" as const }));
@@ -38,7 +38,7 @@ export async function readFullyReadable(
   for (const { ID } of token.Roles ?? []) holders.push(await read(`role/${encodeURIComponent(ID)}`));
   for (const id of new Set(holders.flatMap(({ Policies }) => (Policies ?? []).map(({ ID }) => ID))))
     holders.push(await read(`policy/${encodeURIComponent(id)}`));
-  const denied = holders.flatMap(({ Rules }) => deniedIn(Rules ?? ""));
+  const denied = holders.flatMap(({ Rules }) => findDeniedResources(Rules ?? ""));
   return new Set(resources.filter((resource, at) => allowed[at] === true && !denied.includes(resource)));
 }
 
@@ -48,7 +48,7 @@ const tokens = /"(?:[^"\\]|\\.)*"|(?:#|\/\/).*|\/\*[\s\S]*?\*\/|[{}[\]]|[\w-]+/g
 const blockless = /^(acl|keyring|mesh|operator|peering)$/;
 
 /** The resources for which rules deny something. A `deny` in an unknown block, such as a namespace, counts for all. */
-export function deniedIn(rules: string): ListedResource[] {
+export function findDeniedResources(rules: string): ListedResource[] {
   const outside = rules.trimStart().startsWith("{") ? 1 : 0;
   const denied = new Set<ListedResource>();
   let [depth, block] = [0, ""];
@@ -61,12 +61,12 @@ export function deniedIn(rules: string): ListedResource[] {
       if (depth === outside) block = "";
     } else if (block === "") block = word;
     else if (blockless.test(block)) block = "";
-    else if (word === "deny") for (const resource of resourcesOf(block)) denied.add(resource);
+    else if (word === "deny") for (const resource of toAffectedResources(block)) denied.add(resource);
   }
   return [...denied];
 }
 
-function resourcesOf(block: string): readonly ListedResource[] {
+function toAffectedResources(block: string): readonly ListedResource[] {
   if (/^(agent|event|session)(_prefix)?$/.test(block)) return [];
   const blockResource = resources.find((resource) => block === resource || block === `${resource}_prefix`);
   if (blockResource === undefined) return resources;

@@ -8,10 +8,10 @@ import { sendAuthMethod } from "./auth-methods.ts";
 import { createAuthRoute } from "./auth-route.ts";
 import { type ConsulClient, createConsulClient } from "./client.ts";
 import { refusalPatterns } from "./consul-refusals.ts";
-import { type ConsulText, consulSays, unknownFieldsIn } from "./consul-texts.ts";
+import { type ConsulText, hasConsulErrorText, parseUnknownFields } from "./consul-texts.ts";
 import { fromAnswer } from "./errors.ts";
 import { redactAnswer } from "./redact-answer.ts";
-import { renewedConnectionFromEnv } from "./renewal.ts";
+import { followConnectionFromEnv } from "./renewal.ts";
 
 const consul = prepareConsul();
 let proxy: Awaited<ReturnType<typeof startFaultProxy>>;
@@ -87,7 +87,7 @@ const names = Object.keys(texts) as ConsulText[];
 function connectWith(password: string): ConsulClient {
   const env = readEnv({ CONSUL_HTTP_ADDR: proxy.address, CONSUL_HTTP_AUTH: `snapkeep:${password}` });
   const client = createConsulClient(
-    renewedConnectionFromEnv(env)?.read ?? expect.unreachable(),
+    followConnectionFromEnv(env)?.read ?? expect.unreachable(),
     createTargetPolicy(true),
   );
   onTestFinished(() => client.close());
@@ -104,7 +104,7 @@ const refused = (request: Promise<unknown>): Promise<AppError> =>
 const meaningOf = (error: AppError) => ({
   code: error.code,
   retryable: error.retryable,
-  says: names.filter((name) => consulSays(name, error)),
+  says: names.filter((name) => hasConsulErrorText(name, error)),
 });
 
 const patience = { firstByteTimeoutMs: 30_000, idleTimeoutMs: 30_000, signal: new AbortController().signal };
@@ -127,7 +127,7 @@ it("every refusal that Snapkeep explains has a text here", () => {
 });
 
 it.each(names)("the texts for %s are recognized as Consul sends them", (name) => {
-  expect(texts[name].filter((text) => !consulSays(name, text))).toEqual([]);
+  expect(texts[name].filter((text) => !hasConsulErrorText(name, text))).toEqual([]);
 });
 
 it.each(allTexts)(
@@ -163,7 +163,7 @@ it("a secret beside a recognized text is still redacted", async () => {
 it("unknown fields keep their names", async () => {
   await answerWith('invalid config key "Mode", json: unknown field "Mode"');
   const { text } = await connectWith("Mode").change("/v1/config", put);
-  expect(unknownFieldsIn(text)).toEqual({ paths: ["Mode"], name: "Mode" });
+  expect(parseUnknownFields(text)).toEqual({ paths: ["Mode"], name: "Mode" });
 });
 
 it.each(["0", "null", "What", "exist"])(

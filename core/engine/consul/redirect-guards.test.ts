@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
-import { nextUrl } from "./redirects.ts";
+import { resolveRedirectUrl } from "./redirects.ts";
 
 const about = { name: "Consul", hasCredentials: true, targets: createTargetPolicy(true) };
 
@@ -10,7 +10,7 @@ it.each([
   ["http://consul.invalid/v1", false],
   ["https://other-consul.invalid/v1", false],
 ])("the token of https://consul.invalid follows a redirect to %s: %s", (location, follows) => {
-  const follow = () => nextUrl(new URL("https://consul.invalid"), location, about).href;
+  const follow = () => resolveRedirectUrl(new URL("https://consul.invalid"), location, about).href;
   if (follows) expect(follow()).toBe(location);
   else expect(follow).toThrow("the credentials aren't sent");
 });

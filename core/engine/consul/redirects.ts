@@ -11,7 +11,7 @@ export const redirectsMax = 10;
  * @param request.name the name of the address for the message.
  * @throws AppError if the redirect can't be followed.
  */
-export function nextUrl(
+export function resolveRedirectUrl(
   from: URL,
   location: string,
   request: { name: string; hasCredentials: boolean; targets: TargetPolicy },

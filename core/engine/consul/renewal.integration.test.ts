@@ -17,7 +17,7 @@ import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { type ConsulClient, createConsulClient } from "./client.ts";
-import { type RenewedConnection, renewedConnectionFromEnv } from "./renewal.ts";
+import { followConnectionFromEnv, type RenewedConnection } from "./renewal.ts";
 
 let folder: string;
 let certificates: ConsulCertificates;
@@ -49,7 +49,7 @@ const settle = (file: string) =>
   utimesSync(file, new Date(Date.now() - 60_000), new Date(Date.now() - 60_000));
 
 function start(variables: Record<string, string>): { renewed: RenewedConnection; client: ConsulClient } {
-  const renewed = renewedConnectionFromEnv(readEnv(variables));
+  const renewed = followConnectionFromEnv(readEnv(variables));
   if (renewed === null) throw new Error("There is no address.");
   return { renewed, client: createConsulClient(renewed.read, createTargetPolicy(true)) };
 }

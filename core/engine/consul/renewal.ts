@@ -2,8 +2,8 @@ import { type Env, followSecret } from "#core/kernel/env.ts";
 import { type FollowedFiles, followFiles } from "#core/kernel/follow-files.ts";
 import { readSecretFile } from "#core/kernel/secret-file.ts";
 import type { ConsulConnection } from "./connection.ts";
-import { assertWhole, filesBelow, isPemText } from "./credential-files.ts";
-import { connectionFromEnv } from "./environment.ts";
+import { assertWhole, isPemText, listCredentialFiles } from "./credential-files.ts";
+import { readConnectionFromEnv } from "./environment.ts";
 
 export type RenewedConnection = FollowedFiles<ConsulConnection>;
 
@@ -12,13 +12,13 @@ export type RenewedConnection = FollowedFiles<ConsulConnection>;
  * @returns null if CONSUL_HTTP_ADDR is not set.
  * @throws AppError `invalid_input` if the first read fails.
  */
-export function renewedConnectionFromEnv(env: Env): RenewedConnection | null {
-  const first = connectionFromEnv(env);
+export function followConnectionFromEnv(env: Env): RenewedConnection | null {
+  const first = readConnectionFromEnv(env);
   if (first === null) return null;
   const httpAuth = followSecret(env, "CONSUL_HTTP_AUTH");
-  const read = () => connectionFromEnv({ ...env, CONSUL_HTTP_AUTH: httpAuth() }) ?? first;
+  const read = () => readConnectionFromEnv({ ...env, CONSUL_HTTP_AUTH: httpAuth() }) ?? first;
   return followFiles({
-    files: () => filesOf(env),
+    files: () => listWatchedFiles(env),
     first: read,
     next(before) {
       const next = read();
@@ -48,21 +48,24 @@ function assertRenewed(env: Env, next: ConsulConnection, before: ConsulConnectio
   assertWhole({ ca: next.caPem, clientCert: next.clientCertPem, clientKey: next.clientKeyPem });
 }
 
-function filesOf(env: Env): string[] {
-  const named = [
+function listWatchedFiles(env: Env): string[] {
+  const fileSettings = [
     env.CONSUL_HTTP_TOKEN_FILE,
     env.CONSUL_HTTP_AUTH_FILE,
     env.CONSUL_CACERT,
     env.CONSUL_CLIENT_CERT,
     env.CONSUL_CLIENT_KEY,
   ];
-  return [...named.filter((file) => file !== undefined).filter((file) => !isPemText(file)), ...caFiles(env)];
+  return [
+    ...fileSettings.filter((file) => file !== undefined).filter((file) => !isPemText(file)),
+    ...listCaFiles(env),
+  ];
 }
 
-function caFiles(env: Env): string[] {
+function listCaFiles(env: Env): string[] {
   if (env.CONSUL_CAPATH === undefined || env.CONSUL_CACERT !== undefined) return [];
   try {
-    return filesBelow(env.CONSUL_CAPATH);
+    return listCredentialFiles(env.CONSUL_CAPATH);
   } catch {
     // The following read reports the reason.
     return [];

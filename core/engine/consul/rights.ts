@@ -41,7 +41,7 @@ export async function askForRights(
   const allowed: boolean[] = [];
   for (let from = 0; from < rights.length; from += questionsMax) {
     const batch = rights.slice(from, from + questionsMax);
-    const { status, text } = await authorize(client, where, batch);
+    const { status, text } = await requestAuthorization(client, where, batch);
     const answers = status === 200 ? answersSchema.safeParse(JSON.parse(text)) : null;
     if (answers?.success !== true || answers.data.length !== batch.length)
       return fromAnswer({ status, text });
@@ -52,7 +52,7 @@ export async function askForRights(
 
 /** @throws AppError `consul_denied` if the client's token can't, and another one if Consul doesn't say. */
 export async function assertMayTakeSnapshots(client: ConsulClient, datacenter: string): Promise<void> {
-  const response = await authorize(client, { datacenter, token: undefined }, [
+  const response = await requestAuthorization(client, { datacenter, token: undefined }, [
     { Resource: "acl", Access: "write" },
   ]);
   const [answer] = answersSchema.safeParse(toJson(response.text)).data ?? [];
@@ -61,7 +61,7 @@ export async function assertMayTakeSnapshots(client: ConsulClient, datacenter: s
     throw new AppError({ code: "consul_denied", userMessage: `Permission denied. ${tokenHelp}` });
 }
 
-function authorize(
+function requestAuthorization(
   client: ConsulClient,
   where: Where,
   rights: readonly Right[],

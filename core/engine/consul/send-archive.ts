@@ -6,14 +6,14 @@ import { borrowChunks } from "#core/kernel/free-buffer.ts";
 import { describeNetworkFault } from "#core/kernel/network-faults.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { ConsulClient } from "./client.ts";
-import { consulSays } from "./consul-texts.ts";
+import { hasConsulErrorText } from "./consul-texts.ts";
 import { fromAnswer, fromFault, tooLargeHelp } from "./errors.ts";
-import { type ConsulAnswer, gatewayWords } from "./gateway-answers.ts";
+import { type ConsulAnswer, describeGatewayResponse } from "./gateway-answers.ts";
 import {
+  describeHowToRaiseLimit,
+  describeTransferLimit,
   isPastLimit,
   type LimitSetting,
-  limitWords,
-  raiseWords,
   readTransferLimits,
   type TransferLimits,
 } from "./transfer-limits.ts";
@@ -88,7 +88,7 @@ export async function sendArchive(options: SendOptions): Promise<Outcome> {
       whole: false,
       hasEnded: false,
     };
-    const body = Readable.from(archiveBytes(options, sent), {
+    const body = Readable.from(streamArchive(options, sent), {
       objectMode: false,
       highWaterMark: 1024 * 1024,
     });
@@ -105,7 +105,7 @@ export async function sendArchive(options: SendOptions): Promise<Outcome> {
       return fromStatus(await options.client.putSnapshot(request, address), sent);
     } catch (error) {
       if (sent.started) return cutOff(error, sent);
-      lastOutcome = notStarted(error, address, options.signal);
+      lastOutcome = toNotSentOutcome(error, address, options.signal);
       if (options.signal.aborted) return lastOutcome;
     } finally {
       sent.hasEnded = true;
@@ -126,7 +126,7 @@ type Sent = {
   hasEnded: boolean;
 };
 
-async function* archiveBytes(options: SendOptions, sent: Sent): AsyncGenerator<Buffer> {
+async function* streamArchive(options: SendOptions, sent: Sent): AsyncGenerator<Buffer> {
   const stream = await options.archive.open();
   for await (const chunk of stream as AsyncIterable<Buffer>) {
     if (sent.hasEnded) return;
@@ -148,7 +148,7 @@ async function* archiveBytes(options: SendOptions, sent: Sent): AsyncGenerator<B
  * The agent's own time limit, if the exchange lasted that long.
  * @param isHalf whether Consul had not received the whole archive: bytes that were sent can still be in transit.
  */
-function limitThatCut(
+function findExceededLimit(
   { address, limits, startedMs }: Sent,
   isHalf: boolean,
 ): { cutBy: string; help: string } | null {
@@ -157,7 +157,10 @@ function limitThatCut(
     isHalf && isPastLimit(elapsedMs, limits?.readMs) ? "read_timeout" : "write_timeout";
   const limitMs = setting === "read_timeout" ? limits?.readMs : limits?.writeMs;
   if (!isPastLimit(elapsedMs, limitMs)) return null;
-  return { cutBy: limitWords(setting, address, limitMs), help: raiseWords("both", limitMs) };
+  return {
+    cutBy: describeTransferLimit(setting, address, limitMs),
+    help: describeHowToRaiseLimit("both", limitMs),
+  };
 }
 
 function fromStatus(answer: ConsulAnswer, sent: Sent): Outcome {
@@ -172,10 +175,10 @@ function fromStatus(answer: ConsulAnswer, sent: Sent): Outcome {
   const consulText = cleanText(answer.text);
   const help = consulStatus === 413 ? `. ${tooLargeHelp}` : "";
   const words = ensureFullStop(
-    gatewayWords(answer) ??
+    describeGatewayResponse(answer) ??
       `Consul responded with ${consulStatus}${consulText === "" ? " and no message" : `: ${consulText}`}${help}`,
   );
-  const cut = consulSays("timedOut", consulText) ? limitThatCut(sent, true) : null;
+  const cut = hasConsulErrorText("timedOut", consulText) ? findExceededLimit(sent, true) : null;
   const why = cut === null ? "" : ` That is because ${cut.cutBy}. ${cut.help}`;
   return {
     state: "unknown",
@@ -187,7 +190,7 @@ function fromStatus(answer: ConsulAnswer, sent: Sent): Outcome {
 }
 
 function cutOff(error: unknown, sent: Sent): Outcome {
-  const cut = limitThatCut(sent, !sent.whole);
+  const cut = findExceededLimit(sent, !sent.whole);
   const why = cut === null ? `${describeNetworkFault(error)}.` : `${cut.cutBy}. ${cut.help}`;
   return {
     state: "unknown",
@@ -198,7 +201,7 @@ function cutOff(error: unknown, sent: Sent): Outcome {
   };
 }
 
-function notStarted(error: unknown, address: string, signal: AbortSignal): Outcome {
+function toNotSentOutcome(error: unknown, address: string, signal: AbortSignal): Outcome {
   if (signal.aborted) {
     const text = signal.reason instanceof Error ? signal.reason.message : "Cancelled.";
     return { state: "cancelled", text: `${text} Nothing was sent to Consul.`, consulStatus: null };

@@ -8,11 +8,11 @@ import { noteOtherCa } from "#core/kernel/trust.ts";
 import { type ConsulAddress, parseConsulAddress } from "./address.ts";
 import { assertLiteral, type ConsulConnection } from "./connection.ts";
 import { fromFault } from "./errors.ts";
-import { headerOf, pairsOf } from "./headers.ts";
+import { findHeaderValue, toHeaderPairs } from "./headers.ts";
 import { redactAnswer } from "./redact-answer.ts";
-import { nextUrl, redirectStatuses, redirectsMax } from "./redirects.ts";
+import { redirectStatuses, redirectsMax, resolveRedirectUrl } from "./redirects.ts";
 import { createTransport } from "./transport.ts";
-import { uncached, withoutUniqueParameter } from "./uncached.ts";
+import { addCacheBuster, withoutUniqueParameter } from "./uncached.ts";
 
 export type SendOptions = Omit<Dispatcher.RequestOptions, "origin" | "path" | "headers"> & {
   /** Replaces the connection's token for this request. */
@@ -47,7 +47,7 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
     transport = createTransport(next, targets);
   }
 
-  function credentialsOf(token: string | undefined): Record<string, string> {
+  function buildAuthHeaders(token: string | undefined): Record<string, string> {
     const sentToken = token !== undefined && token !== "" ? token : (connection.token ?? "");
     const auth = connection.httpAuth ?? "";
     return {
@@ -57,7 +57,7 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
   }
 
   /** The secrets that are sent with a request, and have to be removed if the response repeats them. */
-  function secretsOf(token: string | undefined): Secrets {
+  function collectSecrets(token: string | undefined): Secrets {
     const { httpAuth, proxies } = connection;
     const auth = httpAuth ?? "";
     const ofProxies = [proxies?.http, proxies?.https].flatMap((proxy) => extractUrlSecrets(proxy ?? ""));
@@ -76,7 +76,7 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
         // Without `identity`, Consul's handler compresses the archive a second time.
         "accept-encoding": "identity",
         "user-agent": "snapkeep",
-        ...credentialsOf(token),
+        ...buildAuthHeaders(token),
         ...headers,
       },
     }).catch((error: unknown) => {
@@ -90,8 +90,10 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
     let url = new URL(`${address.base}${path}`);
     const requestedPath = url.href.slice(new URL(address.base).href.replace(/\/$/, "").length);
     for (let redirects = 0; ; redirects += 1) {
-      const answer = await sendOnce(uncached(url), address, options);
-      const location = redirectStatuses.has(answer.statusCode) ? headerOf(pairsOf(answer), "location") : null;
+      const answer = await sendOnce(addCacheBuster(url), address, options);
+      const location = redirectStatuses.has(answer.statusCode)
+        ? findHeaderValue(toHeaderPairs(answer), "location")
+        : null;
       if (location === null) {
         const base = url.href.endsWith(requestedPath)
           ? url.href.slice(0, -requestedPath.length)
@@ -102,8 +104,10 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
       await answer.body.dump();
       if (redirects === redirectsMax)
         throw new AppError({ code: "consul_error", userMessage: `${address.text}: too many redirects.` });
-      const hasCredentials = Object.keys(credentialsOf(options.token)).length > 0;
-      url = withoutUniqueParameter(nextUrl(url, location, { name: address.text, hasCredentials, targets }));
+      const hasCredentials = Object.keys(buildAuthHeaders(options.token)).length > 0;
+      url = withoutUniqueParameter(
+        resolveRedirectUrl(url, location, { name: address.text, hasCredentials, targets }),
+      );
     }
   }
 
@@ -111,7 +115,7 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
     addresses,
     resolve: (address: ConsulAddress) => transport.resolve(address),
     /** Removes credentials from a response, because gateways repeat requests on their pages. */
-    clean: (text: string, token: string | undefined) => redactAnswer(text, secretsOf(token)),
+    clean: (text: string, token: string | undefined) => redactAnswer(text, collectSecrets(token)),
 
     /** @throws AppError that names the address, when no answer came. */
     async get(
@@ -122,7 +126,7 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
       try {
         return await follow(address, path, { ...options, method: "GET" });
       } catch (error) {
-        throw toFailure(error, options.signal, nameOf(address));
+        throw toFailure(error, options.signal, describeAddress(address));
       }
     },
 
@@ -146,7 +150,7 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
   };
 
   /** Includes the proxy, because it can be the one that doesn't respond. */
-  function nameOf(address: ConsulAddress): string {
+  function describeAddress(address: ConsulAddress): string {
     const proxy = transport.proxyFor(new URL(address.base), address);
     return proxy === null ? address.text : `${address.text} (through the proxy ${proxy.origin})`;
   }

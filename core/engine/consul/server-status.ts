@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { FreshAnswer } from "./client-types.ts";
-import { consulSays } from "./consul-texts.ts";
+import { hasConsulErrorText } from "./consul-texts.ts";
 
 /** Sends a GET to one address, with a timeout of a few seconds. */
 export type AskAddress = (path: string) => Promise<FreshAnswer>;
@@ -71,7 +71,7 @@ const isWaitingForLeader = (error: unknown): boolean =>
   isAppError(error) &&
   (error.code === "consul_unreachable" ||
     error.code === "consul_no_leader" ||
-    consulSays("notBootstrapped", error));
+    hasConsulErrorText("notBootstrapped", error));
 
 function toServer({ Config, Member, Stats: { raft } }: AgentSelf): ServerStatus["server"] {
   // Unlike these two, `applied_index` falls with a restart.
@@ -79,11 +79,11 @@ function toServer({ Config, Member, Stats: { raft } }: AgentSelf): ServerStatus[
   return {
     id: Config.NodeID,
     name: Config.NodeName,
-    address: raftAddressOf(Member),
+    address: formatMemberRaftAddress(Member),
     index: Number.isSafeInteger(index) ? index : null,
   };
 }
 
 /** The address of a server in the gossip pool, as raft writes it. */
-export const raftAddressOf = ({ Addr, Tags }: AgentSelf["Member"]): string =>
+export const formatMemberRaftAddress = ({ Addr, Tags }: AgentSelf["Member"]): string =>
   `${Addr.includes(":") ? `[${Addr}]` : Addr}:${Tags.port}`;

@@ -4,7 +4,7 @@ import { cleanText, readCharsMax } from "#core/kernel/clean-text.ts";
  * The title of an HTML page.
  * @returns null if the text isn't a page; an empty text for a page without a title or heading.
  */
-export function pageTitle(text: string): string | null {
+export function extractHtmlTitle(text: string): string | null {
   const start = text.slice(0, readCharsMax);
   if (!/^\s*<(?:!doctype|!--|\?xml|html|head|body|title|center|h1)\b/i.test(start)) return null;
   for (const tag of ["title", "h1", "h2"]) {

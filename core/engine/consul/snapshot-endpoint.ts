@@ -1,23 +1,23 @@
 import type { AppError } from "#core/kernel/errors.ts";
 import { explainRefusal } from "./acl-replication.ts";
 import type { ConsulAddress } from "./address.ts";
-import { type createAddressOrder, moreTelling, noAddress } from "./address-order.ts";
+import { type createAddressOrder, createNoAddressError, pickMoreUsefulError } from "./address-order.ts";
 import { bodyBufferBytes, createRefusalReader } from "./answer-bodies.ts";
 import type { RestoreRequest, SnapshotAnswer, SnapshotRequest } from "./client-types.ts";
 import type { ConsulAnswer } from "./gateway-answers.ts";
-import { freshnessOf, type HeaderPair, pairsOf } from "./headers.ts";
+import { type HeaderPair, parseStalenessHeaders, toHeaderPairs } from "./headers.ts";
 import { isBeforeWork, isNeverSent } from "./no-work.ts";
 import { retryIfOvertaken } from "./overtaken.ts";
 import { RateLimitError, waitOutRateLimit } from "./rate-limit.ts";
 import { type Answer, type createSender, toFailure } from "./sender.ts";
 import type { AskAddress } from "./server-status.ts";
-import { explainRestart, inStaleOrder, isAboutOneServer } from "./snapshot-sources.ts";
+import { explainRestart, isAboutOneServer, orderForStaleSnapshot } from "./snapshot-sources.ts";
 
 type SnapshotOrRefusal =
   | { snapshot: SnapshotAnswer; refusal?: never }
   | { snapshot?: never; refusal: ConsulAnswer };
 
-const pathOf = (request: SnapshotRequest): string =>
+const buildSnapshotPath = (request: SnapshotRequest): string =>
   `/v1/snapshot?dc=${encodeURIComponent(request.datacenter)}${request.stale ? "&stale=" : ""}`;
 
 /** The two requests to `/v1/snapshot`. One takes a snapshot, and the other restores one. */
@@ -26,34 +26,38 @@ export function createSnapshotEndpoint(deps: {
   addressOrder: ReturnType<typeof createAddressOrder>;
   /** Whether an address responds within a few seconds. */
   isResponding: (address: ConsulAddress) => Promise<boolean>;
-  askAt: (address: ConsulAddress, token: string | undefined) => AskAddress;
+  createAddressQuery: (address: ConsulAddress, token: string | undefined) => AskAddress;
 }) {
-  const { sender, addressOrder, isResponding, askAt } = deps;
-  const { refusalIn } = createRefusalReader(sender);
-  const snapshotRefusalIn = async (answer: Answer, token: string | undefined): Promise<ConsulAnswer> => ({
-    ...(await refusalIn(answer, token)),
+  const { sender, addressOrder, isResponding, createAddressQuery } = deps;
+  const { readRefusal } = createRefusalReader(sender);
+  const readSnapshotRefusal = async (answer: Answer, token: string | undefined): Promise<ConsulAnswer> => ({
+    ...(await readRefusal(answer, token)),
     isSnapshot: true,
   });
 
-  async function addressesFor({
+  async function resolveSnapshotAddresses({
     address,
     stale,
     datacenter,
     token,
   }: SnapshotRequest): Promise<ConsulAddress[]> {
     const inUse = stale ? addressOrder.inUse() : addressOrder.inOrder(datacenter);
-    const named = address === undefined ? inUse : addressOrder.only(address);
-    const resolved = (await Promise.all(named.map(sender.resolve))).flat();
+    const candidateAddresses = address === undefined ? inUse : addressOrder.only(address);
+    const resolved = (await Promise.all(candidateAddresses.map(sender.resolve))).flat();
     if (!stale) return resolved;
-    const ordered = await inStaleOrder(resolved, (candidate) => askAt(candidate, token), datacenter);
+    const ordered = await orderForStaleSnapshot(
+      resolved,
+      (candidate) => createAddressQuery(candidate, token),
+      datacenter,
+    );
     // If this snapshot never starts, `explainSilence` asks the datacenter's first address why.
     if (address === undefined && ordered[0] !== undefined) addressOrder.answered(datacenter, ordered[0].text);
     return ordered;
   }
 
   async function toSnapshotFailure(refusal: ConsulAnswer, address: ConsulAddress, request: SnapshotRequest) {
-    const ask = askAt(address, request.token);
-    const failure = await explainRefusal(refusal, ask, pathOf(request));
+    const ask = createAddressQuery(address, request.token);
+    const failure = await explainRefusal(refusal, ask, buildSnapshotPath(request));
     const mayTryNext = isBeforeWork(refusal) || isAboutOneServer(failure, request.stale);
     if (!mayTryNext || !request.stale || failure instanceof RateLimitError) return { failure, mayTryNext };
     return {
@@ -63,7 +67,7 @@ export function createSnapshotEndpoint(deps: {
   }
 
   async function askEachAddress(request: SnapshotRequest): Promise<SnapshotAnswer> {
-    const path = pathOf(request);
+    const path = buildSnapshotPath(request);
     const askOnce = async (address: ConsulAddress): Promise<SnapshotOrRefusal> => {
       const startedAt = performance.now();
       const answer = await sender.get(address, path, {
@@ -73,12 +77,12 @@ export function createSnapshotEndpoint(deps: {
         highWaterMark: bodyBufferBytes,
         signal: request.signal,
       });
-      if (answer.statusCode !== 200) return { refusal: await snapshotRefusalIn(answer, request.token) };
+      if (answer.statusCode !== 200) return { refusal: await readSnapshotRefusal(answer, request.token) };
       const clean = (text: string) => sender.clean(text, request.token);
       return { snapshot: toSnapshot(answer, address, path, { startedAt, clean }) };
     };
     let lastFailure: AppError | null = null;
-    for (const address of await addressesFor(request)) {
+    for (const address of await resolveSnapshotAddresses(request)) {
       // A snapshot can take Consul half an hour. An address that doesn't respond must not block for that long.
       if (lastFailure !== null && !(await isResponding(address))) continue;
       try {
@@ -88,17 +92,17 @@ export function createSnapshotEndpoint(deps: {
           return snapshot;
         }
         const { failure, mayTryNext } = await toSnapshotFailure(refusal, address, request);
-        lastFailure = moreTelling(lastFailure, failure);
+        lastFailure = pickMoreUsefulError(lastFailure, failure);
         if (!mayTryNext) break;
       } catch (error) {
         const failure = toFailure(error, request.signal, address.text);
         // Consul may have started this snapshot. An earlier address's RateLimitError would make the caller request it again.
         if (lastFailure instanceof RateLimitError && !isNeverSent(error)) throw failure;
-        lastFailure = moreTelling(lastFailure, failure);
+        lastFailure = pickMoreUsefulError(lastFailure, failure);
         if (!isNeverSent(error)) break;
       }
     }
-    const failure = lastFailure ?? noAddress();
+    const failure = lastFailure ?? createNoAddressError();
     throw request.address === undefined ? addressOrder.explain(failure) : failure;
   }
 
@@ -116,7 +120,7 @@ export function createSnapshotEndpoint(deps: {
      */
     putSnapshot: async (request: RestoreRequest, addressText: string): Promise<ConsulAnswer> => {
       const [address] = addressOrder.only(addressText);
-      if (address === undefined) throw noAddress();
+      if (address === undefined) throw createNoAddressError();
       const path = `/v1/snapshot?dc=${encodeURIComponent(request.datacenter)}`;
       const answer = await sender.send(address, path, {
         method: "PUT",
@@ -132,7 +136,7 @@ export function createSnapshotEndpoint(deps: {
         bodyTimeout: request.idleTimeoutMs,
         signal: request.signal,
       });
-      return snapshotRefusalIn(answer, request.token);
+      return readSnapshotRefusal(answer, request.token);
     },
   };
 }
@@ -144,7 +148,7 @@ function toSnapshot(
   { startedAt, clean }: { startedAt: number; clean: (text: string) => string },
 ): SnapshotAnswer {
   // A gateway's cookie gives access to its session, and all users who see the snapshot see its headers.
-  const headers = pairsOf(answer).map(([name, value]): HeaderPair => {
+  const headers = toHeaderPairs(answer).map(([name, value]): HeaderPair => {
     return [name, name.toLowerCase() === "set-cookie" ? "[redacted]" : clean(value)];
   });
   return {
@@ -152,7 +156,7 @@ function toSnapshot(
     address: address.text,
     status: answer.statusCode,
     headers,
-    ...freshnessOf(headers),
+    ...parseStalenessHeaders(headers),
     firstByteMs: Math.round(performance.now() - startedAt),
     body: answer.body,
   };

@@ -1,6 +1,6 @@
 import { AppError, nullIfExpected } from "#core/kernel/errors.ts";
 import type { ConsulAddress } from "./address.ts";
-import { consulSays } from "./consul-texts.ts";
+import { hasConsulErrorText } from "./consul-texts.ts";
 import { type AskAddress, readServerStatus, restartedText } from "./server-status.ts";
 
 /**
@@ -8,7 +8,7 @@ import { type AskAddress, readServerStatus, restartedText } from "./server-statu
  * a follower first. Without a leader, the servers don't catch up with each other, so the highest raft index comes first.
  * @param addresses in the saved order
  */
-export async function inStaleOrder(
+export async function orderForStaleSnapshot(
   addresses: ConsulAddress[],
   askAt: (address: ConsulAddress) => AskAddress,
   datacenter: string,
@@ -18,13 +18,13 @@ export async function inStaleOrder(
   for (const [position, address] of addresses.entries()) {
     const leader = await askAt(address)(path).catch(nullIfExpected);
     if (leader === null) continue;
-    if (!leader.json) return newestFirst(addresses, askAt, datacenter);
+    if (!leader.json) return orderByFetchedIndex(addresses, askAt, datacenter);
     return [...addresses.slice(position), ...addresses.slice(0, position)];
   }
   return addresses;
 }
 
-async function newestFirst(
+async function orderByFetchedIndex(
   addresses: ConsulAddress[],
   askAt: (address: ConsulAddress) => AskAddress,
   datacenter: string,
@@ -40,8 +40,8 @@ async function newestFirst(
 
 /** Whether a refusal is only about the server that gave it. In stale mode, each server checks the token against its own data. */
 export const isAboutOneServer = (failure: AppError, isStale: boolean): boolean =>
-  consulSays("noSnapshotYet", failure) ||
-  consulSays("dialFailed", failure) ||
+  hasConsulErrorText("noSnapshotYet", failure) ||
+  hasConsulErrorText("dialFailed", failure) ||
   (isStale && failure.code === "consul_denied");
 
 /** If a restarted server refuses a stale snapshot, neither another token nor another attempt helps. */

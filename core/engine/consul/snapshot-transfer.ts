@@ -2,8 +2,14 @@ import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { describeNetworkFault, isNeverConnected } from "#core/kernel/network-faults.ts";
 import type { ConsulClient } from "./client.ts";
 import { fromAnswer, isClosed } from "./errors.ts";
-import { pageTitle } from "./server-text.ts";
-import { durationWords, isPastLimit, limitWords, raiseWords, readTransferLimits } from "./transfer-limits.ts";
+import { extractHtmlTitle } from "./server-text.ts";
+import {
+  describeHowToRaiseLimit,
+  describeTransferLimit,
+  formatTransferDuration,
+  isPastLimit,
+  readTransferLimits,
+} from "./transfer-limits.ts";
 
 type SnapshotAnswer = Awaited<ReturnType<ConsulClient["getSnapshot"]>>;
 
@@ -25,7 +31,7 @@ export function createTransfer(client: ConsulClient, answer: SnapshotAnswer, tok
   /** @returns null if the agent's limit isn't the reason. */
   async function cutByLimit(cause?: unknown): Promise<AppError | null> {
     const writeMs = (await limits)?.writeMs;
-    return isPastLimit(tookMs, writeMs) ? timeLimitError(address, tookMs, writeMs, cause) : null;
+    return isPastLimit(tookMs, writeMs) ? createTimeLimitError(address, tookMs, writeMs, cause) : null;
   }
 
   async function* bytes(): AsyncGenerator<Buffer> {
@@ -39,7 +45,7 @@ export function createTransfer(client: ConsulClient, answer: SnapshotAnswer, tok
     } catch (error) {
       if (isAppError(error)) throw error;
       tookMs = performance.now() - startedMs;
-      throw (await cutByLimit(error)) ?? interruptedError(address, error);
+      throw (await cutByLimit(error)) ?? createInterruptedError(address, error);
     }
     tookMs = performance.now() - startedMs;
   }
@@ -65,13 +71,13 @@ function assertNoPage(
   clean: (text: string) => string,
 ): void {
   const text = start.subarray(0, pageBytesMax).toString("utf8");
-  if (pageTitle(text) === null) return;
+  if (extractHtmlTitle(text) === null) return;
   const server = headers.find(([name]) => name.toLowerCase() === "server")?.[1];
   throw fromAnswer({ status, text: clean(text), server, isSnapshot: true });
 }
 
 /** Errors of the stream contain the address, like errors of the connection. */
-function interruptedError(address: string, cause: unknown): AppError {
+function createInterruptedError(address: string, cause: unknown): AppError {
   return new AppError({
     code: "consul_broken_stream",
     userMessage: `The transfer from ${address} was interrupted: ${describeNetworkFault(cause)}.`,
@@ -80,11 +86,11 @@ function interruptedError(address: string, cause: unknown): AppError {
   });
 }
 
-function timeLimitError(address: string, tookMs: number, limitMs: number, cause: unknown): AppError {
-  const after = durationWords(tookMs);
+function createTimeLimitError(address: string, tookMs: number, limitMs: number, cause: unknown): AppError {
+  const after = formatTransferDuration(tookMs);
   return new AppError({
     code: "consul_broken_stream",
-    userMessage: `The snapshot was interrupted after ${after}: ${limitWords("write_timeout", address, limitMs)}. ${raiseWords("write_timeout", limitMs)}`,
+    userMessage: `The snapshot was interrupted after ${after}: ${describeTransferLimit("write_timeout", address, limitMs)}. ${describeHowToRaiseLimit("write_timeout", limitMs)}`,
     cause,
   });
 }
@@ -110,11 +116,11 @@ export async function explainSilence(
     !isNeverConnected(failure.cause);
   if (!isSilence || address === undefined || elapsedMs < refusedWithinMs) return failure;
   const writeMs = (await readTransferLimits(client, { address, token }))?.writeMs;
-  if (isPastLimit(elapsedMs, writeMs)) return timeLimitError(address, elapsedMs, writeMs, failure);
+  if (isPastLimit(elapsedMs, writeMs)) return createTimeLimitError(address, elapsedMs, writeMs, failure);
   if (!isClosed(failure.cause)) return failure;
   return new AppError({
     code: "consul_unreachable",
-    userMessage: `The connection to ${address} was closed after ${durationWords(elapsedMs)}, before the first byte of the snapshot. Consul sends nothing while it writes the archive. Either Consul was stopped, or a proxy in between timed out.`,
+    userMessage: `The connection to ${address} was closed after ${formatTransferDuration(elapsedMs)}, before the first byte of the snapshot. Consul sends nothing while it writes the archive. Either Consul was stopped, or a proxy in between timed out.`,
     retryable: true,
     cause: failure,
   });

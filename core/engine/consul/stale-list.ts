@@ -1,7 +1,7 @@
 import { AppError } from "#core/kernel/errors.ts";
-import { acceptGzip, bodyOf } from "./answer-bodies.ts";
+import { acceptGzip, openDecompressedBody } from "./answer-bodies.ts";
 import type { ConsulClient } from "./client.ts";
-import { freshnessOf, headerOf, pairsOf } from "./headers.ts";
+import { findHeaderValue, parseStalenessHeaders, toHeaderPairs } from "./headers.ts";
 
 export type ListRequest = {
   datacenter: string;
@@ -37,8 +37,8 @@ export async function openStaleList(
   for (let isFromLeader = leastIndex === Number.POSITIVE_INFINITY; ; isFromLeader = true) {
     const query = `dc=${encodeURIComponent(datacenter)}&${isFromLeader ? "leader" : "stale"}=`;
     const answer = await client.openList(`${path}${query}`, { ...timeouts, signal }, acceptGzip);
-    const headers = pairsOf(answer);
-    const { index, knownLeader, lastContactMs } = freshnessOf(headers);
+    const headers = toHeaderPairs(answer);
+    const { index, knownLeader, lastContactMs } = parseStalenessHeaders(headers);
     const isCurrent =
       knownLeader === true && (lastContactMs ?? 0) <= contactMsMax && (index ?? 0) >= leastIndex;
     const isUsed = index !== null && (isCurrent || isFromLeader);
@@ -50,7 +50,12 @@ export async function openStaleList(
         userMessage: "The response has no X-Consul-Index header.",
       });
     if (!isUsed) continue;
-    const isFiltered = headerOf(headers, "x-consul-results-filtered-by-acls") === "true";
-    return { index, isFiltered, isFromLeader, body: answer.statusCode === 404 ? null : bodyOf(answer) };
+    const isFiltered = findHeaderValue(headers, "x-consul-results-filtered-by-acls") === "true";
+    return {
+      index,
+      isFiltered,
+      isFromLeader,
+      body: answer.statusCode === 404 ? null : openDecompressedBody(answer),
+    };
   }
 }

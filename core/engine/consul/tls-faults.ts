@@ -26,7 +26,7 @@ export const closedAfterHandshake =
   "the server closed the connection without a response. It probably requires a client certificate signed by its CA (CONSUL_CLIENT_CERT, CONSUL_CLIENT_KEY).";
 
 /** @returns null if it isn't a TLS error. */
-export function tlsWords(fault: TlsFault): string | null {
+export function describeConsulTlsFault(fault: TlsFault): string | null {
   const read = readTlsFault(fault);
   if (read === null) return null;
   const { problem, what, names } = read;

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { minuteMs } from "#core/kernel/durations.ts";
 import {
-  durationWords,
+  describeHowToRaiseLimit,
+  describeTransferLimit,
+  formatTransferDuration,
   isPastLimit,
-  limitWords,
   parseGoDuration,
-  raiseWords,
   readTransferLimits,
 } from "./transfer-limits.ts";
 
@@ -58,11 +58,15 @@ it("a transfer is only blamed on the limit if it took that long", () => {
 });
 
 it("is reported with its name, the agent and the setting to change", () => {
-  expect(limitWords("write_timeout", "10.0.3.11:8500", 15 * minuteMs)).toBe(
+  expect(describeTransferLimit("write_timeout", "10.0.3.11:8500", 15 * minuteMs)).toBe(
     "http_config.write_timeout on 10.0.3.11:8500 limits each response to 15 min",
   );
-  expect(raiseWords("both", 90 * minuteMs)).toBe(
+  expect(describeHowToRaiseLimit("both", 90 * minuteMs)).toBe(
     'Set read_timeout and write_timeout to "6h" under http_config on that agent, restart it and try again.',
   );
-  expect([2_540, 60_000, 90 * minuteMs].map(durationWords)).toEqual(["2.5 s", "1 min", "1 h 30 min"]);
+  expect([2_540, 60_000, 90 * minuteMs].map(formatTransferDuration)).toEqual([
+    "2.5 s",
+    "1 min",
+    "1 h 30 min",
+  ]);
 });

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { ConsulClient } from "./client.ts";
-import { consulSays } from "./consul-texts.ts";
+import { hasConsulErrorText } from "./consul-texts.ts";
 
 /**
  * An agent's time limits for one exchange, measured from the request's headers; null: no limit. Since 1.22.5, Consul
@@ -35,17 +35,20 @@ export async function readTransferLimits(
   if (remembers && deniedClients.has(client)) return null;
   const response = client.getJson("/v1/agent/self", { ...options, timeoutMs: askTimeoutMs });
   const json = await response.catch((error: unknown) => {
-    if (remembers && consulSays("denied", error)) deniedClients.add(client);
+    if (remembers && hasConsulErrorText("denied", error)) deniedClients.add(client);
   });
   const self = selfSchema.safeParse(json);
   if (!self.success) return null;
   const { Config, DebugConfig } = self.data;
-  const limitOf = (text: string | null | undefined) =>
-    text === null || text === undefined ? defaultOf(Config.Version) : parseGoDuration(text);
-  return { readMs: limitOf(DebugConfig.HTTPReadTimeout), writeMs: limitOf(DebugConfig.HTTPWriteTimeout) };
+  const parseLimitOrDefault = (text: string | null | undefined) =>
+    text === null || text === undefined ? getDefaultLimitMs(Config.Version) : parseGoDuration(text);
+  return {
+    readMs: parseLimitOrDefault(DebugConfig.HTTPReadTimeout),
+    writeMs: parseLimitOrDefault(DebugConfig.HTTPWriteTimeout),
+  };
 }
 
-function defaultOf(version: string): number | null {
+function getDefaultLimitMs(version: string): number | null {
   const [major = 0, minor = 0, patch = 0] = version.split(/[.+-]/).map(Number);
   const hasLimits = major > 1 || (major === 1 && (minor > 22 || (minor === 22 && patch >= 5)));
   return hasLimits ? defaultMs : null;
@@ -78,20 +81,20 @@ export function isPastLimit(elapsedMs: number, limitMs: number | null | undefine
 }
 
 /** Names the setting behind the limit: `http_config.write_timeout on 10.0.3.11:8500 limits each response to 15 min`. */
-export function limitWords(setting: LimitSetting, address: string, limitMs: number): string {
+export function describeTransferLimit(setting: LimitSetting, address: string, limitMs: number): string {
   const what = setting === "read_timeout" ? "upload" : "response";
-  return `http_config.${setting} on ${address} limits each ${what} to ${durationWords(limitMs)}`;
+  return `http_config.${setting} on ${address} limits each ${what} to ${formatTransferDuration(limitMs)}`;
 }
 
 /** How to fix it. The response to an upload counts from the start of the upload, so uploads need both settings. */
-export function raiseWords(setting: LimitSetting | "both", limitMs: number): string {
+export function describeHowToRaiseLimit(setting: LimitSetting | "both", limitMs: number): string {
   const hours = Math.max(1, Math.ceil((limitMs * 4) / 3_600_000));
   const which = setting === "both" ? "read_timeout and write_timeout" : setting;
   return `Set ${which} to "${hours}h" under http_config on that agent, restart it and try again.`;
 }
 
 /** `2.5 s`, `15 min`, `1 h 30 min`. */
-export function durationWords(ms: number): string {
+export function formatTransferDuration(ms: number): string {
   if (ms < 60_000) return `${Math.round(ms / 100) / 10} s`;
   const minutes = Math.round(ms / 60_000);
   const hours = Math.floor(minutes / 60);

@@ -7,7 +7,7 @@ import { createProxyChoice, noProxies } from "#core/kernel/proxies.ts";
 import { lookUpHostRefusal, parseIpLiteral, type TargetPolicy } from "#core/kernel/target-policy.ts";
 import { loadSecureContext } from "#core/kernel/trust.ts";
 import type { ConsulAddress } from "./address.ts";
-import { bareServerName, type ConsulConnection } from "./connection.ts";
+import { type ConsulConnection, stripServerNamePort } from "./connection.ts";
 
 const connectTimeoutMs = 10_000;
 
@@ -20,7 +20,7 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
   const optionsFor = createConnectOptions(connection, targets);
   const dispatchers = new Map<string, Dispatcher>();
   const refusalsByHost = new Map<string, Promise<string | null>>();
-  const cachedDispatcher = (url: URL, route: string, make: () => Dispatcher): Dispatcher => {
+  const getOrCreateDispatcher = (url: URL, route: string, make: () => Dispatcher): Dispatcher => {
     const name = `${url.protocol} ${route}`;
     const dispatcher = dispatchers.get(name) ?? make();
     dispatchers.set(name, dispatcher);
@@ -36,7 +36,8 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
     async resolve(address: ConsulAddress): Promise<ConsulAddress[]> {
       const url = new URL(address.base);
       const isName = address.socketPath === null && parseIpLiteral(url.hostname) === null;
-      const ips = isName && proxyFor(url, address) === null ? await allowedIps(url.hostname, targets) : [];
+      const ips =
+        isName && proxyFor(url, address) === null ? await resolveAllowedIps(url.hostname, targets) : [];
       return ips.length > 1 ? ips.map((ip) => ({ ...address, ip })) : [address];
     },
 
@@ -44,7 +45,7 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
       const { socketPath, ip } = address;
       const connect = optionsFor.consul(url);
       if (socketPath !== null)
-        return cachedDispatcher(
+        return getOrCreateDispatcher(
           url,
           `unix:${socketPath}`,
           () => new Agent({ ...pool, connect: { ...connect, socketPath } }),
@@ -52,20 +53,20 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
       const proxy = proxyFor(url, address);
       // A redirect can lead to another host.
       if (proxy === null && ip !== undefined && url.hostname === new URL(address.base).hostname)
-        return cachedDispatcher(
+        return getOrCreateDispatcher(
           url,
           ip,
           () => new Agent({ ...pool, connect: { ...connect, lookup: resolveTo(ip) } }),
         );
-      if (proxy === null) return cachedDispatcher(url, "direct", () => new Agent({ ...pool, connect }));
-      return cachedDispatcher(
+      if (proxy === null) return getOrCreateDispatcher(url, "direct", () => new Agent({ ...pool, connect }));
+      return getOrCreateDispatcher(
         url,
         proxy.href,
         () =>
           new ProxyAgent({
             ...pool,
             uri: proxy.origin,
-            ...proxyCredentials(proxy),
+            ...toProxyCredentials(proxy),
             // Many proxies only allow tunnels to the https port. Like Go, this sends plain HTTP requests with their
             // whole URL instead.
             proxyTunnel: false,
@@ -104,7 +105,7 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
 }
 
 /** Empty if the name is unknown, or if the policy refuses it. The connection to the name then reports that. */
-const allowedIps = (hostname: string, targets: TargetPolicy): Promise<string[]> =>
+const resolveAllowedIps = (hostname: string, targets: TargetPolicy): Promise<string[]> =>
   new Promise((resolve) =>
     targets.lookup(hostname, { all: true }, (error, entries) =>
       resolve(error === null && Array.isArray(entries) ? entries.map(({ address }) => address) : []),
@@ -129,7 +130,7 @@ const pool = {
 
 function createConnectOptions(connection: ConsulConnection, targets: TargetPolicy) {
   const { caPem: ca, clientCertPem: cert, clientKeyPem: key } = connection;
-  const servername = bareServerName(connection.tlsServerName);
+  const servername = stripServerNamePort(connection.tlsServerName);
   const common = {
     timeout: connectTimeoutMs,
     lookup: targets.lookup,
@@ -147,7 +148,7 @@ function createConnectOptions(connection: ConsulConnection, targets: TargetPolic
   };
 }
 
-function proxyCredentials(proxy: URL): { token?: string } {
+function toProxyCredentials(proxy: URL): { token?: string } {
   const token = extractBasicAuthHeader(proxy);
   return token === null ? {} : { token };
 }

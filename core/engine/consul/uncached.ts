@@ -7,14 +7,14 @@ const parameter = "nocache=";
  * keeps its responses for two minutes, and an old archive would pass as a new snapshot. Headers don't help: caches
  * ignore those of a request, and don't always send `Age`.
  */
-export const uncached = (url: URL): URL =>
-  withParameters(url, [...otherParameters(url), `${parameter}${randomBytes(12).toString("hex")}`]);
+export const addCacheBuster = (url: URL): URL =>
+  withParameters(url, [...listOtherParameters(url), `${parameter}${randomBytes(12).toString("hex")}`]);
 
 /** Removes that parameter from the target of a redirect, which usually repeats the query. */
-export const withoutUniqueParameter = (url: URL): URL => withParameters(url, otherParameters(url));
+export const withoutUniqueParameter = (url: URL): URL => withParameters(url, listOtherParameters(url));
 
 /** `searchParams` would encode the parameters again. */
-const otherParameters = ({ search }: URL): string[] =>
+const listOtherParameters = ({ search }: URL): string[] =>
   search
     .slice(1)
     .split("&")

@@ -22,7 +22,7 @@ export async function isVaultActive(
  * The warning of every kind of restore that writes into a Vault's storage.
  * @param isActive null: unknown.
  */
-export function vaultWarning(path: string, isActive: boolean | null) {
+export function createVaultWarning(path: string, isActive: boolean | null) {
   const active =
     isActive === null ? "" : isActive ? " Vault is active: it holds its lock." : " Its lock is not held.";
   const where = path === "" ? "At the root" : `Under ${path}`;

@@ -1,7 +1,7 @@
 import { isAppError } from "#core/kernel/errors.ts";
 import { isNeverConnected } from "#core/kernel/network-faults.ts";
 import type { ConsulClient } from "./client.ts";
-import { consulSays } from "./consul-texts.ts";
+import { hasConsulErrorText } from "./consul-texts.ts";
 import { statusTimeoutMs } from "./server-status.ts";
 
 /**
@@ -20,7 +20,7 @@ export async function findWriteRestriction(
   for (const address of addresses) {
     try {
       const { status, text } = await client.change(path, { ...request, address });
-      if (status !== 403 || !consulSays("writesRestricted", text)) return null;
+      if (status !== 403 || !hasConsulErrorText("writesRestricted", text)) return null;
       return {
         title: `${address} refuses writes from Snapkeep`,
         detail: 'Consul responded with "Access is restricted", so no restore can work through this address.',

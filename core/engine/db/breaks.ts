@@ -10,7 +10,7 @@ const workMs = 10;
 export function createBreaks(): () => Promise<void> | undefined {
   let turn: { beganMs: number; end: Promise<void> } | null = null;
 
-  function currentTurn() {
+  function getOrStartTurn() {
     turn ??= {
       beganMs: performance.now(),
       end: nextTurn().then(() => {
@@ -21,12 +21,12 @@ export function createBreaks(): () => Promise<void> | undefined {
   }
 
   async function takeBreak(): Promise<void> {
-    await currentTurn().end;
+    await getOrStartTurn().end;
     // After a request's callback, the first immediate runs before any timer or other request.
     await nextTurn();
     // The statement that has waited counts towards the new turn.
-    currentTurn();
+    getOrStartTurn();
   }
 
-  return () => (performance.now() - currentTurn().beganMs < workMs ? undefined : takeBreak());
+  return () => (performance.now() - getOrStartTurn().beganMs < workMs ? undefined : takeBreak());
 }

@@ -36,11 +36,11 @@ export function checkDatabase(
   return { fault, end: () => worker.terminate() };
 }
 
-export const inOneLine = (fault: string): string => fault.replace(/\s+/g, " ").trim();
+export const collapseToOneLine = (fault: string): string => fault.replace(/\s+/g, " ").trim();
 
 /** The message for a damaged database. */
-export function damagedWords(file: string, fault: string): string {
-  return `The database ${file} is damaged (${inOneLine(fault)}). Stop Snapkeep, rename this file, and restore a backup with snapkeep backup --restore.`;
+export function describeDamagedDatabase(file: string, fault: string): string {
+  return `The database ${file} is damaged (${collapseToOneLine(fault)}). Stop Snapkeep, rename this file, and restore a backup with snapkeep backup --restore.`;
 }
 
 /** Converts SQLite's error for damaged data, however it is wrapped, to a message with the next steps. */
@@ -48,5 +48,5 @@ export function explainDamage(file: string, error: unknown): unknown {
   const message = error instanceof Error ? error.message : "";
   const fault = /database disk image is malformed|file is not a database/.exec(message)?.[0];
   if (fault === undefined || error instanceof AppError) return error;
-  return new AppError({ code: "conflict", userMessage: damagedWords(file, fault), cause: error });
+  return new AppError({ code: "conflict", userMessage: describeDamagedDatabase(file, fault), cause: error });
 }

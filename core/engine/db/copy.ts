@@ -4,9 +4,9 @@ import Sqlite from "better-sqlite3";
 import { AppError } from "#core/kernel/errors.ts";
 import { inheritFolderOwner } from "#core/kernel/owner.ts";
 import { syncNow } from "#core/kernel/sync-folder.ts";
-import { inOneLine } from "./check.ts";
-import { isDamaged, openFault, wordsOf } from "./open-fault.ts";
-import { keyMarkIn } from "./stored-key-mark.ts";
+import { collapseToOneLine } from "./check.ts";
+import { isDamaged, openFault, toCauseMessage } from "./open-fault.ts";
+import { readSqliteKeyMark } from "./stored-key-mark.ts";
 
 /**
  * Copies all committed rows of a database in use to a new file. Copying the file itself could miss rows in its log, or
@@ -39,14 +39,14 @@ export function copyOpenDatabase(db: Sqlite.Database, to: string): void {
     if (!isDamaged(cause)) throw openFault(to, cause);
     throw new AppError({
       code: "conflict",
-      userMessage: `${db.name} is damaged and can't be copied (${wordsOf(cause)}). Restore a backup.`,
+      userMessage: `${db.name} is damaged and can't be copied (${toCauseMessage(cause)}). Restore a backup.`,
       cause,
     });
   }
 }
 
 /** Data about the database for its backup. */
-export function factsOfCopy(copy: string): {
+export function readDatabaseCopyFacts(copy: string): {
   keyMark: string | null;
   lastEntry: number;
   /** The snapshots that should have their archive in the store. */
@@ -56,16 +56,16 @@ export function factsOfCopy(copy: string): {
 } {
   const db = new Sqlite(copy, { readonly: true, fileMustExist: true });
   try {
-    const one = (sql: string) => db.prepare(sql).pluck().get();
-    const idsWhere = (condition: string) =>
+    const queryValue = (sql: string) => db.prepare(sql).pluck().get();
+    const querySnapshotIds = (condition: string) =>
       new Set(db.prepare(`SELECT "id" FROM "Snapshot" WHERE ${condition}`).pluck().all().map(String));
     // A backup before an upgrade reads the database of an older version.
-    const hasCopies = one(`SELECT 1 FROM pragma_table_info('Snapshot') WHERE "name" = 'awayAt'`) === 1;
+    const hasCopies = queryValue(`SELECT 1 FROM pragma_table_info('Snapshot') WHERE "name" = 'awayAt'`) === 1;
     return {
-      keyMark: keyMarkIn(db),
-      lastEntry: Number(one(`SELECT "entry" FROM "AuditHead"`) ?? 0),
-      stored: idsWhere(`"state" IN ('verified', 'stale')`),
-      remoteOnly: idsWhere(hasCopies ? `"awayAt" IS NOT NULL` : "0"),
+      keyMark: readSqliteKeyMark(db),
+      lastEntry: Number(queryValue(`SELECT "entry" FROM "AuditHead"`) ?? 0),
+      stored: querySnapshotIds(`"state" IN ('verified', 'stale')`),
+      remoteOnly: querySnapshotIds(hasCopies ? `"awayAt" IS NOT NULL` : "0"),
     };
   } finally {
     db.close();
@@ -73,7 +73,7 @@ export function factsOfCopy(copy: string): {
 }
 
 /** The IDs of all snapshots, in any state. */
-export function snapshotIdsInCopy(copy: string): ReadonlySet<string> {
+export function readSnapshotIdsFromCopy(copy: string): ReadonlySet<string> {
   const db = new Sqlite(copy, { fileMustExist: true });
   try {
     return new Set(db.prepare<[], string>(`SELECT "id" FROM "Snapshot"`).pluck().all());
@@ -87,14 +87,14 @@ export function examineCopy(copy: string): { damage: string | null; installation
   // A read-only connection would leave its log files behind.
   const db = new Sqlite(copy, { fileMustExist: true });
   try {
-    const found = String(db.pragma("quick_check(1)", { simple: true }));
-    if (found !== "ok") return { damage: inOneLine(found), installation: null };
+    const checkResult = String(db.pragma("quick_check(1)", { simple: true }));
+    if (checkResult !== "ok") return { damage: collapseToOneLine(checkResult), installation: null };
     const id = db.prepare(`SELECT "value" FROM "Setting" WHERE "key" = 'installation'`).pluck().get();
     return { damage: null, installation: typeof id === "string" ? id : null };
   } catch (error) {
     const isNotOurs = error instanceof Sqlite.SqliteError && error.code === "SQLITE_ERROR";
     if (!isDamaged(error) && !isNotOurs) throw openFault(copy, error);
-    return { damage: wordsOf(error), installation: null };
+    return { damage: toCauseMessage(error), installation: null };
   } finally {
     db.close();
   }

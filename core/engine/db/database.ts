@@ -4,10 +4,10 @@ import { PrismaBetterSqlite3 } from "@prisma/adapter-better-sqlite3";
 import type { OperationContext } from "#core/kernel/operation.ts";
 import { makePrivateIfOwn } from "#core/kernel/owner.ts";
 import { type Prisma, PrismaClient } from "./generated/client.ts";
-import { keepingStatements } from "./kept-statements.ts";
+import { addStatementCache } from "./kept-statements.ts";
 import { applyMigrations, assertMigrated } from "./migrations.ts";
 import { busyTimeoutMs } from "./once-unlocked.ts";
-import { createGate, oneAtATime, takingTurns } from "./one-at-a-time.ts";
+import { createGate, gateStatements, gateTransactions } from "./one-at-a-time.ts";
 import type { SqlDialect } from "./sql-dialect.ts";
 import { sqliteDialect } from "./sqlite-dialect.ts";
 
@@ -39,7 +39,7 @@ export async function openDatabase(options: {
   /** false: the file must already have this version, because another process uses it. */
   mayMigrate?: boolean;
   /** Throws if the file was encrypted with another key, before it is migrated. null: the file has no key yet. */
-  assertKey?: (known: string | null) => void;
+  assertKey?: (storedKeyMark: string | null) => void;
   /** Hears which tables were written by this process, after each commit. */
   onWritten?: (tables: ReadonlySet<string>) => void;
 }): Promise<Database> {
@@ -49,8 +49,8 @@ export async function openDatabase(options: {
   // The file contains encrypted tokens and password hashes, so only its owner may read it.
   makePrivateIfOwn(options.file);
   const gate = createGate(options.onWritten);
-  const adapter = oneAtATime(
-    keepingStatements(new PrismaBetterSqlite3({ url: `file:${options.file}`, timeout: busyTimeoutMs })),
+  const adapter = gateTransactions(
+    addStatementCache(new PrismaBetterSqlite3({ url: `file:${options.file}`, timeout: busyTimeoutMs })),
     gate,
   );
   const client = new PrismaClient({
@@ -60,7 +60,7 @@ export async function openDatabase(options: {
     // SQLite allows one writer. Others wait instead of failing.
     transactionOptions: { maxWait: 20_000, timeout: 30_000 },
   });
-  const prisma = takingTurns(client, gate);
+  const prisma = gateStatements(client, gate);
   // better-sqlite3 lowers `synchronous` in WAL mode, so a power failure could undo a committed write.
   await prisma.$queryRawUnsafe("PRAGMA synchronous = FULL");
   await prisma.$queryRawUnsafe("PRAGMA foreign_keys = ON");

@@ -2,7 +2,13 @@ import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
-import { isKeyFileOf, keyFileOf, oldKeyFile, oldKeyFiles, prepareKeyFile } from "./key-file.ts";
+import {
+  isKeyFileOf,
+  listOldKeyFiles,
+  prepareKeyFile,
+  resolveOldKeyFile,
+  toKeyFilePath,
+} from "./key-file.ts";
 import { markOfKey } from "./key-mark.ts";
 import { applyMigrations } from "./migrations.ts";
 
@@ -18,8 +24,8 @@ it.each([
     const folder = folderWith({ "secret.key": keyOf("old") });
     prepareKeyFile(folder, { old: keyOf("old"), next: keyOf("next") });
     expect(isKeyFileOf(folder, markOfKey(keyOf(inDatabase)))).toBe(inDatabase === inFile);
-    expect(readFileSync(keyFileOf(folder), "utf8").trim()).toBe(keyOf(inFile));
-    expect(oldKeyFiles(folder)).toEqual([oldKeyFile(folder, markOfKey(keyOf("old")))]);
+    expect(readFileSync(toKeyFilePath(folder), "utf8").trim()).toBe(keyOf(inFile));
+    expect(listOldKeyFiles(folder)).toEqual([resolveOldKeyFile(folder, markOfKey(keyOf("old")))]);
   },
 );
 

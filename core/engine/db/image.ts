@@ -3,9 +3,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import Sqlite from "better-sqlite3";
 import { AppError } from "#core/kernel/errors.ts";
-import { checkDatabase, inOneLine } from "./check.ts";
+import { checkDatabase, collapseToOneLine } from "./check.ts";
 import type { Database } from "./database.ts";
-import { keyMarkIn } from "./stored-key-mark.ts";
+import { readSqliteKeyMark } from "./stored-key-mark.ts";
 
 const read = promisify(readCallback);
 const attemptsMax = 20;
@@ -68,7 +68,7 @@ export function createDatabaseImages(db: Database, file: string, isChecking = ()
     const faultText = await fault;
     signal.removeEventListener("abort", end);
     signal.throwIfAborted();
-    return faultText === null ? null : inOneLine(faultText);
+    return faultText === null ? null : collapseToOneLine(faultText);
   }
 
   return {
@@ -79,7 +79,7 @@ export function createDatabaseImages(db: Database, file: string, isChecking = ()
         await freezeWithRetries();
         return await work({
           bytes: fstatSync(handle).size,
-          keyMark: keyMarkIn(reader),
+          keyMark: readSqliteKeyMark(reader),
           lastEntry: Number(reader.prepare(`SELECT "entry" FROM "AuditHead"`).pluck().get() ?? 0),
           damage,
           async read(from, to) {

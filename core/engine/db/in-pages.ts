@@ -6,7 +6,7 @@ type Page = <const Where>(where: Where) => {
 };
 
 /** Reads rows by their IDs, a page at a time, so that memory doesn't grow with a table. Rows can change in between. */
-export async function* inPages<Row extends { id: string }>(
+export async function* readInPages<Row extends { id: string }>(
   read: (page: Page) => Promise<Row[]>,
   rowsAtOnce = 500,
 ): AsyncGenerator<Row[]> {

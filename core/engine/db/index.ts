@@ -1,37 +1,43 @@
 export { createBreaks } from "./breaks.ts";
-export { checkDatabase, damagedWords, explainDamage } from "./check.ts";
-export { copyDatabase, examineCopy, factsOfCopy, noteInCopy, snapshotIdsInCopy } from "./copy.ts";
+export { checkDatabase, describeDamagedDatabase, explainDamage } from "./check.ts";
+export {
+  copyDatabase,
+  examineCopy,
+  noteInCopy,
+  readDatabaseCopyFacts,
+  readSnapshotIdsFromCopy,
+} from "./copy.ts";
 export { type ActContext, type Database, openDatabase, type TableName, type Tx } from "./database.ts";
-export { databaseUrl, postgresqlMarkName, saveDatabaseUrl } from "./database-url.ts";
+export { postgresqlMarkName, readDatabaseUrl, saveDatabaseUrl } from "./database-url.ts";
 export type { ColumnTypes } from "./generated/columns.ts";
 export { createDatabaseImages, type DatabaseImage, type DatabaseImages } from "./image.ts";
-export { inPages } from "./in-pages.ts";
+export { readInPages } from "./in-pages.ts";
 export { lockInstance } from "./instance-lock.ts";
 export {
   isKeyFileOf,
-  keyFileOf,
+  listOldKeyFiles,
   markInFile,
-  oldKeyFiles,
   prepareKeyFile,
   settleKeyFile,
+  toKeyFilePath,
 } from "./key-file.ts";
-export { markOf, markOfKey, readKeyMark, writeKeyMark } from "./key-mark.ts";
-export { fullDiskFault, openFault } from "./open-fault.ts";
-export { operation } from "./operation.ts";
+export { computeKeyMark, markOfKey, readKeyMark, writeKeyMark } from "./key-mark.ts";
+export { openFault, toDatabaseFullError } from "./open-fault.ts";
+export { defineOperation } from "./operation.ts";
 export type { Source } from "./postgresql/connect.ts";
 export { type Contents, readContents } from "./postgresql/contents.ts";
 export { postgresqlDialect } from "./postgresql/dialect.ts";
 export { examinePostgresql } from "./postgresql/examine.ts";
 export { hashedNull } from "./postgresql/hashed-null.ts";
-export { postgresqlIdentity } from "./postgresql/identity.ts";
+export { readPostgresqlIdentity } from "./postgresql/identity.ts";
 export { holdLease, type Seen } from "./postgresql/lease.ts";
 export type { Lease } from "./postgresql/lease-keeping.ts";
 export { copyToPostgresql } from "./postgresql/move.ts";
 export { checkPostgresql, openPostgresql } from "./postgresql/open.ts";
-export { parameterWarnings } from "./postgresql/parameters.ts";
+export { describeIgnoredParameters } from "./postgresql/parameters.ts";
 export { withSavepoint } from "./savepoint.ts";
 export { createSeenTime } from "./seen-time.ts";
-export { probeRecords, readSetting, writeSetting } from "./settings.ts";
+export { probeDatabaseWrite, readSetting, writeSetting } from "./settings.ts";
 export type { SqlDialect } from "./sql-dialect.ts";
 export { sqliteDialect } from "./sqlite-dialect.ts";
 export { toJson } from "./to-json.ts";

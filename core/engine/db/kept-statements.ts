@@ -19,7 +19,7 @@ const cacheSizeMax = 200;
  * Caches prepared statements. SQLite parses and plans a statement whenever it is prepared, which takes twenty times as
  * long as finding a row.
  */
-export function keepingStatements(factory: Factory): Factory {
+export function addStatementCache(factory: Factory): Factory {
   const connect = factory.connect.bind(factory);
   factory.connect = async () => {
     const adapter = await connect();

@@ -8,18 +8,18 @@ import { syncNow } from "#core/kernel/sync-folder.ts";
 import { markOfKey } from "./key-mark.ts";
 import { openFault } from "./open-fault.ts";
 
-export const keyFileOf = (dataFolder: string): string => path.join(dataFolder, "secret.key");
+export const toKeyFilePath = (dataFolder: string): string => path.join(dataFolder, "secret.key");
 
 /** A link can keep the key on another volume, where its successor belongs, too. */
-function realKeyFile(dataFolder: string): string {
-  const file = keyFileOf(dataFolder);
+function resolveKeyFile(dataFolder: string): string {
+  const file = toKeyFilePath(dataFolder);
   return existsSync(file) ? realpathSync(file) : file;
 }
 
-const nextKeyFile = (dataFolder: string): string => `${realKeyFile(dataFolder)}.next`;
-const oldPrefixOf = (dataFolder: string): string => `${realKeyFile(dataFolder)}.old-`;
-export const oldKeyFile = (dataFolder: string, mark: string): string =>
-  `${oldPrefixOf(dataFolder)}${mark.slice(0, 8)}`;
+const resolveNextKeyFile = (dataFolder: string): string => `${resolveKeyFile(dataFolder)}.next`;
+const resolveOldKeyPrefix = (dataFolder: string): string => `${resolveKeyFile(dataFolder)}.old-`;
+export const resolveOldKeyFile = (dataFolder: string, mark: string): string =>
+  `${resolveOldKeyPrefix(dataFolder)}${mark.slice(0, 8)}`;
 
 /** The mark of the key in a file; null if it can't be read. */
 export function markInFile(file: string): string | null {
@@ -31,8 +31,8 @@ export function markInFile(file: string): string | null {
 }
 
 /** The files of earlier keys that are still beside the current one. */
-export function oldKeyFiles(dataFolder: string): string[] {
-  const prefix = oldPrefixOf(dataFolder);
+export function listOldKeyFiles(dataFolder: string): string[] {
+  const prefix = resolveOldKeyPrefix(dataFolder);
   const folder = path.dirname(prefix);
   const names = existsSync(folder) ? readdirSync(folder) : [];
   return names.map((name) => path.join(folder, name)).filter((file) => file.startsWith(prefix));
@@ -40,24 +40,24 @@ export function oldKeyFiles(dataFolder: string): string[] {
 
 /** Saves the new key and a copy of the old one, before the database changes. @throws AppError */
 export function prepareKeyFile(dataFolder: string, keys: { old: string; next: string }): void {
-  writeKey(oldKeyFile(dataFolder, markOfKey(keys.old)), keys.old);
-  writeKey(nextKeyFile(dataFolder), keys.next);
+  writeKey(resolveOldKeyFile(dataFolder, markOfKey(keys.old)), keys.old);
+  writeKey(resolveNextKeyFile(dataFolder), keys.next);
 }
 
 /**
  * Moves the new key into place if the database has it.
- * @param known the mark in the database
+ * @param storedKeyMark the mark in the database
  * @throws AppError `storage_failed` with the command that does it.
  */
-export function settleKeyFile(dataFolder: string, known: string | null): void {
-  const [next, file] = [nextKeyFile(dataFolder), realKeyFile(dataFolder)];
-  if (known === null || markInFile(next) !== known) return;
+export function settleKeyFile(dataFolder: string, storedKeyMark: string | null): void {
+  const [next, file] = [resolveNextKeyFile(dataFolder), resolveKeyFile(dataFolder)];
+  if (storedKeyMark === null || markInFile(next) !== storedKeyMark) return;
   try {
     renameSync(next, file);
     syncNow(path.dirname(file));
   } catch (cause) {
     // Another process has moved it.
-    if (markInFile(file) === known) return;
+    if (markInFile(file) === storedKeyMark) return;
     throw new AppError({
       code: "storage_failed",
       userMessage: `The instance key was rotated, but ${file} can't be replaced. Put the contents of ${next} into it, then delete ${next}.`,
@@ -70,9 +70,9 @@ export function settleKeyFile(dataFolder: string, known: string | null): void {
  * Whether the key file has the right key, for example if SNAPKEEP_SECRET was added later by mistake. Finishes an
  * interrupted rotation first.
  */
-export function isKeyFileOf(dataFolder: string, known: string | null): boolean {
-  settleKeyFile(dataFolder, known);
-  return known !== null && markInFile(keyFileOf(dataFolder)) === known;
+export function isKeyFileOf(dataFolder: string, storedKeyMark: string | null): boolean {
+  settleKeyFile(dataFolder, storedKeyMark);
+  return storedKeyMark !== null && markInFile(toKeyFilePath(dataFolder)) === storedKeyMark;
 }
 
 function writeKey(file: string, key: string): void {

@@ -12,5 +12,5 @@ export const writeKeyMark = ({ prisma }: Database, value: string): Promise<void>
   writeSetting(prisma, key, value);
 
 /** A fingerprint of the instance key, which the database stores. */
-export const markOf = (box: SecretBox): string => box.sign("key-mark", "snapkeep");
-export const markOfKey = (key: string): string => markOf(createSecretBox(key));
+export const computeKeyMark = (box: SecretBox): string => box.sign("key-mark", "snapkeep");
+export const markOfKey = (key: string): string => computeKeyMark(createSecretBox(key));

@@ -4,8 +4,8 @@ import path from "node:path";
 import Sqlite from "better-sqlite3";
 import { AppError } from "#core/kernel/errors.ts";
 import { copyOpenDatabase } from "./copy.ts";
-import { isDamaged, openFault, wordsOf } from "./open-fault.ts";
-import { keyMarkIn } from "./stored-key-mark.ts";
+import { isDamaged, openFault, toCauseMessage } from "./open-fault.ts";
+import { readSqliteKeyMark } from "./stored-key-mark.ts";
 
 type Migration = { name: string; sql: string; checksum: string };
 export type AppliedRow = { migration_name: string; checksum: string };
@@ -33,8 +33,8 @@ export function readMigrations(folder: string): Migration[] {
     });
 }
 
-export function assertKnown(applied: AppliedRow[], known: Migration[], file: string): void {
-  const names = new Map(known.map((migration) => [migration.name, migration]));
+export function assertKnown(applied: AppliedRow[], knownMigrations: Migration[], file: string): void {
+  const names = new Map(knownMigrations.map((migration) => [migration.name, migration]));
   for (const row of applied) {
     const migration = names.get(row.migration_name);
     if (migration === undefined) {
@@ -81,9 +81,9 @@ export function assertMigrated(file: string, folder: string): void {
 export function applyMigrations(
   file: string,
   folder: string,
-  assertKey: (known: string | null) => void = () => undefined,
+  assertKey: (storedKeyMark: string | null) => void = () => undefined,
 ): { applied: string[]; copy: string | null } {
-  const known = readMigrations(folder);
+  const knownMigrations = readMigrations(folder);
   const isNew = !existsSync(file) || statSync(file).size === 0;
   const db = new Sqlite(file, { timeout: 10_000 });
   try {
@@ -93,11 +93,11 @@ export function applyMigrations(
         `SELECT migration_name, checksum FROM "_prisma_migrations" WHERE rolled_back_at IS NULL ORDER BY migration_name`,
       )
       .all();
-    assertKnown(applied, known, file);
+    assertKnown(applied, knownMigrations, file);
     const done = new Set(applied.map((row) => row.migration_name));
-    const pending = known.filter((migration) => !done.has(migration.name));
+    const pending = knownMigrations.filter((migration) => !done.has(migration.name));
     if (pending.length === 0) return { applied: [], copy: null };
-    assertKey(keyMarkIn(db));
+    assertKey(readSqliteKeyMark(db));
     const copy = isNew ? null : copyBeforeMigration(db, file);
     applyAll(db, pending, copy);
     return { applied: pending.map((migration) => migration.name), copy };
@@ -115,7 +115,7 @@ function prepare(db: Sqlite.Database, file: string): void {
     if (!isDamaged(cause)) throw openFault(file, cause);
     throw new AppError({
       code: "conflict",
-      userMessage: `${file} is damaged or isn't a Snapkeep database (${wordsOf(cause)}). Stop Snapkeep, rename this file, and restore a backup with snapkeep backup --restore.`,
+      userMessage: `${file} is damaged or isn't a Snapkeep database (${toCauseMessage(cause)}). Stop Snapkeep, rename this file, and restore a backup with snapkeep backup --restore.`,
       cause,
     });
   }
@@ -141,7 +141,7 @@ function applyAll(db: Sqlite.Database, pending: Migration[], copy: string | null
   // SQLite can't switch foreign keys inside a transaction, and rebuilding a table needs them off.
   db.pragma("foreign_keys = OFF");
   let current = "";
-  const all = db.transaction(() => {
+  const applyPending = db.transaction(() => {
     for (const migration of pending) {
       current = migration.name;
       const startedAt = Date.now();
@@ -152,12 +152,12 @@ function applyAll(db: Sqlite.Database, pending: Migration[], copy: string | null
     if (Array.isArray(broken) && broken.length > 0) throw new Error("it leaves broken references");
   });
   try {
-    all.immediate();
+    applyPending.immediate();
   } catch (cause) {
-    const kept = copy === null ? "" : ` There is a copy at ${copy}.`;
+    const copyNote = copy === null ? "" : ` There is a copy at ${copy}.`;
     throw new AppError({
       code: "conflict",
-      userMessage: `Migration ${current} failed: ${wordsOf(cause)}. The database was not changed.${kept}`,
+      userMessage: `Migration ${current} failed: ${toCauseMessage(cause)}. The database was not changed.${copyNote}`,
       cause,
     });
   }

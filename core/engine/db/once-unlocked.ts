@@ -11,7 +11,7 @@ const patienceMs = 10_000;
  * don't block the event loop, and reads need no lock.
  * @param work must change nothing if the database is locked
  */
-export async function onceUnlocked<T>(work: () => Promise<T>): Promise<T> {
+export async function retryWhileLocked<T>(work: () => Promise<T>): Promise<T> {
   const startMs = performance.now();
   for (;;) {
     try {

@@ -3,8 +3,8 @@ import type { PrismaBetterSqlite3 } from "@prisma/adapter-better-sqlite3";
 import { noteProgress } from "#core/kernel/round-state.ts";
 import { createBreaks } from "./breaks.ts";
 import type { Prisma, PrismaClient } from "./generated/client.ts";
-import { onceUnlocked } from "./once-unlocked.ts";
-import { writtenTable } from "./written-table.ts";
+import { retryWhileLocked } from "./once-unlocked.ts";
+import { findWrittenTable } from "./written-table.ts";
 
 type Factory = InstanceType<typeof PrismaBetterSqlite3>;
 type Adapter = Awaited<ReturnType<Factory["connect"]>>;
@@ -44,12 +44,12 @@ export function createGate(onWritten: (tables: ReadonlySet<string>) => void = ()
     return previousTurn.then(letOthersRun).then(() => release);
   }
 
-  const ownTurn = () => {
+  const findOwnTurn = () => {
     const turn = turns.getStore();
     return turn?.gate === gate ? turn : null;
   };
   const current = () => {
-    const turn = ownTurn();
+    const turn = findOwnTurn();
     return turn?.open === true ? turn.kind : null;
   };
 
@@ -76,11 +76,11 @@ export function createGate(onWritten: (tables: ReadonlySet<string>) => void = ()
   return {
     acquire,
     current,
-    openTransaction: () => (current() === "transaction" ? (ownTurn()?.transaction ?? null) : null),
+    openTransaction: () => (current() === "transaction" ? (findOwnTurn()?.transaction ?? null) : null),
     within,
     tell: reportWritten,
     /** Records that the current turn has written to a table. */
-    note: (table: string) => void ownTurn()?.written.add(table),
+    note: (table: string) => void findOwnTurn()?.written.add(table),
     /** Runs a statement: immediately inside a transaction, otherwise when it is its turn. */
     async statement<T>(work: () => Promise<T>): Promise<T> {
       if (current() !== null) return work();
@@ -99,7 +99,7 @@ export function createGate(onWritten: (tables: ReadonlySet<string>) => void = ()
 export type Gate = ReturnType<typeof createGate>;
 
 /** Makes every transaction of a driver wait for the gate. */
-export function oneAtATime(factory: Factory, gate: Gate): Factory {
+export function gateTransactions(factory: Factory, gate: Gate): Factory {
   const connect = factory.connect.bind(factory);
   factory.connect = async () => guardAdapter(await connect(), gate);
   return factory;
@@ -110,7 +110,7 @@ function guardAdapter(adapter: Adapter, gate: Gate): Adapter {
   adapter.startTransaction = async (isolation) => {
     // Prisma creates transactions for some statements itself. Those already have their turn.
     if (gate.current() !== null) return startTransaction.call(adapter, isolation);
-    return onceUnlocked(async () => {
+    return retryWhileLocked(async () => {
       const release = await gate.acquire();
       try {
         return guardTransaction(await startTransaction.call(adapter, isolation), release);
@@ -158,12 +158,12 @@ type TransactionOptions = Parameters<PrismaClient["$transaction"]>[1];
  * turn of the event loop, so a transaction's own query could look like one from outside, and the transaction would wait
  * for itself.
  */
-export function takingTurns(prisma: PrismaClient, gate: Gate): PrismaClient {
+export function gateStatements(prisma: PrismaClient, gate: Gate): PrismaClient {
   const guarded = prisma.$extends({
     query: {
       $allOperations: ({ model, operation, args, query }) => {
         noteProgress();
-        const table = writtenTable(model, operation, args);
+        const table = findWrittenTable(model, operation, args);
         const run = () =>
           gate.statement(async () => {
             const result = await query(args);
@@ -171,7 +171,7 @@ export function takingTurns(prisma: PrismaClient, gate: Gate): PrismaClient {
             return result;
           });
         // A transaction already has the lock, and part of it can't be repeated.
-        return gate.current() === null ? onceUnlocked(run) : run();
+        return gate.current() === null ? retryWhileLocked(run) : run();
       },
     },
   });

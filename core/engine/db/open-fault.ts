@@ -5,15 +5,16 @@ import { isOutOfSpace } from "#core/kernel/out-of-space.ts";
 import { readProcessUserName } from "#core/kernel/owner.ts";
 
 /** SQLite's error code from the driver: `SQLITE_BUSY`, `SQLITE_IOERR_WRITE`. */
-const codeOf = (cause: unknown): string =>
+const getSqliteCode = (cause: unknown): string =>
   cause instanceof Error && "code" in cause && typeof cause.code === "string" ? cause.code : "";
 
-export const isLocked = (cause: unknown): boolean => /^SQLITE_(BUSY|LOCKED)/.test(codeOf(cause));
+export const isLocked = (cause: unknown): boolean => /^SQLITE_(BUSY|LOCKED)/.test(getSqliteCode(cause));
 
 /** Whether the data is damaged, as opposed to a problem with the disk or permissions. */
-export const isDamaged = (cause: unknown): boolean => /^SQLITE_(CORRUPT|NOTADB)/.test(codeOf(cause));
+export const isDamaged = (cause: unknown): boolean => /^SQLITE_(CORRUPT|NOTADB)/.test(getSqliteCode(cause));
 
-export const wordsOf = (cause: unknown): string => (cause instanceof Error ? cause.message : String(cause));
+export const toCauseMessage = (cause: unknown): string =>
+  cause instanceof Error ? cause.message : String(cause);
 
 /** Explains why a file in the data folder can't be used, except for locks and damage. */
 export function openFault(file: string, cause: unknown): AppError {
@@ -25,21 +26,21 @@ export function openFault(file: string, cause: unknown): AppError {
     });
   return new AppError({
     code: "storage_failed",
-    userMessage: `Can't open ${file}: ${wordsOf(cause)}.${ownerWords(file)}`,
+    userMessage: `Can't open ${file}: ${toCauseMessage(cause)}.${describeWrongOwner(file)}`,
     cause,
   });
 }
 
 /** Explains a statement that has failed on a full disk; null for other errors. Prisma only keeps SQLite's words. */
-export function fullDiskFault(cause: unknown): AppError | null {
-  if (isAppError(cause) || !wordsOf(cause).includes("database or disk is full")) return null;
+export function toDatabaseFullError(cause: unknown): AppError | null {
+  if (isAppError(cause) || !toCauseMessage(cause).includes("database or disk is full")) return null;
   const userMessage = "The disk of Snapkeep's database is full. Free up space, then try again.";
   return new AppError({ code: "storage_full", userMessage, cause });
 }
 
 /** SQLite reports some of these as disk errors, for example if its log can't grow. */
 function isFull(file: string, cause: unknown): boolean {
-  const code = codeOf(cause);
+  const code = getSqliteCode(cause);
   if (code === "SQLITE_FULL" || isOutOfSpace(cause)) return true;
   if (!/^SQLITE_(IOERR|CANTOPEN)/.test(code)) return false;
   try {
@@ -50,18 +51,18 @@ function isFull(file: string, cause: unknown): boolean {
 }
 
 /** A command run by root may have left a file that the server can't write. */
-function ownerWords(file: string): string {
+function describeWrongOwner(file: string): string {
   const uid = process.geteuid?.();
   const owner = [file, path.dirname(file)].flatMap((each) => {
-    const its = ownerOf(each);
-    return its === null || its === uid ? [] : [`${each} is owned by UID ${its}`];
+    const ownerUid = readOwnerUid(each);
+    return ownerUid === null || ownerUid === uid ? [] : [`${each} is owned by UID ${ownerUid}`];
   })[0];
   if (uid === undefined || uid === 0 || owner === undefined) return "";
   return ` ${owner}, but Snapkeep runs as ${readProcessUserName()} (${uid}). Change the owner with chown.`;
 }
 
 /** null if the file is missing, or a folder above it can't be entered. */
-function ownerOf(file: string): number | null {
+function readOwnerUid(file: string): number | null {
   try {
     return statSync(file).uid;
   } catch {

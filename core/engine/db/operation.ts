@@ -10,7 +10,7 @@ type Declared<Input extends z.ZodType, Output extends z.ZodType> = Omit<
 > & { input?: Input };
 
 /** Declares an operation. Its name is its key among all operations. Without `input`, it has no parameters. */
-export function operation<Output extends z.ZodType, Input extends z.ZodType = typeof nothing>(
+export function defineOperation<Output extends z.ZodType, Input extends z.ZodType = typeof nothing>(
   declared: Declared<Input, Output>,
 ): Omit<Operation<Input, Output, ActContext>, "name"> {
   return { ...declared, input: declared.input ?? (nothing as z.ZodType as Input) };

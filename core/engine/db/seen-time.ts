@@ -13,7 +13,7 @@ const saveEveryMs = 60_000;
  */
 export async function createSeenTime({ db, clock, log }: { db: Database; clock: Clock; log: Logger }) {
   const stored = Number((await readSetting(db.prisma, key)) ?? Number.NaN);
-  const beganMs = Number.isFinite(stored) ? Math.max(stored, await lastArrivalMs(db)) : clock.nowMs();
+  const beganMs = Number.isFinite(stored) ? Math.max(stored, await readLastArrivalMs(db)) : clock.nowMs();
   const startedMs = clock.monotonicMs();
   const nowMs = (): number => Math.floor(beganMs + clock.monotonicMs() - startedMs);
   const save = (): Promise<void> => writeSetting(db.prisma, key, String(nowMs()));
@@ -46,8 +46,8 @@ export async function createSeenTime({ db, clock, log }: { db: Database; clock: 
  * After a crash or a restore, the saved time can be before the last snapshot's, and the next one would look older. Rows
  * from before this time was recorded have that of the wall clock instead, which may have been wrong.
  */
-async function lastArrivalMs({ prisma }: Database): Promise<number> {
-  const [found] = await prisma.$queryRaw<{ at: string | Date | null }[]>`
+async function readLastArrivalMs({ prisma }: Database): Promise<number> {
+  const [row] = await prisma.$queryRaw<{ at: string | Date | null }[]>`
     SELECT "seenAt" AS "at" FROM "Snapshot" WHERE "seenAt" <> "startedAt" ORDER BY "seenAt" DESC LIMIT 1`;
-  return found?.at ? new Date(found.at).getTime() : 0;
+  return row?.at ? new Date(row.at).getTime() : 0;
 }

@@ -10,5 +10,5 @@ export async function writeSetting(tx: Tx, key: string, value: string): Promise<
 }
 
 /** Writes to the database to test it. @throws the error if that isn't possible. */
-export const probeRecords = ({ prisma }: Database): Promise<void> =>
+export const probeDatabaseWrite = ({ prisma }: Database): Promise<void> =>
   writeSetting(prisma, "probe", new Date().toISOString());

@@ -34,15 +34,15 @@ export type SqlDialect = {
   /** A column whose index isn't to be used here. */
   unindexed: (column: string) => string;
   /** Whether two names are equal or both null, in a form that a join can use without trying every pair. */
-  sameName: (one: string, other: string) => string;
+  sameName: (first: string, other: string) => string;
   /** Compares texts with a pattern. Latin letters match in both cases. */
   like: string;
   /** The larger of two values. */
-  larger: (one: string, other: string) => string;
+  larger: (first: string, other: string) => string;
 };
 
 /** The fields for `jsonObject`, the same for both databases. */
-export const fieldsOf = (fields: Record<string, string>): string =>
+export const formatJsonObjectArguments = (fields: Record<string, string>): string =>
   Object.entries(fields)
     .map(([name, value]) => `'${name}', ${value}`)
     .join(", ");

@@ -1,10 +1,10 @@
-import { fieldsOf, type SqlDialect } from "./sql-dialect.ts";
+import { formatJsonObjectArguments, type SqlDialect } from "./sql-dialect.ts";
 
 /** SQLite keeps JSON and times as text. Flags are numbers. */
 export const sqliteDialect: SqlDialect = {
   database: "sqlite",
   jsonArray: (...values) => `json_array(${values.join(", ")})`,
-  jsonObject: (fields) => `json_object(${fieldsOf(fields)})`,
+  jsonObject: (fields) => `json_object(${formatJsonObjectArguments(fields)})`,
   jsonList: (value) => `json_group_array(${value})`,
   json: (text) => `json(${text})`,
   jsonText: (json) => json,
@@ -20,7 +20,7 @@ export const sqliteDialect: SqlDialect = {
       .map(({ column, isNullable }) => (isNullable ? `ifnull("${column}", '')` : `"${column}"`))
       .join(" || char(31) || "),
   unindexed: (column) => `+${column}`,
-  sameName: (one, other) => `${one} IS ${other}`,
+  sameName: (first, other) => `${first} IS ${other}`,
   like: "LIKE",
-  larger: (one, other) => `max(${one}, ${other})`,
+  larger: (first, other) => `max(${first}, ${other})`,
 };

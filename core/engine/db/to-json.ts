@@ -20,11 +20,11 @@ export function toJson<Schema extends z.ZodObject>(
   row: Stored<z.output<Schema>> & WithoutEncryptedColumns,
 ): z.output<Schema> {
   const columns: Record<string, unknown> = row;
-  const fields = Object.keys(schema.shape).map((name) => [name, jsonOf(columns[name])]);
+  const fields = Object.keys(schema.shape).map((name) => [name, toJsonValue(columns[name])]);
   return Object.fromEntries(fields) as z.output<Schema>;
 }
 
-function jsonOf(value: unknown): unknown {
+function toJsonValue(value: unknown): unknown {
   if (value instanceof Date) return value.toISOString();
   return typeof value === "bigint" ? Number(value) : value;
 }

@@ -3,7 +3,7 @@ const writes = /^(?:create|update|upsert|delete)/;
 const written = /^\s*(?:WITH "\w+" AS \()?(?:INSERT(?: OR \w+)? INTO|UPDATE|DELETE FROM)\s+"(\w+)"/i;
 
 /** The table written by an operation of Prisma's client; null if it only reads. */
-export function writtenTable(model: string | undefined, operation: string, args: unknown): string | null {
+export function findWrittenTable(model: string | undefined, operation: string, args: unknown): string | null {
   if (model !== undefined) return writes.test(operation) ? model : null;
   const [text] = Array.isArray(args) ? args : [];
   return typeof text === "string" ? (written.exec(text)?.[1] ?? null) : null;

@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { Decrypter, Encrypter, generateX25519Identity, identityToRecipient } from "age-encryption";
 import fc from "fast-check";
 import { beforeAll, describe, expect, it } from "vitest";
-import { decrypt, encrypt, encryptedBytes } from "./age.ts";
+import { calculateEncryptedSize, decrypt, encrypt } from "./age.ts";
 
 let identities: string[];
 let recipients: string[];
@@ -38,7 +38,7 @@ describe("an encrypted copy", () => {
       decrypter.addIdentity(identity);
       expect(Buffer.from(await decrypter.decrypt(encrypted)).equals(plain)).toBe(true);
     }
-    expect(encrypted.length - encryptedBytes(size)).toBeLessThan(500);
+    expect(encrypted.length - calculateEncryptedSize(size)).toBeLessThan(500);
   });
 
   it.each(sizes)("of %i bytes that the library made is opened here", async (size) => {

@@ -12,11 +12,11 @@ const nonceBytes = 16;
 /** A header has some hundred bytes per recipient. */
 const headerBytesMax = 64 * 1024;
 
-const payloadKey = (fileKey: Uint8Array, nonce: Uint8Array): Buffer =>
+const derivePayloadKey = (fileKey: Uint8Array, nonce: Uint8Array): Buffer =>
   Buffer.from(hkdfSync("sha256", fileKey, nonce, "payload", 32));
 
 /** A counter of 11 bytes, and a flag for the last piece. */
-function nonceOf(piece: number, isLast: boolean): Buffer {
+function buildNonce(piece: number, isLast: boolean): Buffer {
   const nonce = Buffer.alloc(12);
   nonce.writeUIntBE(piece, 5, 6);
   nonce[11] = isLast ? 1 : 0;
@@ -24,18 +24,21 @@ function nonceOf(piece: number, isLast: boolean): Buffer {
 }
 
 /** The encrypted size of a text without the header. */
-export const encryptedBytes = (bytes: number): number =>
+export const calculateEncryptedSize = (bytes: number): number =>
   nonceBytes + bytes + tagBytes * Math.max(1, Math.ceil(bytes / pieceBytes));
 
 /** Splits a stream into pieces of the same size. The last piece has `true` and can be shorter or empty. */
-async function* inPieces(source: AsyncIterable<Buffer>, bytes: number): AsyncGenerator<[Buffer, boolean]> {
+async function* splitIntoPieces(
+  source: AsyncIterable<Buffer>,
+  bytes: number,
+): AsyncGenerator<[Buffer, boolean]> {
   let parts: Buffer[] = [];
   let filled = 0;
-  const piece = (): Buffer => (parts.length === 1 && parts[0]) || Buffer.concat(parts);
+  const joinParts = (): Buffer => (parts.length === 1 && parts[0]) || Buffer.concat(parts);
   for await (const chunk of source) {
     for (let at = 0; at < chunk.length; ) {
       if (filled === bytes) {
-        yield [piece(), false];
+        yield [joinParts(), false];
         parts = [];
         filled = 0;
       }
@@ -45,7 +48,7 @@ async function* inPieces(source: AsyncIterable<Buffer>, bytes: number): AsyncGen
       at += part.length;
     }
   }
-  yield [piece(), true];
+  yield [joinParts(), true];
 }
 
 /** Encrypts for all of these recipients (`age1…`). Any of their identities can decrypt it. */
@@ -55,11 +58,11 @@ export async function* encrypt(
 ): AsyncGenerator<Buffer> {
   const { header, fileKey } = await makeHeader(recipients);
   const nonce = randomBytes(nonceBytes);
-  const key = payloadKey(fileKey, nonce);
+  const key = derivePayloadKey(fileKey, nonce);
   yield Buffer.concat([header, nonce]);
   let count = 0;
-  for await (const [plain, isLast] of inPieces(source, pieceBytes)) {
-    const cipher = createCipheriv(cipherName, key, nonceOf(count++, isLast), { authTagLength: tagBytes });
+  for await (const [plain, isLast] of splitIntoPieces(source, pieceBytes)) {
+    const cipher = createCipheriv(cipherName, key, buildNonce(count++, isLast), { authTagLength: tagBytes });
     yield cipher.update(plain);
     cipher.final();
     yield cipher.getAuthTag();
@@ -78,20 +81,20 @@ async function makeHeader(recipients: readonly string[]): Promise<{ header: Buff
   });
   const empty = Buffer.from(await encrypter.encrypt(new Uint8Array()));
   if (fileKey === undefined) throw new Error("the library gave no key");
-  return { header: empty.subarray(0, headerEnd(empty) ?? 0), fileKey };
+  return { header: empty.subarray(0, findHeaderEnd(empty) ?? 0), fileKey };
 }
 
 /**
  * The end of the header: after the line that starts with three dashes and has the header's MAC. null if it hasn't
  * arrived yet.
  */
-function headerEnd(bytes: Buffer): number | null {
+function findHeaderEnd(bytes: Buffer): number | null {
   const last = bytes.indexOf("\n---");
   const end = last === -1 ? -1 : bytes.indexOf("\n", last + 1);
   return end === -1 ? null : end + 1;
 }
 
-const broken = (why: string): AppError =>
+const createDecryptionError = (why: string): AppError =>
   new AppError({ code: "archive_invalid", userMessage: `Can't decrypt the copy: ${why}.` });
 
 /** Decrypts with whichever identity (`AGE-SECRET-KEY-1…`) matches. Only returns authenticated data. */
@@ -100,7 +103,7 @@ export async function* decrypt(
   identities: readonly string[],
 ): AsyncGenerator<Buffer> {
   let key: Buffer | null = null;
-  async function* payload(): AsyncGenerator<Buffer> {
+  async function* readPayload(): AsyncGenerator<Buffer> {
     let start: Buffer = Buffer.alloc(0);
     for await (const chunk of source) {
       if (key !== null) {
@@ -108,30 +111,33 @@ export async function* decrypt(
         continue;
       }
       start = Buffer.concat([start, chunk]);
-      const end = headerEnd(start.subarray(0, headerBytesMax));
-      if (end === null && start.length > headerBytesMax) throw broken("it isn't in age v1 format");
+      const end = findHeaderEnd(start.subarray(0, headerBytesMax));
+      if (end === null && start.length > headerBytesMax)
+        throw createDecryptionError("it isn't in age v1 format");
       if (end === null || start.length < end + nonceBytes) continue;
-      const fileKey = await fileKeyOf(start.subarray(0, end), identities);
-      key = payloadKey(fileKey, start.subarray(end, end + nonceBytes));
+      const fileKey = await decryptFileKey(start.subarray(0, end), identities);
+      key = derivePayloadKey(fileKey, start.subarray(end, end + nonceBytes));
       yield start.subarray(end + nonceBytes);
     }
   }
   let count = 0;
-  for await (const [encrypted, isLast] of inPieces(payload(), pieceBytes + tagBytes)) {
-    if (key === null || encrypted.length < tagBytes) throw broken("it is incomplete");
-    const decipher = createDecipheriv(cipherName, key, nonceOf(count++, isLast), { authTagLength: tagBytes });
+  for await (const [encrypted, isLast] of splitIntoPieces(readPayload(), pieceBytes + tagBytes)) {
+    if (key === null || encrypted.length < tagBytes) throw createDecryptionError("it is incomplete");
+    const decipher = createDecipheriv(cipherName, key, buildNonce(count++, isLast), {
+      authTagLength: tagBytes,
+    });
     decipher.setAuthTag(encrypted.subarray(-tagBytes));
     const plain = decipher.update(encrypted.subarray(0, -tagBytes));
     try {
       decipher.final();
     } catch {
-      throw broken("it was changed or truncated");
+      throw createDecryptionError("it was changed or truncated");
     }
     yield plain;
   }
 }
 
-async function fileKeyOf(header: Buffer, identities: readonly string[]): Promise<Uint8Array> {
+async function decryptFileKey(header: Buffer, identities: readonly string[]): Promise<Uint8Array> {
   const decrypter = new Decrypter();
   try {
     for (const identity of identities) decrypter.addIdentity(identity);

@@ -17,15 +17,15 @@ export const hasSecret = (fields: ConfigFields): boolean =>
   hiddenFields.some((name) => Boolean(fields[name]));
 
 /** The settings of a destination for a form, without its secrets. */
-export function shownConfig(config: DriverConfig): ConfigFields {
-  const { kind, ...typed } = config.kind === "azure" ? inOwnFields(config) : config;
-  const shown = Object.entries(typed).filter(([name]) => !hiddenFields.includes(name));
-  return Object.fromEntries(shown.map(([name, value]) => [name, String(value)]));
+export function toConfigFormFields(config: DriverConfig): ConfigFields {
+  const { kind, ...typed } = config.kind === "azure" ? normalizeAzureFields(config) : config;
+  const visibleEntries = Object.entries(typed).filter(([name]) => !hiddenFields.includes(name));
+  return Object.fromEntries(visibleEntries.map(([name, value]) => [name, String(value)]));
 }
 
-/** The settings that `shownConfig` leaves out. */
-export function configSecrets(config: DriverConfig): Record<string, unknown> {
-  const fields = Object.entries(config.kind === "azure" ? inOwnFields(config) : config);
+/** The settings that `toConfigFormFields` leaves out. */
+export function extractConfigSecrets(config: DriverConfig): Record<string, unknown> {
+  const fields = Object.entries(config.kind === "azure" ? normalizeAzureFields(config) : config);
   return Object.fromEntries(fields.filter(([name]) => hiddenFields.includes(name)));
 }
 
@@ -35,7 +35,7 @@ export function configSecrets(config: DriverConfig): Record<string, unknown> {
  *
  * @throws AppError `invalid_input` with the field.
  */
-export function changedConfig(saved: DriverConfig, changes: ConfigFields): DriverConfig {
+export function applyConfigChanges(saved: DriverConfig, changes: ConfigFields): DriverConfig {
   const secret = secretFields[saved.kind];
   // A destination that now uses the host's credentials keeps no secret.
   const dropped = {
@@ -43,12 +43,16 @@ export function changedConfig(saved: DriverConfig, changes: ConfigFields): Drive
     ...(changes.accessKeyId === "" ? { secretAccessKey: "" } : {}),
     ...(changes.accessKeyId === undefined && !changes.secretAccessKey ? {} : { sessionToken: "" }),
   };
-  const base = saved.kind === "azure" ? inOwnFields(saved) : saved;
+  const base = saved.kind === "azure" ? normalizeAzureFields(saved) : saved;
   const parsed = readInput(driverConfig, { ...base, ...dropped, ...changes, kind: saved.kind });
-  if (parsed.fault !== null) throw invalid(parsed.fault.path[0] ?? "place", describeInputFault(parsed.fault));
-  const isKept = secret !== null && !changes[secret] && secretOf(parsed.data) !== "";
-  if (isKept && holderOf(parsed.data) !== holderOf(saved))
-    throw invalid(secret, "Enter the secret again. The saved secret is only used for the previous location");
+  if (parsed.fault !== null)
+    throw createInvalidFieldError(parsed.fault.path[0] ?? "place", describeInputFault(parsed.fault));
+  const isKept = secret !== null && !changes[secret] && getConfigSecret(parsed.data) !== "";
+  if (isKept && identifySecretRecipient(parsed.data) !== identifySecretRecipient(saved))
+    throw createInvalidFieldError(
+      secret,
+      "Enter the secret again. The saved secret is only used for the previous location",
+    );
   return parsed.data;
 }
 
@@ -56,22 +60,22 @@ export function changedConfig(saved: DriverConfig, changes: ConfigFields): Drive
  * Applies completely new settings. Programs and the settings file don't know an addressing style that was chosen for
  * copies of an earlier version, so it stays for the same address.
  */
-export function retypedConfig(saved: DriverConfig | null, typed: DriverConfig): DriverConfig {
+export function keepSavedAddressingStyle(saved: DriverConfig | null, typed: DriverConfig): DriverConfig {
   if (saved?.kind !== "s3" || typed.kind !== "s3" || typed.addressingStyle !== "auto") return typed;
   const isSame = saved.bucket === typed.bucket && saved.endpoint === typed.endpoint;
   return isSame ? { ...typed, addressingStyle: saved.addressingStyle } : typed;
 }
 
-const invalid = (field: string, why: string): AppError =>
+const createInvalidFieldError = (field: string, why: string): AppError =>
   new AppError({ code: "invalid_input", field, userMessage: ensureFullStop(why) });
 
-const secretOf = (config: DriverConfig): string => {
+const getConfigSecret = (config: DriverConfig): string => {
   if (config.kind === "folder") return "";
   return config.kind === "s3" ? config.secretAccessKey : config.key;
 };
 
 /** The address that uses a secret, and the name that it is used with. */
-function holderOf(config: DriverConfig): string {
+function identifySecretRecipient(config: DriverConfig): string {
   if (config.kind === "folder") return "";
   if (config.kind === "s3") return `${config.accessKeyId} ${config.endpoint}`;
   const access = readAccess(config);
@@ -79,14 +83,14 @@ function holderOf(config: DriverConfig): string {
 }
 
 /** The parts of an account can be entered in any field. This puts each into its own. */
-function inOwnFields(config: AzureConfig): AzureConfig {
+function normalizeAzureFields(config: AzureConfig): AzureConfig {
   const access = readAccess(config);
   if ("problem" in access) return { ...config, account: "", container: "" };
   const { container, accountKey, sas } = access;
-  const tidy = { ...config, account: accountOf(access), container, key: accountKey || sas };
+  const tidy = { ...config, account: toAccountField(access), container, key: accountKey || sas };
   // With a custom address, only a connection string contains the account.
   return "problem" in readAccess(tidy) ? { ...tidy, account: "", key: config.key } : tidy;
 }
 
-const accountOf = ({ account, endpoint }: AzureAccess): string =>
+const toAccountField = ({ account, endpoint }: AzureAccess): string =>
   endpoint === `https://${account}.blob.core.windows.net` ? account : endpoint;

@@ -1,7 +1,13 @@
 import type { Readable } from "node:stream";
 
-export { changedConfig, configSecrets, hasSecret, retypedConfig, shownConfig } from "./config-changes.ts";
-export { type DriverConfig, driverConfig, locationWords, storedConfig } from "./driver-config.ts";
+export {
+  applyConfigChanges,
+  extractConfigSecrets,
+  hasSecret,
+  keepSavedAddressingStyle,
+  toConfigFormFields,
+} from "./config-changes.ts";
+export { type DriverConfig, driverConfig, formatDestinationLocation, storedConfig } from "./driver-config.ts";
 export * from "./names.ts";
 
 /** Bytes `start` to `end`, both counted in, as in an HTTP range. */
@@ -73,7 +79,7 @@ export type ArchiveStore = {
  */
 export type RemovableStore = ArchiveStore & {
   /** The file of an archive, for `link` of another store. */
-  pathOf(id: string): string;
+  getArchivePath(id: string): string;
   /** Removes an archive with its contents, or only the archive. Does nothing if it doesn't exist. */
   remove(id: string, part?: "archive"): Promise<void>;
 };

@@ -1,7 +1,7 @@
 import type { Driver } from "./contract.ts";
 
 /** A `put` that fails before it reads would leave its source open, and a deleted file would keep its disk space. */
-export const destroyingSource =
+export const wrapPutToDestroySource =
   (put: Driver["put"]): Driver["put"] =>
   async (name, source, options) => {
     // A source can fail while nothing reads it, such as a file that is deleted before it is open.

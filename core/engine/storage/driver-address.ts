@@ -2,17 +2,17 @@ import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
 import { describeInputFault, readInput } from "#core/kernel/input-words.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
-import { accountInAddress, readAccess } from "./azure/access.ts";
+import { formatAccountForAddress, readAccess } from "./azure/access.ts";
 import { type DriverConfig, driverConfig } from "./driver-config.ts";
 import { defaultPrefix } from "./names.ts";
-import { listablePrefix } from "./s3/address.ts";
+import { toListablePrefix } from "./s3/address.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 /** Settings that an address can't express, or not exactly. */
 export type AddressOptions = { prefix?: string | undefined; addressingStyle?: string | undefined };
 
 /** The usual reading of the path in an address: a folder, or the default prefix if there is none. */
-export function folderPrefixOf(typed: string): string {
+export function toFolderPrefix(typed: string): string {
   const names = typed.split("/").filter((name) => name !== "");
   return names.length === 0 ? defaultPrefix : `${names.join("/")}/`;
 }
@@ -23,7 +23,7 @@ export function folderPrefixOf(typed: string): string {
  * @returns what the address can mean: its path as a folder, then as typed. Empty if it isn't such an address.
  * @throws AppError with what is missing.
  */
-export function configsOfAddress(
+export function parseDestinationAddress(
   address: string,
   variables: Environment,
   { prefix, addressingStyle }: AddressOptions = {},
@@ -36,13 +36,15 @@ export function configsOfAddress(
   const [container, afterContainer] = splitName(afterFirst);
   const [settings, typed] =
     scheme.toLowerCase() === "s3"
-      ? [{ ...bucketSettings(first, environment), addressingStyle }, afterFirst]
-      : [{ ...accountSettings(first, environment), container }, afterContainer];
+      ? [{ ...toBucketSettings(first, environment), addressingStyle }, afterFirst]
+      : [{ ...toAccountSettings(first, environment), container }, afterContainer];
   // Some services refuse even to look into a folder named ".", which would end the search.
   const meanings =
-    listablePrefix(typed) === typed ? [folderPrefixOf(typed), typed] : [typed, folderPrefixOf(typed)];
+    toListablePrefix(typed) === typed ? [toFolderPrefix(typed), typed] : [typed, toFolderPrefix(typed)];
   const prefixes = new Set(prefix === undefined ? meanings : [prefix]);
-  const readings = [...prefixes].map((one) => readInput(driverConfig, { ...settings, prefix: one }));
+  const readings = [...prefixes].map((candidatePrefix) =>
+    readInput(driverConfig, { ...settings, prefix: candidatePrefix }),
+  );
   const configs = readings.flatMap((read) => (read.fault === null ? [read.data] : []));
   const fault = readings[0]?.fault;
   if (configs.length > 0 || !fault) return configs;
@@ -58,7 +60,7 @@ function splitName(text: string): [name: string, rest: string] {
   return [name, rest];
 }
 
-const bucketSettings = (bucket: string, environment: Environment) => ({
+const toBucketSettings = (bucket: string, environment: Environment) => ({
   kind: "s3",
   bucket,
   region: environment.AWS_REGION ?? environment.AWS_DEFAULT_REGION,
@@ -66,7 +68,7 @@ const bucketSettings = (bucket: string, environment: Environment) => ({
   caFile: environment.AWS_CA_BUNDLE && path.resolve(environment.AWS_CA_BUNDLE.trim()),
 });
 
-function accountSettings(name: string, environment: Environment) {
+function toAccountSettings(name: string, environment: Environment) {
   const { AZURE_STORAGE_CONNECTION_STRING: connection, AZURE_STORAGE_SERVICE_ENDPOINT: endpoint } =
     environment;
   const key = connection ?? environment.AZURE_STORAGE_KEY ?? environment.AZURE_STORAGE_SAS_TOKEN;
@@ -83,5 +85,5 @@ function accountSettings(name: string, environment: Environment) {
 
 function isEndpointOf(name: string, endpoint: string): boolean {
   const access = readAccess({ account: endpoint, container: "any", key: "sig=any" });
-  return !("problem" in access) && accountInAddress(access) === name;
+  return !("problem" in access) && formatAccountForAddress(access) === name;
 }

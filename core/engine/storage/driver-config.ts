@@ -4,9 +4,9 @@ import { caFileSetting } from "#core/kernel/ca-file.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { readAccess } from "./azure/access.ts";
 import { addressingStyles, defaultPrefix } from "./names.ts";
-import { serviceOf, styleBefore } from "./s3/address.ts";
+import { formatS3ServiceHost, inferLegacyAddressingStyle } from "./s3/address.ts";
 
-const text = (name: string) =>
+const defineRequiredText = (name: string) =>
   z
     .string(`${name} is required`)
     .trim()
@@ -28,15 +28,18 @@ export const driverConfig = z.discriminatedUnion("kind", [
   z.object({
     kind: z.literal("folder"),
     /** A mount or a second disk. */
-    path: text("A folder").refine(
+    path: defineRequiredText("A folder").refine(
       (folder) => path.isAbsolute(folder),
       "Enter an absolute path, e.g. /mnt/backup",
     ),
   }),
   z.object({
     kind: z.literal("s3"),
-    bucket: text("A bucket").refine(isBucketName, "Enter only the bucket name, e.g. acme-consul"),
-    region: text("A region").default("us-east-1"),
+    bucket: defineRequiredText("A bucket").refine(
+      isBucketName,
+      "Enter only the bucket name, e.g. acme-consul",
+    ),
+    region: defineRequiredText("A region").default("us-east-1"),
     /** If empty, AWS. */
     endpoint: z
       .string()
@@ -100,7 +103,7 @@ const s3WithoutStyle = z.looseObject({
 
 function withAddressingStyle(stored: unknown): unknown {
   const { data } = s3WithoutStyle.safeParse(stored);
-  return data === undefined ? stored : { ...data, addressingStyle: styleBefore(data) };
+  return data === undefined ? stored : { ...data, addressingStyle: inferLegacyAddressingStyle(data) };
 }
 
 /** Parses stored settings, also from versions without addressing styles. */
@@ -110,12 +113,12 @@ export const storedConfig = defineStoredJson(
 ).read;
 
 /** The location of a destination, without secrets. */
-export function locationWords(config: DriverConfig): string {
+export function formatDestinationLocation(config: DriverConfig): string {
   switch (config.kind) {
     case "folder":
       return config.path;
     case "s3":
-      return `s3://${config.bucket}/${config.prefix} at ${serviceOf(config)}`;
+      return `s3://${config.bucket}/${config.prefix} at ${formatS3ServiceHost(config)}`;
     case "azure": {
       const access = readAccess(config);
       return "problem" in access ? access.problem : `${access.endpoint}/${access.container}/${config.prefix}`;

@@ -1,7 +1,7 @@
 import { Readable } from "node:stream";
-import { decrypt, encrypt, encryptedBytes } from "./age.ts";
+import { calculateEncryptedSize, decrypt, encrypt } from "./age.ts";
 import type { RemovableDriver } from "./contract.ts";
-import { destroyingSource } from "./destroying-source.ts";
+import { wrapPutToDestroySource } from "./destroying-source.ts";
 
 export type DriverKeys = {
   /** Who can decrypt new copies. */
@@ -17,7 +17,7 @@ export const encryptedSuffix = ".age";
  * Wraps a stream that is derived from another one. Destroying it also destroys its source. With `Readable.from`, it
  * would wait for a source that may never send more data.
  */
-function streamOf(source: Readable, chunks: AsyncGenerator<Buffer>): Readable {
+function createDerivedStream(source: Readable, chunks: AsyncGenerator<Buffer>): Readable {
   return new Readable({
     highWaterMark: 256 * 1024,
     read() {
@@ -40,15 +40,15 @@ export function createEncryptingDriver(
 ): RemovableDriver {
   return {
     ...driver,
-    put: destroyingSource((name, source, options) => {
+    put: wrapPutToDestroySource((name, source, options) => {
       if (!name.endsWith(encryptedSuffix)) return driver.put(name, source, options);
-      const encrypted = streamOf(source, encrypt(source, recipients));
-      return driver.put(name, encrypted, { ...options, bytes: encryptedBytes(options.bytes) });
+      const encrypted = createDerivedStream(source, encrypt(source, recipients));
+      return driver.put(name, encrypted, { ...options, bytes: calculateEncryptedSize(options.bytes) });
     }),
     async open(name, version) {
       const source = await driver.open(name, version);
       if (source === null || !name.endsWith(encryptedSuffix)) return source;
-      return streamOf(source, decrypt(source, identities));
+      return createDerivedStream(source, decrypt(source, identities));
     },
   };
 }

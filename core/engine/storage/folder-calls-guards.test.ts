@@ -7,7 +7,7 @@ import { minuteMs } from "#core/kernel/durations.ts";
 import { blockAt } from "#testing/faults/folder-faults.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { createFolderCalls, noResponseText } from "./folder-calls.ts";
+import { createFolderCalls, describeUnresponsiveFolder } from "./folder-calls.ts";
 import { createFolderDriver } from "./folder-driver.ts";
 
 const releases: (() => void)[] = [];
@@ -41,7 +41,7 @@ it("any number of folders leaves a thread free, and a folder that gets none isn'
   const result = refusal(createFolderCalls("/disk").run(works));
   await vi.advanceTimersByTimeAsync(minuteMs);
   expect(await result).toMatch("too many other folders");
-  expect(noResponseText("/disk")).toBeNull();
+  expect(describeUnresponsiveFolder("/disk")).toBeNull();
 });
 
 it("after a minute, all calls fail until the folder responds, and only a cleanup is made up for", async () => {
@@ -50,7 +50,7 @@ it("after a minute, all calls fail until the folder responds, and only a cleanup
   const results = [calls.run(hang, { onLate }), calls.run(hang, { extraMs: minuteMs }), calls.run(change)];
   const outcomes = Promise.all(results.map(refusal));
   await vi.advanceTimersByTimeAsync(minuteMs - 1);
-  expect(noResponseText("/nas")).toBeNull();
+  expect(describeUnresponsiveFolder("/nas")).toBeNull();
   await vi.advanceTimersByTimeAsync(1);
   for (const outcome of await outcomes) expect(outcome).toMatch("/nas doesn't respond");
   releases.pop()?.();
@@ -59,7 +59,7 @@ it("after a minute, all calls fail until the folder responds, and only a cleanup
   expect(cleanUp).not.toHaveBeenCalled();
 
   await releaseAll();
-  expect(noResponseText("/nas")).toBeNull();
+  expect(describeUnresponsiveFolder("/nas")).toBeNull();
   expect([change, cleanUp, onLate].map(({ mock }) => mock.calls.length)).toEqual([0, 1, 1]);
 });
 
@@ -104,7 +104,7 @@ it("a folder that hangs looks neither empty nor without a file, and isn't change
   } finally {
     release();
   }
-  await vi.waitFor(() => expect(noResponseText(folder)).toBeNull());
+  await vi.waitFor(() => expect(describeUnresponsiveFolder(folder)).toBeNull());
   expect(readdirSync(folder)).toEqual(["copy"]);
   expect(await text((await driver.open("copy")) ?? Readable.from([]))).toBe("archive");
 });

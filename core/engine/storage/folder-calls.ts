@@ -28,22 +28,24 @@ type Call = {
 const running = new Map<Call, { sinceMs: number }>();
 const waiting = new Set<Call>();
 
-const runningIn = (folder: string): Call[] => [...running.keys()].filter((call) => call.folder === folder);
+const getRunningCalls = (folder: string): Call[] =>
+  [...running.keys()].filter((call) => call.folder === folder);
 
-const isSilent = (folder: string): boolean => runningIn(folder).some(({ isOverdue }) => isOverdue);
+const isSilent = (folder: string): boolean => getRunningCalls(folder).some(({ isOverdue }) => isOverdue);
 
-const silentText = (folder: string): string => `${folder} doesn't respond. Check its file server or disk.`;
-const crowdedText = (folder: string): string =>
+const describeSilentFolder = (folder: string): string =>
+  `${folder} doesn't respond. Check its file server or disk.`;
+const describeBlockedFolder = (folder: string): string =>
   `Can't use ${folder}, because too many other folders don't respond.`;
 
 /** Says that a folder doesn't respond, until its overdue calls have returned. null: it has none. */
-export const noResponseText = (folder: string): string | null =>
-  isSilent(path.resolve(folder)) ? silentText(folder) : null;
+export const describeUnresponsiveFolder = (folder: string): string | null =>
+  isSilent(path.resolve(folder)) ? describeSilentFolder(folder) : null;
 
 /** Such an error says nothing about the files in the folder. A change that was in progress can still happen. */
 export const isNoResponse = (error: unknown): boolean => isAppError(error) && error.reason === "no_response";
 
-const noResponse = (userMessage: string): AppError =>
+const createNoResponseError = (userMessage: string): AppError =>
   new AppError({ code: "storage_failed", reason: "no_response", retryable: true, userMessage });
 
 /** Whether a call has blocked its thread for a second or more. */
@@ -53,14 +55,14 @@ export const isAnyFolderBlocked = (): boolean =>
 function startWaiting(): void {
   for (const call of waiting) {
     if (running.size >= callsTogether) return;
-    if (runningIn(call.folder).length >= callsPerFolder || isSilent(call.folder)) continue;
+    if (getRunningCalls(call.folder).length >= callsPerFolder || isSilent(call.folder)) continue;
     waiting.delete(call);
     running.set(call, { sinceMs: performance.now() });
     call.start();
   }
 }
 
-async function inThread<T>(call: Call, work: () => Promise<T>): Promise<T> {
+async function runAndFreeSlot<T>(call: Call, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } finally {
@@ -110,20 +112,24 @@ export function createFolderCalls(root: string, signal?: AbortSignal) {
         continuesTransfer,
         start() {
           deadline.refresh();
-          inThread(call, work)
+          runAndFreeSlot(call, work)
             .then((result) => (isLate ? onLate?.(result) : resolve(result)), reject)
-            .finally(end);
+            .finally(stopWaiting);
         },
         giveUp() {
           isLate = true;
-          if (!mustRun && waiting.delete(call)) end();
-          reject(noResponse(runningIn(folder).length > 0 ? silentText(root) : crowdedText(root)));
+          if (!mustRun && waiting.delete(call)) stopWaiting();
+          reject(
+            createNoResponseError(
+              getRunningCalls(folder).length > 0 ? describeSilentFolder(root) : describeBlockedFolder(root),
+            ),
+          );
         },
       };
       function onAbort(): void {
         hurry = setTimeout(call.giveUp, afterAbortMs);
       }
-      function end(): void {
+      function stopWaiting(): void {
         clearTimeout(deadline);
         clearTimeout(hurry);
         signal?.removeEventListener("abort", onAbort);
@@ -147,6 +153,6 @@ export function createFolderCalls(root: string, signal?: AbortSignal) {
  * Follows the links in a folder's path. A missing folder stays as written.
  * @throws AppError if it doesn't respond.
  */
-export function realFolder(folder: string, signal?: AbortSignal): Promise<string> {
+export function resolveRealFolder(folder: string, signal?: AbortSignal): Promise<string> {
   return createFolderCalls(folder, signal).run(() => realpath(folder).catch(() => path.resolve(folder)));
 }

@@ -5,11 +5,11 @@ import { AppError } from "#core/kernel/errors.ts";
 import { isOutOfSpace } from "#core/kernel/out-of-space.ts";
 import type { RemovableDriver } from "./contract.ts";
 import { createFolderCalls } from "./folder-calls.ts";
-import { isDenied, listFolder, nullWhenMissing } from "./folder-listing.ts";
-import { partialSuffix, readFileIn, writeFileIn } from "./folder-streams.ts";
+import { ignoreMissingEntry, isDenied, listFolder } from "./folder-listing.ts";
+import { partialSuffix, readFolderFile, writeFolderFile } from "./folder-streams.ts";
 
 /** Adds the system's error message, for the administrator of that disk. */
-function inWords(error: unknown, root: string): unknown {
+function toFolderError(error: unknown, root: string): unknown {
   const fault = error as NodeJS.ErrnoException;
   if (fault.errno === undefined) return error;
   if (isOutOfSpace(error))
@@ -18,10 +18,14 @@ function inWords(error: unknown, root: string): unknown {
       userMessage: `No disk space left in ${root}.`,
       cause: error,
     });
-  return new AppError({ code: "storage_failed", userMessage: faultOf(fault, root), cause: error });
+  return new AppError({
+    code: "storage_failed",
+    userMessage: describeFolderFault(fault, root),
+    cause: error,
+  });
 }
 
-function faultOf(fault: NodeJS.ErrnoException, root: string): string {
+function describeFolderFault(fault: NodeJS.ErrnoException, root: string): string {
   const { code, message } = fault;
   // systemd makes every path read-only that its unit doesn't list, regardless of the owner.
   if (code === "EROFS")
@@ -43,7 +47,7 @@ export function createFolderDriver(root: string, signal: AbortSignal): Removable
   async function assertThere(): Promise<void> {
     const stats = await calls
       .run(() => stat(root))
-      .catch(nullWhenMissing)
+      .catch(ignoreMissingEntry)
       .catch(fail);
     if (stats?.isDirectory()) return;
     throw new AppError({
@@ -52,21 +56,21 @@ export function createFolderDriver(root: string, signal: AbortSignal): Removable
     });
   }
   const fail = (error: unknown): never => {
-    throw inWords(error, root);
+    throw toFolderError(error, root);
   };
-  const fileOf = (name: string): string => path.join(root, ...name.split("/"));
-  const removeFile = (name: string) => calls.run(() => rm(fileOf(name), { force: true })).catch(fail);
+  const toFilePath = (name: string): string => path.join(root, ...name.split("/"));
+  const removeFile = (name: string) => calls.run(() => rm(toFilePath(name), { force: true })).catch(fail);
 
   return {
     signal,
     async put(name, source, { bytes }) {
       await assertThere();
-      await writeFileIn(calls, fileOf(name), { source, bytes, signal }).catch(fail);
+      await writeFolderFile(calls, toFilePath(name), { source, bytes, signal }).catch(fail);
       return { version: null, lockedUntil: null };
     },
     async open(name) {
       await assertThere();
-      return readFileIn(calls, fileOf(name)).catch(nullWhenMissing).catch(fail);
+      return readFolderFile(calls, toFilePath(name)).catch(ignoreMissingEntry).catch(fail);
     },
     async remove(name) {
       await assertThere();

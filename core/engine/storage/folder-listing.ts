@@ -4,7 +4,7 @@ import path from "node:path";
 import type { CanSkip, Listed } from "./contract.ts";
 import { callsPerFolder, type FolderCalls } from "./folder-calls.ts";
 
-export function nullWhenMissing(error: unknown): null {
+export function ignoreMissingEntry(error: unknown): null {
   if ((error as NodeJS.ErrnoException).code === "ENOENT") return null;
   throw error;
 }
@@ -14,9 +14,9 @@ export const isDenied = (error: unknown): boolean =>
 
 /** Follows a link to a file, but not to a folder. null: there is nothing to list. */
 async function statEntry(file: string): Promise<Stats | null> {
-  const own = await lstat(file).catch(nullWhenMissing);
-  if (!own?.isSymbolicLink()) return own;
-  const target = await stat(file).catch(nullWhenMissing);
+  const entryStats = await lstat(file).catch(ignoreMissingEntry);
+  if (!entryStats?.isSymbolicLink()) return entryStats;
+  const target = await stat(file).catch(ignoreMissingEntry);
   return target?.isFile() ? target : null;
 }
 
@@ -36,23 +36,25 @@ export async function* listFolder(
   };
   // With `withFileTypes`, Node would look at all entries at once where a file server doesn't report their types.
   // The dot also needs the permission to enter the folder.
-  const entriesOf = (folder: string) => calls.run(() => readdir(`${path.join(root, folder)}/.`));
-  const statOf = async (name: string) => ({
+  const readEntries = (folder: string) => calls.run(() => readdir(`${path.join(root, folder)}/.`));
+  const readEntryStats = async (name: string) => ({
     name,
     stats: await calls.run(() => statEntry(path.join(root, name))).catch(skipIfDenied(name)),
   });
 
-  async function* filesAmong(entries: string[]): AsyncGenerator<Listed> {
+  async function* walkFiles(entries: string[]): AsyncGenerator<Listed> {
     // Only root can read lost+found, which the root of a file system has.
     const names = entries.filter((name) => name !== "lost+found" && isWanted(name)).sort();
     for (let at = 0; at < names.length; at += callsPerFolder)
-      for (const { name, stats } of await Promise.all(names.slice(at, at + callsPerFolder).map(statOf))) {
+      for (const { name, stats } of await Promise.all(
+        names.slice(at, at + callsPerFolder).map(readEntryStats),
+      )) {
         if (stats?.isFile()) yield { name, bytes: stats.size, changedAt: stats.mtime };
         if (!stats?.isDirectory()) continue;
-        const inside = (await entriesOf(name).catch(skipIfDenied(name))) ?? [];
-        yield* filesAmong(inside.map((entry) => `${name}/${entry}`));
+        const inside = (await readEntries(name).catch(skipIfDenied(name))) ?? [];
+        yield* walkFiles(inside.map((entry) => `${name}/${entry}`));
       }
   }
 
-  yield* filesAmong(await entriesOf(""));
+  yield* walkFiles(await readEntries(""));
 }

@@ -20,7 +20,7 @@ export function createHttpAgent(
   const connect: typeof open = (to, done) =>
     open({ ...to, ...(protocol === "https:" && { secureContext: loadSecureContext({ ca }) }) }, done);
 
-  function watched(socket: Duplex): Duplex {
+  function watchSocket(socket: Duplex): Duplex {
     const late = Object.assign(new Error("The connection has stalled"), { code: "ETIMEDOUT" });
     if (idleMs !== undefined && socket instanceof Socket)
       socket.setTimeout(idleMs, () => socket.destroy(late));
@@ -30,12 +30,12 @@ export function createHttpAgent(
   function createConnection(...[to, done]: Parameters<typeof connect>): Duplex | undefined {
     const host = isIPv6(to.host ?? "") ? `[${to.host}]` : to.host;
     const tunnel = openTunnel(new URL(`${protocol}//${host}:${to.port}`), targets);
-    if (tunnel === null) return watched(connect(to, done));
+    if (tunnel === null) return watchSocket(connect(to, done));
     tunnel
       .then((socket) => {
         const inside = { ...to, socket };
         const connection = protocol === "https:" ? connect(inside) : socket;
-        done?.(null, watched(connection));
+        done?.(null, watchSocket(connection));
       })
       // Node ignores the socket of a failed attempt, but its types require one.
       .catch((error: Error) => done?.(error, new Socket()));

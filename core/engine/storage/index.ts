@@ -12,9 +12,14 @@ export type {
   RemovableStore,
   Stored,
 } from "./contract.ts";
-export { type AddressOptions, configsOfAddress } from "./driver-address.ts";
+export { type AddressOptions, parseDestinationAddress } from "./driver-address.ts";
 export { createEncryptingDriver, type DriverKeys, encryptedSuffix } from "./encrypting-driver.ts";
-export { isAnyFolderBlocked, isNoResponse, noResponseText, realFolder } from "./folder-calls.ts";
+export {
+  describeUnresponsiveFolder,
+  isAnyFolderBlocked,
+  isNoResponse,
+  resolveRealFolder,
+} from "./folder-calls.ts";
 export { openDriver, withOwnRegion } from "./open-driver.ts";
 export { createReadOnlyDriver } from "./read-only-driver.ts";
-export { restoreLocationOf } from "./restore-location.ts";
+export { toRestoreLocation } from "./restore-location.ts";

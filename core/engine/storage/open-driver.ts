@@ -1,6 +1,6 @@
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { DriverConfig, RemovableDriver } from "./contract.ts";
-import { destroyingSource } from "./destroying-source.ts";
+import { wrapPutToDestroySource } from "./destroying-source.ts";
 import { createFolderDriver } from "./folder-driver.ts";
 
 type Connection = { targets: TargetPolicy; signal: AbortSignal };
@@ -8,7 +8,7 @@ type Connection = { targets: TargetPolicy; signal: AbortSignal };
 /** Opens a destination for copies. */
 export async function openDriver(config: DriverConfig, connection: Connection): Promise<RemovableDriver> {
   const driver = await createDriver(config, connection);
-  return { ...driver, put: destroyingSource(driver.put) };
+  return { ...driver, put: wrapPutToDestroySource(driver.put) };
 }
 
 /** A cloud's SDK is only loaded if it is used. */

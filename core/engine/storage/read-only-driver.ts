@@ -1,5 +1,5 @@
 import type { RemovableDriver } from "./contract.ts";
-import { destroyingSource } from "./destroying-source.ts";
+import { wrapPutToDestroySource } from "./destroying-source.ts";
 
 /** A destination that is only read. It names what it passes on, so that a new way to write isn't passed on. */
 export function createReadOnlyDriver(driver: RemovableDriver, refusal: () => Error): RemovableDriver {
@@ -12,7 +12,7 @@ export function createReadOnlyDriver(driver: RemovableDriver, refusal: () => Err
     ...(readLock && { readLock }),
     ...(versions && { versions }),
     close,
-    put: destroyingSource(refuse),
+    put: wrapPutToDestroySource(refuse),
     lock: refuse,
     remove: refuse,
   };

@@ -1,9 +1,9 @@
 import { parseArgs } from "node:util";
 import { expect, it } from "vitest";
 import { splitCommand } from "#testing/shell-words.ts";
-import { driverConfig, locationWords } from "./contract.ts";
-import { configsOfAddress } from "./driver-address.ts";
-import { restoreLocationOf } from "./restore-location.ts";
+import { driverConfig, formatDestinationLocation } from "./contract.ts";
+import { parseDestinationAddress } from "./driver-address.ts";
+import { toRestoreLocation } from "./restore-location.ts";
 
 const key = `${"a".repeat(86)}==`;
 const bucket = { kind: "s3", bucket: "acme" };
@@ -35,14 +35,14 @@ it.each<[string, object]>([
   ],
 ])("%s has a command that means only this location: %j", (address, typed) => {
   const config = driverConfig.parse(typed);
-  const location = restoreLocationOf(config) ?? expect.unreachable();
+  const location = toRestoreLocation(config) ?? expect.unreachable();
   expect(location.address).toBe(address);
   const { env, args } = splitCommand(location.restoreCommand);
   const { values } = parseArgs({ args: args.slice(1), options: flags });
   const credentials = config.kind === "azure" ? { AZURE_STORAGE_KEY: config.key } : {};
   const options = { prefix: values.prefix, addressingStyle: values["addressing-style"] };
-  const configs = configsOfAddress(values.restore ?? "", { ...env, ...credentials }, options);
-  expect(configs.map(locationWords)).toEqual([locationWords(config)]);
+  const configs = parseDestinationAddress(values.restore ?? "", { ...env, ...credentials }, options);
+  expect(configs.map(formatDestinationLocation)).toEqual([formatDestinationLocation(config)]);
   if (config.kind === "s3") expect(configs).toEqual([config]);
 });
 
@@ -53,12 +53,12 @@ it.each([
   [" S3://acme//a//b ", ["a/b/", "/a//b"]],
   [`s3://acme/${"a".repeat(500)}`, ["a".repeat(500)]],
 ])("an address means its folder first, and then the prefix as typed (%#)", (address, prefixes) => {
-  expect(configsOfAddress(address, {})).toMatchObject(prefixes.map((prefix) => ({ prefix })));
+  expect(parseDestinationAddress(address, {})).toMatchObject(prefixes.map((prefix) => ({ prefix })));
 });
 
 it("the endpoint of another account doesn't redirect an address", () => {
   const variables = { AZURE_STORAGE_KEY: key, AZURE_STORAGE_SERVICE_ENDPOINT: "https://10.0.0.1/other" };
-  expect(configsOfAddress("azure://acme/consul/a/", variables).map(locationWords)).toEqual([
-    "https://acme.blob.core.windows.net/consul/a/",
-  ]);
+  expect(parseDestinationAddress("azure://acme/consul/a/", variables).map(formatDestinationLocation)).toEqual(
+    ["https://acme.blob.core.windows.net/consul/a/"],
+  );
 });

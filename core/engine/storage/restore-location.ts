@@ -1,8 +1,8 @@
 import { quoteForShell } from "#core/kernel/words.ts";
-import { accountInAddress, readAccess } from "./azure/access.ts";
-import { folderPrefixOf } from "./driver-address.ts";
+import { formatAccountForAddress, readAccess } from "./azure/access.ts";
+import { toFolderPrefix } from "./driver-address.ts";
 import type { DriverConfig } from "./driver-config.ts";
-import { addressOf, serviceOf } from "./s3/address.ts";
+import { formatS3ServiceHost, resolveBucketAddress } from "./s3/address.ts";
 
 export type RestoreLocation = {
   /** As `snapkeep backup --restore` accepts it. */
@@ -15,40 +15,45 @@ export type RestoreLocation = {
 
 type Parts = { root: string; prefix: string; variables: Record<string, string>; flags: string[] };
 
-/** How to restore Snapkeep from a destination. `configsOfAddress` reads the result. */
-export function restoreLocationOf(config: DriverConfig): RestoreLocation | null {
+/** How to restore Snapkeep from a destination. `parseDestinationAddress` reads the result. */
+export function toRestoreLocation(config: DriverConfig): RestoreLocation | null {
   switch (config.kind) {
     case "folder":
-      return { address: config.path, service: null, restoreCommand: commandFor(config.path) };
+      return { address: config.path, service: null, restoreCommand: formatRestoreCommand(config.path) };
     case "s3":
-      return toLocation(bucketParts(config), serviceOf(config));
+      return toLocation(toBucketParts(config), formatS3ServiceHost(config));
     case "azure":
-      return containerLocation(config);
+      return toContainerLocation(config);
     default:
       return config satisfies never;
   }
 }
 
-const commandFor = (address: string): string => `snapkeep backup --restore ${quoteForShell(address)}`;
+const formatRestoreCommand = (address: string): string =>
+  `snapkeep backup --restore ${quoteForShell(address)}`;
 
 function toLocation({ root, prefix, variables, flags }: Parts, service: string | null): RestoreLocation {
   const address = `${root}${prefix}`;
   const words = [
     ...Object.entries(variables).map(([name, value]) => `${name}=${quoteForShell(value)}`),
     // With "=", a prefix can start with a dash.
-    folderPrefixOf(prefix) === prefix
-      ? commandFor(address)
-      : `${commandFor(root)} --prefix=${quoteForShell(prefix)}`,
+    toFolderPrefix(prefix) === prefix
+      ? formatRestoreCommand(address)
+      : `${formatRestoreCommand(root)} --prefix=${quoteForShell(prefix)}`,
     ...flags,
   ];
   return { address, service, restoreCommand: words.join(" ") };
 }
 
-function bucketParts(config: DriverConfig & { kind: "s3" }): Parts {
+function toBucketParts(config: DriverConfig & { kind: "s3" }): Parts {
   const { bucket, prefix, endpoint, region, addressingStyle } = config;
-  const [own, automatic] = [addressOf(config), addressOf({ ...config, addressingStyle: "auto" })];
+  const [configured, automatic] = [
+    resolveBucketAddress(config),
+    resolveBucketAddress({ ...config, addressingStyle: "auto" }),
+  ];
   const isAutomatic =
-    own.isVirtual === automatic.isVirtual && own.endpoint.replace(/\/$/, "") === automatic.endpoint;
+    configured.isVirtual === automatic.isVirtual &&
+    configured.endpoint.replace(/\/$/, "") === automatic.endpoint;
   return {
     root: `s3://${bucket}/`,
     prefix,
@@ -61,11 +66,11 @@ function bucketParts(config: DriverConfig & { kind: "s3" }): Parts {
   };
 }
 
-function containerLocation(config: DriverConfig & { kind: "azure" }): RestoreLocation | null {
+function toContainerLocation(config: DriverConfig & { kind: "azure" }): RestoreLocation | null {
   const access = readAccess(config);
   if ("problem" in access) return null;
   const { endpoint, container } = access;
-  const name = accountInAddress(access);
+  const name = formatAccountForAddress(access);
   const isImplied = [`https://${name}`, `https://${name}.blob.core.windows.net`].includes(endpoint);
   const variables = {
     ...(!isImplied && { AZURE_STORAGE_SERVICE_ENDPOINT: endpoint }),

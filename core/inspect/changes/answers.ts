@@ -1,4 +1,4 @@
-import { nullIfDamaged } from "#core/engine/archive/contents-index/index.ts";
+import { ignoreDamagedIndex } from "#core/engine/archive/contents-index/index.ts";
 
 const answersMax = 20;
 
@@ -10,7 +10,7 @@ export function createAnswers<Answer>(isFinal = (_: Answer) => true) {
   const answers = new Map<string, Promise<Answer | null>>();
   return (question: readonly unknown[], find: () => Promise<Answer | null>): Promise<Answer | null> => {
     const key = JSON.stringify(question);
-    const pending = answers.get(key) ?? find().catch(nullIfDamaged);
+    const pending = answers.get(key) ?? find().catch(ignoreDamagedIndex);
     const forget = () => answers.delete(key);
     forget();
     answers.set(key, pending);

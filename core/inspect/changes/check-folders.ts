@@ -1,4 +1,4 @@
-import { overlapsVault } from "#core/engine/archive/changes/index.ts";
+import { isOverlappingVault } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { FolderCheck } from "./contract.ts";
@@ -30,7 +30,7 @@ export function createFolderCheck(deps: IndexAccess & { store: ChangeStore }) {
       for (const folder of folders)
         for (const prefix of await findPrefixesWithKeys(index, folder)) {
           emptyFolders.delete(folder);
-          if (await overlapsVault(index, prefix)) vaultFolders.add(folder);
+          if (await isOverlappingVault(index, prefix)) vaultFolders.add(folder);
         }
     }
     return { folders: [...emptyFolders], vaultFolders: [...vaultFolders] };

@@ -1,5 +1,5 @@
 // Texts and lists, without zod, because the browser imports this file.
-import { tokenLabel } from "#core/engine/archive/names.ts";
+import { formatAclTokenLabel } from "#core/engine/archive/names.ts";
 import { formatAndList } from "#core/kernel/words.ts";
 
 /** The effect of a loss, lowest first. A small one is a notice that is only listed, without a headline or an alert. */
@@ -59,7 +59,7 @@ type Named = { names: readonly string[]; descriptions?: readonly string[] | unde
 
 /** The names of missing records as users read them: a token has its description. */
 export const formatRecordNames = ({ names, descriptions }: Named): string[] =>
-  names.map((name, at) => tokenLabel(name, descriptions?.[at] ?? ""));
+  names.map((name, at) => formatAclTokenLabel(name, descriptions?.[at] ?? ""));
 
 type Hit = { text: string; missing: object | null };
 

@@ -1,5 +1,5 @@
 import { type SnapshotService, snapshotTarget } from "#core/backup/snapshots/index.ts";
-import { operation } from "#core/engine/db/index.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
 import {
   changeAnswer,
   changeInput,
@@ -23,7 +23,7 @@ export function createChangeOperations(deps: {
 }) {
   const { changes, snapshots } = deps;
   return {
-    "changes.get": operation({
+    "changes.get": defineOperation({
       api: ["GET /snapshots/{id}/changes", "Get what changed since the snapshot before"],
       input: changeInput,
       output: changeAnswer,
@@ -32,7 +32,7 @@ export function createChangeOperations(deps: {
       target: (_, { id }) => snapshotTarget(snapshots, id),
       run: async (_, { id }) => ({ change: await changes.get(id) }),
     }),
-    "changes.list": operation({
+    "changes.list": defineOperation({
       api: ["GET /changes", "List what changed from snapshot to snapshot, newest first"],
       uses: "contents",
       input: changesInput,
@@ -41,7 +41,7 @@ export function createChangeOperations(deps: {
       target: () => ({ kind: "snapshot", id: null, label: "snapshots" }),
       run: (context, input) => changes.page(input, context.reach),
     }),
-    "changes.suggestFolders": operation({
+    "changes.suggestFolders": defineOperation({
       api: ["GET /suggested-folders", "List the folders of a cluster whose loss a larger folder would hide"],
       uses: "contents",
       input: suggestFoldersInput,
@@ -50,7 +50,7 @@ export function createChangeOperations(deps: {
       target: () => ({ kind: "snapshot", id: null, label: "snapshots" }),
       run: (context, { clusterId }) => changes.suggestFolders(clusterId, context.reach),
     }),
-    "changes.findEmptyFolders": operation({
+    "changes.findEmptyFolders": defineOperation({
       api: [
         "GET /empty-folders",
         "Find out which of these folders have no keys in a cluster, or have Vault's",
@@ -63,7 +63,7 @@ export function createChangeOperations(deps: {
       run: ({ reach }, { clusterId, folders }) =>
         changes.checkFolders(clusterId, folders.split("\n").filter(Boolean), reach),
     }),
-    "changes.findKeys": operation({
+    "changes.findKeys": defineOperation({
       api: ["GET /keys", "Find keys in the latest snapshots, removed ones included"],
       uses: "contents",
       input: findKeysInput,

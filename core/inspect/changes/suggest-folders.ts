@@ -1,4 +1,4 @@
-import { overlapsVault } from "#core/engine/archive/changes/index.ts";
+import { isOverlappingVault } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex, KvChild } from "#core/engine/archive/contents-index/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
@@ -40,7 +40,7 @@ export function createFolderSuggestions(deps: IndexAccess & { store: ChangeStore
         if (
           !hasTurnover(suggestion) &&
           !suggestionsByFolder.has(suggestion.folder) &&
-          !(await overlapsVault(index, suggestion.folder))
+          !(await isOverlappingVault(index, suggestion.folder))
         )
           suggestionsByFolder.set(suggestion.folder, suggestion);
     }

@@ -3,8 +3,8 @@ import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import {
   type ChangeSummary,
   countRecords,
-  folderName,
   summarizeChanges,
+  toFolderCountName,
 } from "#core/engine/archive/changes/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
@@ -146,7 +146,7 @@ export function createSummaries(deps: SummariesDeps) {
     const { since } = getUsualPeriod(new Date(clock.nowMs()));
     for (const { id, watchedFolders } of await clusters.list())
       if (watchedFolders.length > 0)
-        await store.countAlso(id, toWatchedPrefixes(watchedFolders).map(folderName), since);
+        await store.countAlso(id, toWatchedPrefixes(watchedFolders).map(toFolderCountName), since);
   }
 
   async function compareAll(): Promise<void> {

@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { parseGlob, shortKey } from "#core/engine/archive/contents-index/index.ts";
+import { parseGlob, shortenLongKey } from "#core/engine/archive/contents-index/index.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { differenceChanges, type differencesInput } from "./contract.ts";
@@ -35,7 +35,7 @@ function createKeyMatcher(pattern: string): (line: DifferenceLine) => boolean {
     });
   const glob = parseGlob(pattern);
   return (line) => {
-    const key = shortKey(Buffer.from(line.id, "base64url"));
+    const key = shortenLongKey(Buffer.from(line.id, "base64url"));
     return glob.matches(key, 0, key.length);
   };
 }

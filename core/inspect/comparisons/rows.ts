@@ -1,5 +1,5 @@
 import { toShortName } from "#core/engine/archive/contents-index/index.ts";
-import { credentialRule } from "#core/engine/archive/redaction/index.ts";
+import { findCredentialRule } from "#core/engine/archive/redaction/index.ts";
 import type { DifferenceLine, LineSide } from "#core/engine/archive/thread/index.ts";
 import { formatNamespace, isElsewhere } from "#core/inspect/contents/contract.ts";
 import type { DifferenceRow } from "./contract.ts";
@@ -37,7 +37,7 @@ export function toKeyRow(
     key: `kv:${name.keyId}${ns}`,
     label: `${name.text}${ns}`,
     name,
-    closed: credentialRule(name.text),
+    closed: findCredentialRule(name.text),
   };
 }
 

@@ -1,11 +1,11 @@
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import {
   type ContentsIndex,
+  ignoreDamagedIndex,
   type KvEntry,
-  nullIfDamaged,
   openContentsIndex,
   parseKeyId,
-  shortKey,
+  shortenLongKey,
 } from "#core/engine/archive/contents-index/index.ts";
 import {
   ArchiveFormatError,
@@ -33,7 +33,7 @@ export async function openContents(
   fingerprintKey: string,
   { signal, isOutdated = false }: { signal?: AbortSignal; isOutdated?: boolean } = {},
 ): Promise<ContentsIndex> {
-  const find = () => openStored(archive).catch(nullIfDamaged);
+  const find = () => openStored(archive).catch(ignoreDamagedIndex);
   const storedIndex = isOutdated ? null : await find();
   if (storedIndex !== null) return storedIndex;
   // Parallel calls for the same index share its creation. If the first caller was stopped, the next one takes over.
@@ -93,7 +93,7 @@ async function makeIndex(
 /** Reads the value of a key out of the archive. Null for nil. */
 export async function readValue(archive: StoredArchive, entry: KvEntry): Promise<Uint8Array | null> {
   const record = await readRecord(archive, entry);
-  if (!isKvRecord(record) || !parseKeyId(entry.keyId).key.equals(shortKey(record.key))) {
+  if (!isKvRecord(record) || !parseKeyId(entry.keyId).key.equals(shortenLongKey(record.key))) {
     throw createDamagedArchiveError("the index names another key at this offset");
   }
   return record.value;

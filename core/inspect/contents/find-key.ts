@@ -3,7 +3,7 @@ import {
   isSameNamespace,
   type KvEntry,
   parseKeyId,
-  shortKey,
+  shortenLongKey,
 } from "#core/engine/archive/contents-index/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import { formatNamespace } from "./names.ts";
@@ -22,7 +22,7 @@ export async function findKey(
   whatToDo: string,
 ): Promise<KvEntry | null> {
   const { key, ns } = parseKeyId(keyId);
-  const entries = await index.kv.findAll(shortKey(key));
+  const entries = await index.kv.findAll(shortenLongKey(key));
   if (ns !== null) return entries.find((entry) => isSameNamespace(entry, ns)) ?? null;
   const [only = null, ...others] = entries;
   if (others.length === 0) return only;

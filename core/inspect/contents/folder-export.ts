@@ -1,6 +1,6 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { exportKeys, importFault, mixedPartitionsFault } from "#core/engine/archive/index.ts";
+import { describeMixedPartitions, exportKeys, importFault } from "#core/engine/archive/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { formatCount, pluralize } from "#core/kernel/words.ts";
@@ -44,7 +44,7 @@ export function createFolderExport(
         remaining -= entries.length;
         if (remaining <= 0) break;
       }
-      const mixed = mixedPartitionsFault(partitions);
+      const mixed = describeMixedPartitions(partitions);
       if (mixed !== null)
         throw createConflictError(
           `The folder ${quoteName(folder)} ${mixed}. Use snapkeep browse --export, and split its output by the field "partition".`,

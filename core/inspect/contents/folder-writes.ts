@@ -1,5 +1,5 @@
 // A folder's totals cost two blocks of an index, but don't show a write that keeps a value's length. Its keys' indexes do.
-import { type ContentsIndex, keysBelow } from "#core/engine/archive/contents-index/index.ts";
+import { type ContentsIndex, toPrefixRange } from "#core/engine/archive/contents-index/index.ts";
 
 /** Up to this size, reading a folder's keys costs little more than its totals. */
 export const smallFolderKeys = 500;
@@ -9,7 +9,7 @@ const scannedKeysMax = 4_000_000;
 /** A number that changes with each write into a folder. The holder of a lock writes it all the time, so locks don't count. */
 export async function sumOfIndexes({ kv }: ContentsIndex, folder: string): Promise<number> {
   let sum = 0;
-  for await (const { block, start, end } of kv.slices(keysBelow(Buffer.from(folder)))) {
+  for await (const { block, start, end } of kv.slices(toPrefixRange(Buffer.from(folder)))) {
     const { modifyIndexes, locks } = block.marks();
     for (let at = start; at < end; at += 1)
       if (locks[at] !== 1) sum = (sum + (modifyIndexes[at] ?? 0)) % 2 ** 52;

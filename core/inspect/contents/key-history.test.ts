@@ -1,13 +1,20 @@
 import { expect, it } from "vitest";
 import { openContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { kvRecord, makeIndex, sourceOf } from "#core/engine/archive/contents-index/index-for-tests.ts";
+import {
+  createTestIndexSource,
+  createTestKvRecord,
+  makeIndex,
+} from "#core/engine/archive/contents-index/index-for-tests.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { type Looked, readKeyHistory } from "./key-history.ts";
 
 type Open = Looked["open"];
 
 function having(...keys: string[]): Open {
-  const index = openContentsIndex(sourceOf(makeIndex(keys.map((key) => kvRecord(key)))), {});
+  const index = openContentsIndex(
+    createTestIndexSource(makeIndex(keys.map((key) => createTestKvRecord(key)))),
+    {},
+  );
   return () => index;
 }
 const [withLost, one, two] = [having("a/1", "a/2", "a/lost"), having("a/1"), having("a/1", "a/2")];

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { kvRecord, makeIndex } from "#core/engine/archive/contents-index/index-for-tests.ts";
+import { createTestKvRecord, makeIndex } from "#core/engine/archive/contents-index/index-for-tests.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";
 import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
@@ -50,7 +50,7 @@ it("names of 400 kB are listed shortened, page by page, and their values are red
     lastIndex: 1,
   };
   const earlier = makeIndex(
-    long.slice(0, 2).map((key) => kvRecord(key)),
+    long.slice(0, 2).map((key) => createTestKvRecord(key)),
     { facts, keepsLongKeys: true },
   );
   writeFileSync(path.join(snapkeep.dataFolder, "archives", `${id}.contents`), earlier);

@@ -1,6 +1,6 @@
 import { ticket } from "#core/backup/snapshots/contract.ts";
 import { type SnapshotService, snapshotTarget } from "#core/backup/snapshots/index.ts";
-import { type ActContext, operation } from "#core/engine/db/index.ts";
+import { type ActContext, defineOperation } from "#core/engine/db/index.ts";
 import { requireTicketOwnerId } from "#core/kernel/operation.ts";
 import type { TicketService } from "#core/platform/access/index.ts";
 import {
@@ -57,7 +57,7 @@ export function createContentsOperations(deps: {
   };
 
   return {
-    "contents.summary": operation({
+    "contents.summary": defineOperation({
       api: ["GET /snapshots/{id}/contents", "List record types with counts and sizes"],
       uses: "contents",
       input: summaryInput,
@@ -66,7 +66,7 @@ export function createContentsOperations(deps: {
       ...reading,
       run: (_, input) => contents.summary(input.id),
     }),
-    "contents.children": operation({
+    "contents.children": defineOperation({
       api: ["GET /snapshots/{id}/keys", "List keys and folders under a prefix", { alsoPost: true }],
       uses: "contents",
       input: childrenInput,
@@ -75,7 +75,7 @@ export function createContentsOperations(deps: {
       ...reading,
       run: (_, input) => contents.children(input),
     }),
-    "contents.search": operation({
+    "contents.search": defineOperation({
       api: ["GET /snapshots/{id}/keys/search", "Search keys by prefix or pattern"],
       uses: "contents",
       input: searchInput,
@@ -84,7 +84,7 @@ export function createContentsOperations(deps: {
       ...reading,
       run: (_, input) => contents.search(input),
     }),
-    "contents.history": operation({
+    "contents.history": defineOperation({
       api: [
         "GET /clusters/{clusterId}/datacenters/{datacenter}/keys/history",
         "Get the history of a key or prefix across all snapshots",
@@ -102,7 +102,7 @@ export function createContentsOperations(deps: {
       }),
       run: (_, input) => contents.history(input),
     }),
-    "contents.records": operation({
+    "contents.records": defineOperation({
       api: ["GET /snapshots/{id}/records", "List records of one type, with secrets redacted"],
       uses: "contents",
       input: recordsInput,
@@ -114,7 +114,7 @@ export function createContentsOperations(deps: {
         return contents.records({ ...input, masked });
       },
     }),
-    "contents.value": operation({
+    "contents.value": defineOperation({
       api: ["GET /snapshots/{id}/value", "Get the value of a key", { alsoPost: true }],
       uses: "contents",
       input: valueInput,
@@ -130,7 +130,7 @@ export function createContentsOperations(deps: {
       run: ({ caller }, input) =>
         contents.value(input.id, resolveKeyId(input), chooseDisclosure(caller, input.masked)),
     }),
-    "contents.revealValue": operation({
+    "contents.revealValue": defineOperation({
       api: ["POST /snapshots/{id}/value/reveal", "Reveal a redacted value; requires a reason"],
       uses: "contents",
       input: revealValueInput,
@@ -141,7 +141,7 @@ export function createContentsOperations(deps: {
       detail: (input) => `key ${formatKeyLabel(resolveKeyId(input))}`,
       run: (_, input) => contents.revealValue(input.id, resolveKeyId(input)),
     }),
-    "contents.revealRecord": operation({
+    "contents.revealRecord": defineOperation({
       api: ["POST /snapshots/{id}/records/reveal", "Reveal the secrets of a record; requires a reason"],
       uses: "contents",
       input: revealRecordInput,
@@ -152,7 +152,7 @@ export function createContentsOperations(deps: {
       detail: (input) => `${input.kind} ${input.identity.slice(0, 200)}`,
       run: (_, input) => contents.revealRecord(input.id, input.kind, input.identity),
     }),
-    "contents.exportFolder": operation({
+    "contents.exportFolder": defineOperation({
       api: [
         "GET /snapshots/{id}/keys/export",
         "Download a folder for consul kv import; requires a reason",

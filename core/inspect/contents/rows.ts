@@ -1,4 +1,4 @@
-import { keptFactsOf } from "#core/engine/archive/changes/index.ts";
+import { getIndexFacts } from "#core/engine/archive/changes/index.ts";
 import { describeValue } from "#core/engine/archive/compare/index.ts";
 import type {
   ContentsIndex,
@@ -7,7 +7,7 @@ import type {
   KvEntry,
 } from "#core/engine/archive/contents-index/index.ts";
 import { type Inspection, type RecordFields, toPlainFields } from "#core/engine/archive/index.ts";
-import { credentialRule, isRedactedValue } from "#core/engine/archive/redaction/index.ts";
+import { findCredentialRule, isRedactedValue } from "#core/engine/archive/redaction/index.ts";
 import { createFingerprinter } from "#core/engine/archive/thread/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { requireConfirmation } from "#core/platform/access/index.ts";
@@ -28,7 +28,7 @@ import { containsSecret, maskValue } from "./masked-value.ts";
 
 export function toSummary(id: string, index: ContentsIndex): ContentsSummary {
   const inspection = index.facts.inspection as unknown as Inspection;
-  const { hasVault, vaultPaths } = keptFactsOf(index);
+  const { hasVault, vaultPaths } = getIndexFacts(index);
   return {
     id,
     lastIndex: index.facts.lastIndex,
@@ -58,7 +58,7 @@ export function toKeyEntry(entry: KvEntry): KeyEntry {
     session,
     createIndex,
     modifyIndex,
-    closed: credentialRule(text),
+    closed: findCredentialRule(text),
     ...(isElsewhere(entry) || isOneOfSeveral(keyId) ? { partition, namespace } : {}),
   };
 }

@@ -3,12 +3,12 @@ import type { SnapshotService, StoredArchive } from "#core/backup/snapshots/inde
 import {
   type ContentsIndex,
   ContentsQueryError,
+  decodeKeyId,
+  getLongKeyStart,
+  ignoreDamagedIndex,
   isLongKey,
   type KvChild,
   type KvEntry,
-  keyBytesOfId,
-  longKeyStart,
-  nullIfDamaged,
   parseKeyId,
 } from "#core/engine/archive/contents-index/index.ts";
 import { type RecordFields, type RecordKind, toPlainFields } from "#core/engine/archive/index.ts";
@@ -91,7 +91,7 @@ export function createContentsService(deps: {
     keyId: string,
     whatToDo: string,
   ): Promise<KvEntry | null> {
-    const prefix = await translateQueryErrors(async () => longKeyStart(parseKeyId(keyId).key));
+    const prefix = await translateQueryErrors(async () => getLongKeyStart(parseKeyId(keyId).key));
     if (prefix !== null) await ask(archive, ({ kv }) => kv.search({ prefix, limit: 1_000 }));
     const index = await indexes.open(archive);
     return translateQueryErrors(() => findKey(index, keyId, whatToDo));
@@ -119,7 +119,7 @@ export function createContentsService(deps: {
 
   /** null if the index is missing or damaged. Only creates one that is due, because that reads the whole archive. */
   async function openStoredOrDue(archive: StoredArchive, cacheBytes?: number): Promise<ContentsIndex | null> {
-    const openIndex = () => openStored(archive, cacheBytes).catch(nullIfDamaged);
+    const openIndex = () => openStored(archive, cacheBytes).catch(ignoreDamagedIndex);
     return (await openIndex()) ?? ((await dueIndexes.createIfDue(archive)) ? openIndex() : null);
   }
 
@@ -134,7 +134,7 @@ export function createContentsService(deps: {
 
     async children(input: z.output<typeof childrenInput>): Promise<ChildrenPage> {
       const page = await ask(await snapshots.stored(input.id), ({ kv }) =>
-        kv.children(input.path ?? keyBytesOfId(input.prefix), {
+        kv.children(input.path ?? decodeKeyId(input.prefix), {
           limit: input.limit,
           after: input.cursor,
         }),

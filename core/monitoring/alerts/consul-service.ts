@@ -1,9 +1,9 @@
 import {
   assertTarget,
   type ConsulClient,
-  consulSays,
   createConsulClient,
   fromAnswer,
+  hasConsulErrorText,
   parseConsulAddress,
 } from "#core/engine/consul/index.ts";
 import { readCaFile } from "#core/kernel/ca-file.ts";
@@ -123,7 +123,7 @@ async function reportServiceChecks(
   for (const check of [alive, saving]) {
     const answer = await update(check);
     // The registration existed a moment ago, so requests go to different agents.
-    if (consulSays("checkNotFound", answer.text)) throw createConflictError(spreadText);
+    if (hasConsulErrorText("checkNotFound", answer.text)) throw createConflictError(spreadText);
     if (answer.status !== 200) throw fromAnswer(answer);
   }
   const filter = encodeURIComponent(`CheckID == "${alive.CheckID}"`);

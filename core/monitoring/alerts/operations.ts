@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { operation } from "#core/engine/db/index.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
 import { auditFields } from "./audited.ts";
@@ -22,7 +22,7 @@ export function createAlertOperations({ alerts }: { alerts: AlertService }) {
     return { ...channelsTarget, id, label: name };
   };
   return {
-    "alerts.channels": operation({
+    "alerts.channels": defineOperation({
       api: ["GET /alerts/channels", "List notification channels, without addresses and secrets"],
       output: channelList,
       permission: "alert.manage",
@@ -34,7 +34,7 @@ export function createAlertOperations({ alerts }: { alerts: AlertService }) {
         conditions: await alerts.conditions(),
       }),
     }),
-    "alerts.deliveries": operation({
+    "alerts.deliveries": defineOperation({
       api: ["GET /alerts/deliveries", "List sent notifications, newest first"],
       input: deliveryListInput,
       output: deliveryPage,
@@ -44,7 +44,7 @@ export function createAlertOperations({ alerts }: { alerts: AlertService }) {
       target: () => channelsTarget,
       run: (_, input) => alerts.deliveries(input),
     }),
-    "alerts.saveChannel": operation({
+    "alerts.saveChannel": defineOperation({
       api: ["PUT /alerts/channels", "Add or update a notification channel"],
       input: saveChannelInput,
       output: savedRef,
@@ -63,7 +63,7 @@ export function createAlertOperations({ alerts }: { alerts: AlertService }) {
         return { id: after.id };
       },
     }),
-    "alerts.removeChannel": operation({
+    "alerts.removeChannel": defineOperation({
       api: ["DELETE /alerts/channels/{id}", "Remove a notification channel"],
       input: channelRef,
       output: savedRef,
@@ -78,7 +78,7 @@ export function createAlertOperations({ alerts }: { alerts: AlertService }) {
         return { id };
       },
     }),
-    "alerts.tryChannel": operation({
+    "alerts.tryChannel": defineOperation({
       api: ["POST /alerts/channels/test", "Send a test notification without saving the channel"],
       uses: "answer",
       input: tryChannelInput,
@@ -92,7 +92,7 @@ export function createAlertOperations({ alerts }: { alerts: AlertService }) {
         return {};
       },
     }),
-    "alerts.test": operation({
+    "alerts.test": defineOperation({
       api: ["POST /alerts/channels/{id}/test", "Send a test notification"],
       uses: "answer",
       input: channelRef,

@@ -1,4 +1,4 @@
-import { type ActContext, operation } from "#core/engine/db/index.ts";
+import { type ActContext, defineOperation } from "#core/engine/db/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Caller, Rights } from "#core/kernel/operation.ts";
@@ -76,7 +76,7 @@ export function createSilenceOperations(deps: Deps) {
     auditFields: ["startsAt", "endsAt"],
   } as const;
   return {
-    "silences.list": operation({
+    "silences.list": defineOperation({
       api: ["GET /alerts/silences", "List active and planned silences"],
       output: silenceList,
       permission: "snapshot.read",
@@ -85,7 +85,7 @@ export function createSilenceOperations(deps: Deps) {
       target: () => ({ kind: "silence", id: null, label: "silences" }),
       run: async ({ caller }) => ({ silences: await silences.list(toViewer(caller)) }),
     }),
-    "silences.create": operation({
+    "silences.create": defineOperation({
       api: [
         "POST /alerts/silences",
         "Stop the notifications of alerts, a datacenter or a cluster for a time",
@@ -115,7 +115,7 @@ export function createSilenceOperations(deps: Deps) {
         return { id: silence.id };
       },
     }),
-    "silences.end": operation({
+    "silences.end": defineOperation({
       api: ["DELETE /alerts/silences/{id}", "End a silence now, or cancel a planned one"],
       ...change,
       input: silenceRef,

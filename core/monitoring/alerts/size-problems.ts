@@ -1,4 +1,4 @@
-import { kindWords } from "#core/engine/archive/names.ts";
+import { getRecordKindLabels } from "#core/engine/archive/names.ts";
 import { detectSizeJump, type SizeChange } from "#core/inspect/changes/index.ts";
 import { formatByteSize, formatCount } from "#core/kernel/words.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
@@ -19,7 +19,7 @@ export async function findSizeProblems({
     const cause =
       largest === null
         ? ""
-        : `${kindWords(largest.kind, "Other records").title} take up ${largest.percent}% of the snapshot (${formatCount(largest.count)} records). `;
+        : `${getRecordKindLabels(largest.kind, "Other records").title} take up ${largest.percent}% of the snapshot (${formatCount(largest.count)} records). `;
     const folder = largest?.folder ?? null;
     const said = {
       severity: "warning",

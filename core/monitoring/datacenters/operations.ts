@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { datacenterTarget } from "#core/backup/snapshots/index.ts";
-import { operation } from "#core/engine/db/index.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { alertList } from "#core/monitoring/alerts/contract.ts";
@@ -59,14 +59,14 @@ function createPageOperations({ datacenters, outages, clusters }: Deps) {
     target: (_: unknown, dc: Datacenter) => datacenterTarget(clusters, dc),
   } as const;
   return {
-    "datacenters.get": operation({
+    "datacenters.get": defineOperation({
       api: [`GET ${path}`, "Get the status of a datacenter, its protection and its live state"],
       input: datacenterRef,
       output: datacenterPage,
       ...datacenterDefaults,
       run: ({ caller }, dc) => datacenters.get(toViewer(caller), dc),
     }),
-    "datacenters.check": operation({
+    "datacenters.check": defineOperation({
       api: [
         `POST ${path}/check`,
         "Check a datacenter more often for a while, and query its servers if it has no leader",
@@ -78,7 +78,7 @@ function createPageOperations({ datacenters, outages, clusters }: Deps) {
       ...datacenterDefaults,
       run: ({ caller }, dc) => datacenters.check(toViewer(caller), dc),
     }),
-    "datacenters.dismissOffer": operation({
+    "datacenters.dismissOffer": defineOperation({
       api: [`DELETE ${path}/offers/{snapshotId}`, "Stop offering a snapshot with lost writes"],
       input: datacenterRef.extend({ snapshotId: z.string().min(1).max(60) }),
       output: datacenterRef,
@@ -92,7 +92,7 @@ function createPageOperations({ datacenters, outages, clusters }: Deps) {
         return dc;
       },
     }),
-    "datacenters.timeline": operation({
+    "datacenters.timeline": defineOperation({
       api: [`GET ${path}/timeline`, "List what happened in a datacenter or to one of its keys, newest first"],
       uses: "contents",
       input: timelineInput,
@@ -100,7 +100,7 @@ function createPageOperations({ datacenters, outages, clusters }: Deps) {
       ...datacenterDefaults,
       run: ({ caller }, input) => datacenters.timeline(toViewer(caller), input),
     }),
-    "datacenters.liveKey": operation({
+    "datacenters.liveKey": defineOperation({
       api: [`GET ${path}/live-key`, "Compare a key in Consul with its versions, without returning a value"],
       uses: "contents",
       input: liveKeyInput,
@@ -108,7 +108,7 @@ function createPageOperations({ datacenters, outages, clusters }: Deps) {
       ...datacenterDefaults,
       run: (_, input) => datacenters.liveKey(input),
     }),
-    "datacenters.neededSnapshots": operation({
+    "datacenters.neededSnapshots": defineOperation({
       api: ["GET /needed-snapshots", "List which of the given snapshots an open loss or an offer needs"],
       input: neededSnapshotsInput,
       output: neededSnapshots,
@@ -118,7 +118,7 @@ function createPageOperations({ datacenters, outages, clusters }: Deps) {
       run: ({ reach }, { snapshotId }) =>
         datacenters.neededSnapshots(snapshotId.match(/[\w-]+/g) ?? [], reach),
     }),
-    "datacenters.pick": operation({
+    "datacenters.pick": defineOperation({
       api: [`GET ${path}/snapshots/{snapshotId}`, "Get what a restore of a snapshot would add and revert"],
       uses: "contents",
       input: pickInput,
@@ -145,7 +145,7 @@ function listOperations({ datacenters, health, alerts }: Deps) {
     return datacenterRows.map((datacenterRow) => ({ ...datacenterRow, verdict: kindOf(datacenterRow) }));
   }
   return {
-    "datacenters.list": operation({
+    "datacenters.list": defineOperation({
       api: [
         "GET /verdicts",
         "List the status and the protection of each datacenter, and the alerts by cause",
@@ -158,7 +158,7 @@ function listOperations({ datacenters, health, alerts }: Deps) {
       auditAction: "datacenter.read",
       run: ({ caller }, { limit }) => datacenters.list(toViewer(caller), limit),
     }),
-    "datacenters.cards": operation({
+    "datacenters.cards": defineOperation({
       api: [
         "GET /verdicts/cards",
         "List the status and the last seven days of each datacenter, if there are at most six",
@@ -171,7 +171,7 @@ function listOperations({ datacenters, health, alerts }: Deps) {
       auditAction: "datacenter.read",
       run: ({ caller }, { timeZone }) => datacenters.cards(toViewer(caller), timeZone),
     }),
-    "clusters.datacenters": operation({
+    "clusters.datacenters": defineOperation({
       api: ["GET /datacenters", "List datacenters and their health"],
       output: datacenterList.extend({ datacenters: z.array(datacenterHealth.extend({ verdict })) }),
       ...reading,
@@ -183,7 +183,7 @@ function listOperations({ datacenters, health, alerts }: Deps) {
         return { ...list, datacenters: await withVerdicts(caller, list.datacenters) };
       },
     }),
-    "clusters.health": operation({
+    "clusters.health": defineOperation({
       api: ["GET /datacenters/health", "List datacenters and their health, without working out their status"],
       output: datacenterList,
       ...reading,
@@ -192,7 +192,7 @@ function listOperations({ datacenters, health, alerts }: Deps) {
       permission: "cluster.read",
       run: ({ reach }) => readHealthWithinReach(reach),
     }),
-    "alerts.active": operation({
+    "alerts.active": defineOperation({
       api: ["GET /alerts/active", "List active alerts with what helps, without the status of datacenters"],
       output: alertList,
       sharesRun: true,
@@ -201,7 +201,7 @@ function listOperations({ datacenters, health, alerts }: Deps) {
       target: () => ({ kind: "alert", id: null, label: "alerts" }),
       run: ({ caller }) => alerts.list(toViewer(caller)),
     }),
-    "alerts.list": operation({
+    "alerts.list": defineOperation({
       api: ["GET /alerts", "List active alerts with what helps, and whether each datacenter can be restored"],
       output: alertList.extend({
         datacenters: z.array(alertList.shape.datacenters.element.extend({ verdict })),

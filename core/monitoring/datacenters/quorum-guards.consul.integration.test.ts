@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from "vitest";
-import { createConsulClient, renewedConnectionFromEnv } from "#core/engine/consul/index.ts";
+import { createConsulClient, followConnectionFromEnv } from "#core/engine/consul/index.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { startConsulServer } from "#testing/consul-cluster.ts";
@@ -13,7 +13,7 @@ async function startServer() {
   const env = readEnv({ CONSUL_HTTP_ADDR: consul.server.httpAddress });
   return {
     target: consul.target(),
-    connection: renewedConnectionFromEnv(env)?.read() ?? expect.unreachable(),
+    connection: followConnectionFromEnv(env)?.read() ?? expect.unreachable(),
   };
 }
 

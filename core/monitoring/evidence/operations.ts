@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { operation } from "#core/engine/db/index.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import { evidenceFile, evidenceInput } from "./contract.ts";
@@ -11,7 +11,7 @@ export function createEvidenceOperations(deps: EvidenceSources & { clock: Clock 
   const readReportPeriod = async (requestedDays: Parameters<typeof resolveReportPeriod>[0]) =>
     resolveReportPeriod(requestedDays, await deps.readInstallTime(), deps.clock.nowMs());
   return {
-    "evidence.report": operation({
+    "evidence.report": defineOperation({
       api: ["GET /evidence", "Create an evidence report of a period, as one file"],
       input: evidenceInput,
       output: evidenceFile,

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from "vitest";
 import { z } from "zod";
-import { operation } from "#core/engine/db/index.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
 import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
 import { cluster, settingsWith } from "#testing/data/protection-settings.ts";
 import {
@@ -46,7 +46,7 @@ it.each<[string, Change, Change, boolean]>([
       perform: async () => null,
     }),
   });
-  const declared = operation({
+  const declared = defineOperation({
     input: z.object({}),
     output: savedRef,
     permission: "cluster.manage",

@@ -1,4 +1,4 @@
-import { type ActContext, operation } from "#core/engine/db/index.ts";
+import { type ActContext, defineOperation } from "#core/engine/db/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { gapRef, markNotNeededInput } from "./contract.ts";
 import { type FactName, factLabels } from "./names.ts";
@@ -24,7 +24,7 @@ export function createProtectionOperations(deps: {
     },
   } as const;
   return {
-    "protection.markNotNeeded": operation({
+    "protection.markNotNeeded": defineOperation({
       api: [
         "PUT /clusters/{clusterId}/not-needed/{fact}",
         "Mark a missing protection as not needed for a cluster",
@@ -40,7 +40,7 @@ export function createProtectionOperations(deps: {
         return gap;
       },
     }),
-    "protection.markNeeded": operation({
+    "protection.markNeeded": defineOperation({
       api: ["DELETE /clusters/{clusterId}/not-needed/{fact}", "Mark a protection as needed again"],
       ...common,
       input: gapRef,

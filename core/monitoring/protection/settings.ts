@@ -9,7 +9,7 @@ import { createRetentionStore } from "#core/backup/retention/index.ts";
 import { ruleNames } from "#core/backup/retention/names.ts";
 import { createScheduleStore } from "#core/backup/schedules/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
-import { type DriverConfig, locationWords } from "#core/engine/storage/contract.ts";
+import { type DriverConfig, formatDestinationLocation } from "#core/engine/storage/contract.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import {
   type ChannelRecord,
@@ -89,7 +89,7 @@ const toDestination = (
   ...pick(row, "name", "clusterId", "datacenter", "enabled", "giveUpDays", "checkDays"),
   ...toRowVersion(row),
   ...keepingOf(row),
-  location: config && locationWords(config),
+  location: config && formatDestinationLocation(config),
   lock: toObjectLock(config),
 });
 

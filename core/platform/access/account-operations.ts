@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { ActContext } from "#core/engine/db/index.ts";
-import { operation } from "#core/engine/db/index.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
 import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import type { UserCaller } from "#core/kernel/operation.ts";
 import {
@@ -43,14 +43,14 @@ export function createAccountOperations(deps: { access: AccessService }) {
   };
 
   const sessionsPart = {
-    "account.get": operation({
+    "account.get": defineOperation({
       ...look,
       output: accountView,
       auditAction: "account.get",
       target,
       run: ({ caller }) => account.get(selfOf(caller)),
     }),
-    "account.confirmation": operation({
+    "account.confirmation": defineOperation({
       ...look,
       output: confirmationView,
       signIn: "any",
@@ -58,7 +58,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       target,
       run: ({ caller }) => confirmation.get(selfOf(caller)),
     }),
-    "account.confirm": operation({
+    "account.confirm": defineOperation({
       permission: null,
       // Not a `change`: hashing the password would hold the only writer of the database.
       audit: "act",
@@ -73,14 +73,14 @@ export function createAccountOperations(deps: { access: AccessService }) {
         return {};
       },
     }),
-    "account.sessions": operation({
+    "account.sessions": defineOperation({
       ...look,
       output: sessionList,
       auditAction: "account.sessions",
       target,
       run: async ({ caller }) => ({ sessions: await account.sessions(selfOf(caller)) }),
     }),
-    "account.endSession": operation({
+    "account.endSession": defineOperation({
       ...own,
       input: sessionRef,
       output: sessionRef,
@@ -91,7 +91,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
         return { id };
       },
     }),
-    "account.endOtherSessions": operation({
+    "account.endOtherSessions": defineOperation({
       ...own,
       output: endedOthers,
       auditAction: "session.end",
@@ -101,7 +101,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
         return { ended: await store.endSessions(userId, sessionId, tx) };
       },
     }),
-    "account.changePassword": operation({
+    "account.changePassword": defineOperation({
       ...own,
       input: changePasswordInput,
       output: endedOthers,
@@ -117,7 +117,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
   };
 
   const codePart = {
-    "account.beginTotp": operation({
+    "account.beginTotp": defineOperation({
       ...own,
       input: withPassword,
       output: totpBegun,
@@ -129,7 +129,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
         return secondFactor.begin(userId, name, context.tx);
       },
     }),
-    "account.confirmTotp": operation({
+    "account.confirmTotp": defineOperation({
       ...own,
       input: confirmTotpInput,
       output: recoveryCodes,
@@ -145,7 +145,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
         return { recoveryCodes: codes };
       },
     }),
-    "account.disableTotp": operation({
+    "account.disableTotp": defineOperation({
       ...own,
       input: withPassword,
       output: nothing,
@@ -158,7 +158,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
         return {};
       },
     }),
-    "account.newRecoveryCodes": operation({
+    "account.newRecoveryCodes": defineOperation({
       ...own,
       input: withPassword,
       output: recoveryCodes,
@@ -173,7 +173,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
   };
 
   const passkeyPart = {
-    "account.passkeys": operation({
+    "account.passkeys": defineOperation({
       ...look,
       output: passkeyList,
       auditAction: "account.passkeys",
@@ -183,7 +183,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
         passkeySupport: passkeys.support,
       }),
     }),
-    "account.beginPasskey": operation({
+    "account.beginPasskey": defineOperation({
       ...own,
       input: withPassword,
       output: passkeyOptions,
@@ -195,7 +195,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
         return { options: { ...(await passkeys.begin(userId, name)) } };
       },
     }),
-    "account.finishPasskey": operation({
+    "account.finishPasskey": defineOperation({
       ...own,
       input: finishPasskeyInput,
       output: passkeyView,
@@ -209,7 +209,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
         return passkey;
       },
     }),
-    "account.renamePasskey": operation({
+    "account.renamePasskey": defineOperation({
       ...own,
       input: renamePasskeyInput,
       output: passkeyRef,
@@ -225,7 +225,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
         return { id };
       },
     }),
-    "account.removePasskey": operation({
+    "account.removePasskey": defineOperation({
       ...own,
       input: passkeyRef,
       output: passkeyRef,

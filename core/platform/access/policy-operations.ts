@@ -1,4 +1,4 @@
-import { operation } from "#core/engine/db/index.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import { assertCallerStaysIn, lockoutWarning } from "./policy-lockout.ts";
@@ -10,7 +10,7 @@ const target = () => ({ kind: "policy", id: null, label: "sign-in policy", scope
 export function createPolicyOperations({ access }: { access: AccessService }) {
   const { policy, own, offer } = access;
   return {
-    "people.signInPolicy": operation({
+    "people.signInPolicy": defineOperation({
       output: signInPolicy,
       permission: "access.manage",
       audit: "none",
@@ -18,7 +18,7 @@ export function createPolicyOperations({ access }: { access: AccessService }) {
       target,
       run: () => policy.read(),
     }),
-    "people.setSignInPolicy": operation({
+    "people.setSignInPolicy": defineOperation({
       input: setSignInPolicyInput,
       output: savedSignInPolicy,
       permission: "access.manage",

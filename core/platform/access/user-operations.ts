@@ -1,4 +1,4 @@
-import { type ActContext, operation } from "#core/engine/db/index.ts";
+import { type ActContext, defineOperation } from "#core/engine/db/index.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import {
   createUserInput,
@@ -39,7 +39,7 @@ export function createUserOperations(deps: { access: AccessService }) {
 
   return {
     ...createPolicyOperations(deps),
-    "people.list": operation({
+    "people.list": defineOperation({
       output: userList,
       permission: "access.manage",
       audit: "none",
@@ -50,7 +50,7 @@ export function createUserOperations(deps: { access: AccessService }) {
         return { people: list, provider: offer.provider, localSignIn: offer.localSignIn };
       },
     }),
-    "people.create": operation({
+    "people.create": defineOperation({
       input: createUserInput,
       output: oneTimePassword,
       ...change,
@@ -63,7 +63,7 @@ export function createUserOperations(deps: { access: AccessService }) {
         return { id: made.id, name: input.name, password: made.password ?? "" };
       },
     }),
-    "people.setGrants": operation({
+    "people.setGrants": defineOperation({
       input: setGrantsInput,
       output: userRef,
       ...change,
@@ -75,7 +75,7 @@ export function createUserOperations(deps: { access: AccessService }) {
         return { id };
       },
     }),
-    "people.setBreakGlass": operation({
+    "people.setBreakGlass": defineOperation({
       input: setBreakGlassInput,
       output: userRef,
       ...change,
@@ -90,7 +90,7 @@ export function createUserOperations(deps: { access: AccessService }) {
     "people.disable": simple("person.disable", "disable"),
     "people.enable": simple("person.enable", "enable"),
     "people.remove": simple("person.remove", "remove"),
-    "people.resetPassword": operation({
+    "people.resetPassword": defineOperation({
       input: userRef,
       output: oneTimePassword,
       ...change,
@@ -98,7 +98,7 @@ export function createUserOperations(deps: { access: AccessService }) {
       ...ofOne,
       run: async (context, { id }) => ({ id, ...(await users.resetPassword(id, context.tx)) }),
     }),
-    "people.resetSecondFactor": operation({
+    "people.resetSecondFactor": defineOperation({
       input: userRef,
       output: userRef,
       ...change,
@@ -109,7 +109,7 @@ export function createUserOperations(deps: { access: AccessService }) {
         return { id };
       },
     }),
-    "people.endSessions": operation({
+    "people.endSessions": defineOperation({
       input: userRef,
       output: endedSessions,
       ...change,
@@ -120,7 +120,7 @@ export function createUserOperations(deps: { access: AccessService }) {
   };
 
   function simple(auditAction: string, act: "disable" | "enable" | "remove") {
-    return operation({
+    return defineOperation({
       input: userRef,
       output: userRef,
       ...change,

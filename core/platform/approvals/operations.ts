@@ -1,4 +1,4 @@
-import { type ActContext, operation } from "#core/engine/db/index.ts";
+import { type ActContext, defineOperation } from "#core/engine/db/index.ts";
 import { approvalList, approvalRef, declineInput } from "./contract.ts";
 import type { ApprovalService } from "./service.ts";
 
@@ -16,7 +16,7 @@ export function createApprovalOperations({ approvals }: { approvals: ApprovalSer
     },
   } as const;
   return {
-    "approvals.list": operation({
+    "approvals.list": defineOperation({
       api: ["GET /approvals", "List changes waiting for approval"],
       output: approvalList,
       permission: "snapshot.read",
@@ -25,7 +25,7 @@ export function createApprovalOperations({ approvals }: { approvals: ApprovalSer
       target: () => ({ kind: "request", id: null, label: "requests" }),
       run: (context) => approvals.list(context.reach, context.caller),
     }),
-    "approvals.agree": operation({
+    "approvals.agree": defineOperation({
       api: ["POST /approvals/{id}/agree", "Approve a change"],
       ...common,
       signIn: "recent",
@@ -35,7 +35,7 @@ export function createApprovalOperations({ approvals }: { approvals: ApprovalSer
         return { id };
       },
     }),
-    "approvals.decline": operation({
+    "approvals.decline": defineOperation({
       api: ["POST /approvals/{id}/decline", "Decline a change, or withdraw your own"],
       ...common,
       input: declineInput,

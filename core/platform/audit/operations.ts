@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import type { Tx } from "#core/engine/db/index.ts";
-import { operation } from "#core/engine/db/index.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
 import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import { listFieldEdits } from "#core/kernel/edits.ts";
 import { isAppError } from "#core/kernel/errors.ts";
@@ -89,7 +89,7 @@ export function createAuditOperations(deps: AuditOperationDeps) {
 
 function readingOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
   return {
-    "audit.list": operation({
+    "audit.list": defineOperation({
       api: ["GET /audit", "List audit log entries, newest first"],
       input: auditListInput,
       output: auditPage,
@@ -100,7 +100,7 @@ function readingOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
         return { ...page, rows: page.rows.map(await createWithWords(audit, page.rows)) };
       },
     }),
-    "audit.get": operation({
+    "audit.get": defineOperation({
       api: ["GET /audit/entries/{entry}", "Get an entry and its position in the hash chain"],
       input: auditEntryInput,
       output: auditEntryDetail,
@@ -120,7 +120,7 @@ function readingOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
         };
       },
     }),
-    "audit.facets": operation({
+    "audit.facets": defineOperation({
       api: ["GET /audit/facets", "List the users, actions and clusters in the log"],
       output: auditFacets,
       auditAction: "audit.facets",
@@ -137,21 +137,21 @@ function readingOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
         };
       },
     }),
-    "audit.chain": operation({
+    "audit.chain": defineOperation({
       api: ["GET /audit/chain", "Get the last hash chain verification"],
       output: lastChainReport,
       auditAction: "audit.chain",
       ...reading,
       run: ({ request }) => audit.chainNow({ mayCheck: request.isAhead !== true }),
     }),
-    "audit.segments": operation({
+    "audit.segments": defineOperation({
       api: ["GET /audit/segments", "List archive files of the log"],
       output: auditSegments,
       auditAction: "audit.segments",
       ...reading,
       run: async () => ({ segments: await audit.segments() }),
     }),
-    "audit.custody": operation({
+    "audit.custody": defineOperation({
       api: ["GET /snapshots/{id}/custody", "List the activity of a snapshot, also after its deletion"],
       input: activityInput,
       output: activity,
@@ -187,7 +187,7 @@ async function deletedTarget(audit: AuditService, id: string, error: unknown): P
 
 function keepingOperations({ audit, issueTicket }: AuditOperationDeps) {
   return {
-    "audit.verify": operation({
+    "audit.verify": defineOperation({
       api: ["POST /audit/verify", "Verify the whole hash chain"],
       uses: "auditLog",
       output: chainReport,
@@ -199,7 +199,7 @@ function keepingOperations({ audit, issueTicket }: AuditOperationDeps) {
         readError === null ? { outcome: "ok" } : { outcome: "failed", detail: readError },
       run: () => audit.verify(),
     }),
-    "audit.export": operation({
+    "audit.export": defineOperation({
       api: [
         "GET /audit/export",
         "Export matching entries as CSV or JSON Lines",
@@ -223,7 +223,7 @@ function keepingOperations({ audit, issueTicket }: AuditOperationDeps) {
         return { url: `/stream/audit-exports/${issued.text}`, expiresAt: issued.expiresAt.toISOString() };
       },
     }),
-    "audit.archive": operation({
+    "audit.archive": defineOperation({
       api: ["POST /audit/archive", "Archive old entries"],
       uses: "auditLog",
       input: archiveInput,

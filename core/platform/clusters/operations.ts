@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { operation } from "#core/engine/db/index.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { haveSameServer } from "#core/kernel/consul-servers.ts";
 import { type Datacenter, everywhere } from "#core/kernel/scope.ts";
@@ -44,7 +44,7 @@ export function createClusterOperations(deps: {
   const seenWith = "cluster.read" as const;
 
   return {
-    "clusters.list": operation({
+    "clusters.list": defineOperation({
       api: ["GET /clusters", "List clusters"],
       output: clusterList,
       permission: "cluster.read",
@@ -66,7 +66,7 @@ export function createClusterOperations(deps: {
         return { clusters: visible, hasOthers: visible.length < allClusters.length, removed };
       },
     }),
-    "clusters.servers": operation({
+    "clusters.servers": defineOperation({
       api: [
         "GET /clusters/{clusterId}/datacenters/{datacenter}/servers",
         "Query each server of a datacenter",
@@ -86,7 +86,7 @@ export function createClusterOperations(deps: {
       run: async (_, input) =>
         askServers(await clusters.client(input.clusterId), input.datacenter, clock.nowMs()),
     }),
-    "clusters.agent": operation({
+    "clusters.agent": defineOperation({
       uses: "answer",
       input: agentQuestion,
       output: agentAnswer,
@@ -101,7 +101,7 @@ export function createClusterOperations(deps: {
       }),
       run: async (_, input) => askAgent(await clusters.client(input.clusterId), input),
     }),
-    "clusters.create": operation({
+    "clusters.create": defineOperation({
       api: ["POST /clusters", "Add a cluster"],
       input: clusterInput,
       output: clusterView,
@@ -125,7 +125,7 @@ export function createClusterOperations(deps: {
         return created;
       },
     }),
-    "clusters.update": operation({
+    "clusters.update": defineOperation({
       api: ["PUT /clusters/{id}", "Update a cluster"],
       input: clusterInput.extend({ id: z.string().max(200) }),
       output: clusterView.extend({ waiting }),
@@ -145,7 +145,7 @@ export function createClusterOperations(deps: {
         return updated;
       },
     }),
-    "clusters.remove": operation({
+    "clusters.remove": defineOperation({
       api: ["DELETE /clusters/{id}", "Remove a cluster; its snapshots are kept"],
       input: clusterRef,
       output: clusterRef.extend({ waiting }),
@@ -165,7 +165,7 @@ export function createClusterOperations(deps: {
         return { id: input.id };
       },
     }),
-    "clusters.removeDatacenter": operation({
+    "clusters.removeDatacenter": defineOperation({
       api: [
         "DELETE /clusters/{clusterId}/datacenters/{datacenter}",
         "Remove a datacenter that Consul no longer lists; its snapshots are kept",
@@ -184,7 +184,7 @@ export function createClusterOperations(deps: {
         return input;
       },
     }),
-    "clusters.dismissMove": operation({
+    "clusters.dismissMove": defineOperation({
       api: [
         "POST /clusters/{clusterId}/datacenters/{datacenter}/servers/accept",
         "Dismiss the alert that a datacenter now has the servers of another connected one",
@@ -201,7 +201,7 @@ export function createClusterOperations(deps: {
         return input;
       },
     }),
-    "clusters.test": operation({
+    "clusters.test": defineOperation({
       api: ["POST /clusters/test", "Test a connection without saving the cluster"],
       uses: "answer",
       input: testConnectionInput,

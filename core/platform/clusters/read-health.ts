@@ -1,6 +1,6 @@
 import {
   type ConsulClient,
-  consulSays,
+  hasConsulErrorText,
   parseGoDuration,
   RateLimitError,
   readAutopilot,
@@ -30,7 +30,7 @@ const withoutServers =
 export function failedReading(error: unknown): HealthReading & { problem: string } {
   const { code, userMessage: problem } = toAppError(error);
   if (error instanceof RateLimitError) return { state: "unknown", problem };
-  if (code === "consul_error" && consulSays("serverLost", error))
+  if (code === "consul_error" && hasConsulErrorText("serverLost", error))
     return { state: "unreachable", problem: `${ensureFullStop(problem)} ${withoutServers}` };
   return { state: code === "consul_no_leader" ? "no_leader" : "unreachable", problem };
 }
@@ -81,7 +81,7 @@ export async function readHealth(
     if (failure.code === "consul_no_leader") return { state: "no_leader", problem: failure.userMessage };
     if (failure.code !== "consul_denied") return { state: "ok", leader, unclearAnswer: failure.userMessage };
     // Without operator:read, only the leader is known. Such a token can still take snapshots.
-    if (consulSays("denied", failure)) return { state: "ok", leader };
+    if (hasConsulErrorText("denied", failure)) return { state: "ok", leader };
     return { state: "ok", leader, tokenProblem: failure.userMessage };
   }
 }

@@ -1,4 +1,4 @@
-import { operation } from "#core/engine/db/index.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
 import { createdToken, createTokenInput, tokenList, tokenRef } from "./contract.ts";
 import type { TokenService } from "./service.ts";
 
@@ -6,7 +6,7 @@ const auditFields = ["name", "prefix", "grants", "expiresAt", "revokedAt"];
 
 export function createTokenOperations(tokens: TokenService) {
   return {
-    "tokens.list": operation({
+    "tokens.list": defineOperation({
       api: ["GET /tokens", "List API tokens, without the tokens themselves"],
       output: tokenList,
       permission: "token.make",
@@ -15,7 +15,7 @@ export function createTokenOperations(tokens: TokenService) {
       target: () => ({ kind: "token", id: null, label: "API tokens" }),
       run: async (context) => ({ tokens: await tokens.list(context.caller) }),
     }),
-    "tokens.create": operation({
+    "tokens.create": defineOperation({
       input: createTokenInput,
       output: createdToken,
       permission: "token.make",
@@ -31,7 +31,7 @@ export function createTokenOperations(tokens: TokenService) {
         return created;
       },
     }),
-    "tokens.revoke": operation({
+    "tokens.revoke": defineOperation({
       api: ["DELETE /tokens/{id}", "Revoke a token"],
       input: tokenRef,
       output: tokenRef,

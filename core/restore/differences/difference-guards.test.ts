@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { ownerOf, type RecordFields } from "#core/engine/archive/index.ts";
+import { findRecordOwner, type RecordFields } from "#core/engine/archive/index.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import type { DifferenceGroup, DifferenceSelection, LeftOutReason } from "./contract.ts";
 import { focusOn, isPreselected, parseWithin, toWithin } from "./focus.ts";
@@ -52,7 +52,7 @@ it.each<[string, LeftOutReason | null, Partial<DifferenceLine> & { fields?: Reco
   ["a CA root", "unsupported", { kind: "ca-root" }],
 ])("the reason to leave out %s is %s", (_, reason, { fields = {}, ...more }) => {
   const line = { ...changedKey, ...more };
-  const owner = line.kind === "kv" ? null : ownerOf({ kind: line.kind, identity: line.id, fields });
+  const owner = line.kind === "kv" ? null : findRecordOwner({ kind: line.kind, identity: line.id, fields });
   expect(whyLeftOut(line, { vaults: ["safe/"], owner })).toBe(reason);
 });
 

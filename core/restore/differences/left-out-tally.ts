@@ -1,4 +1,4 @@
-import { kindWords } from "#core/engine/archive/names.ts";
+import { getRecordKindLabels } from "#core/engine/archive/names.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import type { DifferenceList, LeftOutReason } from "./contract.ts";
 import { keyTextOf, restorableKindOf } from "./left-out.ts";
@@ -40,7 +40,7 @@ export function createLeftOutTally(labelOf: (line: DifferenceLine) => string, sh
         return;
       }
       const hasName = reason === "catalog" || restorableKindOf(line) !== undefined;
-      const name = hasName ? labelOf(line) : kindWords(line.kind, line.typeName).title;
+      const name = hasName ? labelOf(line) : getRecordKindLabels(line.kind, line.typeName).title;
       entry.lost ??= { count: 0, names: [] };
       entry.lost.count += 1;
       if (entry.lost.names.length < namesMax) entry.lost.names.push(name);

@@ -1,5 +1,5 @@
 import { toShortName } from "#core/engine/archive/contents-index/index.ts";
-import { kindTitle } from "#core/engine/archive/names.ts";
+import { formatKindTitle } from "#core/engine/archive/names.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { toKindAndIdentity } from "#core/restore/partial/index.ts";
@@ -61,7 +61,7 @@ export function createSorter(survey: DifferenceSurvey, focus: Focus) {
 
 /** The folder of a key, or the type of another record. */
 export const findGroupTitle = (line: DifferenceLine, { folders }: DifferenceSurvey): string =>
-  line.kind === "kv" ? folders.titleOf(keyTextOf(line)) : kindTitle(line);
+  line.kind === "kv" ? folders.titleOf(keyTextOf(line)) : formatKindTitle(line);
 
 export async function* sortDifferences(
   lines: AsyncIterable<DifferenceLine>,

@@ -5,9 +5,9 @@ import {
   createNameSet,
   type History,
   listKeys,
-  recordsOf,
+  readIndexRecords,
   rootFolder,
-  versionOf,
+  toRecordVersion,
 } from "#core/engine/archive/changes/index.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { restorableKinds } from "#core/restore/partial/contract.ts";
@@ -69,8 +69,8 @@ async function findCreatedAfter(raftIndex: number, sides: readonly History[]) {
       for (const { bytes, start, end, createIndex } of block)
         if (createIndex > raftIndex) keys.add(bytes, start, end);
     for (const kind of restorableKinds)
-      for await (const { identity, fields } of recordsOf(index, kind))
-        if (versionOf(fields).created > raftIndex) records.add(toKindAndIdentity(kind, identity));
+      for await (const { identity, fields } of readIndexRecords(index, kind))
+        if (toRecordVersion(fields).created > raftIndex) records.add(toKindAndIdentity(kind, identity));
   }
   return (line: DifferenceLine): boolean => {
     const { kind, id, before, after } = line;

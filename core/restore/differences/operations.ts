@@ -1,5 +1,5 @@
 import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
-import { operation } from "#core/engine/db/index.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
 import { type ComparisonService, toComparisonTarget } from "#core/inspect/comparisons/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import { evaluate } from "#core/platform/access/contract.ts";
@@ -46,7 +46,7 @@ export function createDifferenceOperations(deps: {
   } as const;
 
   return {
-    "comparisons.restorable": operation({
+    "comparisons.restorable": defineOperation({
       api: ["GET /comparisons/{id}/restorable", "List what differs, by folder and record type"],
       input: differenceListInput,
       output: differenceList,
@@ -54,7 +54,7 @@ export function createDifferenceOperations(deps: {
       target: (_, input) => toComparisonTarget(comparisons.get(input.id)),
       run: (_, input) => differences.list(input),
     }),
-    "comparisons.outline": operation({
+    "comparisons.outline": defineOperation({
       api: ["GET /comparisons/{id}/outline", "Count the differences by folder, with the first rows of each"],
       input: outlineInput,
       output: outline,
@@ -62,7 +62,7 @@ export function createDifferenceOperations(deps: {
       target: (_, input) => toComparisonTarget(comparisons.get(input.id)),
       run: (_, input) => differences.outline(input),
     }),
-    "comparisons.folderRows": operation({
+    "comparisons.folderRows": defineOperation({
       api: ["GET /comparisons/{id}/outline/rows", "List up to 500 differences in a folder of the outline"],
       input: folderRowsInput,
       output: folderRows,
@@ -70,7 +70,7 @@ export function createDifferenceOperations(deps: {
       target: (_, input) => toComparisonTarget(comparisons.get(input.id)),
       run: (_, input) => differences.folderRows(input),
     }),
-    "recoveries.planDifferences": operation({
+    "recoveries.planDifferences": defineOperation({
       api: [
         "POST /comparisons/{id}/plan",
         "Plan a partial restore of what differs; nothing is written",

@@ -1,5 +1,5 @@
 // Reads the differences again for each request, so that a comparison of any size needs little memory.
-import { kindTitle } from "#core/engine/archive/names.ts";
+import { formatKindTitle } from "#core/engine/archive/names.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { toDifferenceRow, toMatcher } from "#core/inspect/comparisons/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
@@ -90,7 +90,7 @@ export async function readOutline({ lines, survey, place }: OutlineSource, filte
     const id = findFolderId(placement);
     counts[section === "churn" ? "churn" : "total"] += 1;
     if (section === "churn" && !filter.churn) continue;
-    const kind = kinds.get(line.kind) ?? { kind: line.kind, title: kindTitle(line), count: 0 };
+    const kind = kinds.get(line.kind) ?? { kind: line.kind, title: formatKindTitle(line), count: 0 };
     kinds.set(line.kind, kind);
     kind.count += 1;
     const folder = folders.get(id) ?? createFolder(id, placement);

@@ -1,5 +1,5 @@
 // Decides in which section and folder of the page a difference appears.
-import { kindTitle } from "#core/engine/archive/names.ts";
+import { formatKindTitle } from "#core/engine/archive/names.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { toKindAndIdentity } from "#core/restore/partial/index.ts";
 import type { DifferenceList, OutlineFolder } from "./contract.ts";
@@ -20,7 +20,7 @@ const isChurn = ({ churn, kind }: DifferenceLine): boolean => churn || kind === 
 
 const placeAsChurn = (line: DifferenceLine): Placement => ({
   section: "churn",
-  title: kindTitle(line),
+  title: formatKindTitle(line),
   line,
 });
 

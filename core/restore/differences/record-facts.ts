@@ -1,15 +1,15 @@
 // A comparison pairs records by their IDs, and compares all that Consul stores. The list needs the view of a plan, in
 // which a record that came back with a new ID is the same one.
 
-import { recordsOf } from "#core/engine/archive/changes/index.ts";
+import { readIndexRecords } from "#core/engine/archive/changes/index.ts";
 import type { DifferenceChange } from "#core/engine/archive/compare/index.ts";
 import { type ContentsIndex, hasCutValue } from "#core/engine/archive/contents-index/index.ts";
 import {
-  ownerOf,
+  findRecordOwner,
+  getTextField,
   type RecordKind,
   type RecordOwner,
-  recordName,
-  textOf,
+  toRecordName,
 } from "#core/engine/archive/index.ts";
 import { readLinkedAclIds } from "#core/inspect/changes/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
@@ -44,7 +44,7 @@ type Links = { names: LinkNames; idsNow: ReadonlySet<string> };
 const noLinks: Links = { names: { before: new Map(), after: new Map() }, idsNow: new Set() };
 const keyOf = ({ kind, identity }: WantedRecord): string => toKindAndIdentity(kind, identity);
 const nameKeyOf = ({ kind, fields }: WantedRecord): string =>
-  toKindAndIdentity(kind, recordName(kind, fields));
+  toKindAndIdentity(kind, toRecordName(kind, fields));
 
 /**
  * Collects the differences of a comparison, and then reads the facts of each restorable record, by `toKindAndIdentity`.
@@ -92,16 +92,24 @@ async function readRecordFacts(a: Side, b: Side): Promise<Map<string, RecordFact
 
 function factsOf(record: WantedRecord): RecordFacts {
   const { kind, fields } = record;
-  const description = kind === "acl-token" ? textOf(fields, "Name") || textOf(fields, "Description") : "";
-  const label = description || recordName(kind, fields);
-  return { kind, label, owner: ownerOf(record), identityNow: null, isListed: true, deletesItems: false };
+  const description =
+    kind === "acl-token" ? getTextField(fields, "Name") || getTextField(fields, "Description") : "";
+  const label = description || toRecordName(kind, fields);
+  return {
+    kind,
+    label,
+    owner: findRecordOwner(record),
+    identityNow: null,
+    isListed: true,
+    deletesItems: false,
+  };
 }
 
 /** Saves the label and owner of each differing record of one side in `facts`. Returns the records that users own. */
 async function readSide({ identities, open }: Side, facts: Map<string, RecordFacts>) {
   const records = new Map<string, WantedRecord>();
   for (const [kind, wanted] of identities)
-    for await (const stored of recordsOf(await open(), kind)) {
+    for await (const stored of readIndexRecords(await open(), kind)) {
       const record = wanted.has(stored.identity) ? toWantedRecord(stored) : null;
       if (record === null) continue;
       const recordFacts = factsOf(record);
@@ -122,7 +130,7 @@ async function readLinks(a: Side, b: Side): Promise<Links> {
 async function linkableNames(index: ContentsIndex): Promise<Map<string, string>> {
   const names = new Map<string, string>();
   for (const kind of ["acl-policy", "acl-role"] as const)
-    for await (const { identity, fields } of recordsOf(index, kind))
-      names.set(identity, recordName(kind, fields));
+    for await (const { identity, fields } of readIndexRecords(index, kind))
+      names.set(identity, toRecordName(kind, fields));
   return names;
 }

@@ -1,6 +1,6 @@
-import { vaultsIn } from "#core/engine/archive/changes/index.ts";
+import { findVaultPaths } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { vaultStorageOf } from "#core/engine/archive/index.ts";
+import { parseVaultStoragePath } from "#core/engine/archive/index.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { toKindAndIdentity } from "#core/restore/partial/index.ts";
 import { createFolders } from "./folders.ts";
@@ -19,7 +19,7 @@ export async function surveyDifferences(
   openB: () => Promise<ContentsIndex>,
 ) {
   const folders = createFolders();
-  const vaults = await vaultsIn(index);
+  const vaults = await findVaultPaths(index);
   const records = createRecordSurvey(async () => index, openB);
   /** A record that came back with a new ID is among these. */
   const added = new Map<string, DifferenceLine["after"]>();
@@ -27,7 +27,7 @@ export async function surveyDifferences(
     if (line.kind === "kv") {
       const key = keyTextOf(line);
       folders.add(key);
-      const vault = vaultStorageOf(key);
+      const vault = parseVaultStoragePath(key);
       if (vault !== null) vaults.add(vault);
     } else {
       records.add(line.kind, line.id, line.change);

@@ -4,7 +4,7 @@ import {
   snapshotLabel,
   snapshotTarget,
 } from "#core/backup/snapshots/index.ts";
-import { operation } from "#core/engine/db/index.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
 import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit } from "#core/platform/jobs/index.ts";
@@ -35,7 +35,7 @@ export function createDrillOperations(deps: {
     return { kind: "drill", id, label, snapshotId, scopes: [{ clusterId, datacenter }] };
   };
   return {
-    "drills.list": operation({
+    "drills.list": defineOperation({
       api: ["GET /drills", "List restore drills, newest first"],
       input: drillListInput,
       output: drillPage,
@@ -44,7 +44,7 @@ export function createDrillOperations(deps: {
       target: () => allDrillsTarget,
       run: (context, input) => drills.page(input, context.reach),
     }),
-    "drills.get": operation({
+    "drills.get": defineOperation({
       api: ["GET /drills/{id}", "Get a restore drill"],
       input: drillRef,
       output: drillRow,
@@ -54,7 +54,7 @@ export function createDrillOperations(deps: {
       target: (_, input) => targetOf(input.id),
       run: (_, input) => drills.get(input.id),
     }),
-    "drills.ability": operation({
+    "drills.ability": defineOperation({
       api: ["GET /drills/ability", "Check whether drills can run, and with which Consul version"],
       output: drillAbility,
       ...reading,
@@ -63,7 +63,7 @@ export function createDrillOperations(deps: {
       target: () => allDrillsTarget,
       run: () => drills.ability(),
     }),
-    "drills.start": operation({
+    "drills.start": defineOperation({
       api: ["POST /drills", "Run a restore drill in a temporary Consul server", { status: 202 }],
       uses: "restore",
       input: startDrillInput,
@@ -81,7 +81,7 @@ export function createDrillOperations(deps: {
       run: async (context, input) =>
         beginAfterCommit(context, await drills.prepare(input.snapshotId, context)),
     }),
-    "drills.cancel": operation({
+    "drills.cancel": defineOperation({
       api: ["POST /drills/{id}/cancel", "Cancel a running drill"],
       input: drillRef,
       output: drillRef,
@@ -102,7 +102,7 @@ export function createDrillOperations(deps: {
 function createScheduleOperations({ drills, clusters }: { drills: DrillService; clusters: ClusterService }) {
   const auditFields = ["cron", "timeZone", "enabled"];
   return {
-    "drills.schedules": operation({
+    "drills.schedules": defineOperation({
       api: ["GET /drill-schedules", "List drill schedules"],
       output: drillScheduleList,
       permission: "snapshot.read",
@@ -111,7 +111,7 @@ function createScheduleOperations({ drills, clusters }: { drills: DrillService; 
       target: () => allDrillsTarget,
       run: async (context) => ({ schedules: await drills.schedules(context.reach) }),
     }),
-    "drills.saveSchedule": operation({
+    "drills.saveSchedule": defineOperation({
       api: ["PUT /drill-schedules", "Set the drill schedule of a datacenter"],
       input: saveDrillScheduleInput,
       output: savedRef,
@@ -128,7 +128,7 @@ function createScheduleOperations({ drills, clusters }: { drills: DrillService; 
         return { id: after.id };
       },
     }),
-    "drills.removeSchedule": operation({
+    "drills.removeSchedule": defineOperation({
       api: ["DELETE /drill-schedules/{id}", "Delete a drill schedule"],
       input: drillRef,
       output: savedRef,

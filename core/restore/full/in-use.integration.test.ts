@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { createConsulClient, renewedConnectionFromEnv } from "#core/engine/consul/index.ts";
+import { createConsulClient, followConnectionFromEnv } from "#core/engine/consul/index.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
@@ -290,7 +290,7 @@ describe("more than 16 MiB of health checks", () => {
 
   it("are counted, and only downloaded again after a change and a pause", async () => {
     const direct = await startFaultProxy({ target: agent.httpAddress });
-    const found = renewedConnectionFromEnv(readEnv({ CONSUL_HTTP_ADDR: direct.address }));
+    const found = followConnectionFromEnv(readEnv({ CONSUL_HTTP_ADDR: direct.address }));
     if (found === null) throw new Error("An address was given.");
     const client = createConsulClient(found.read, createTargetPolicy(true));
     let nowMs = 0;

@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import { createRestoreTarget } from "#core/backup/snapshots/index.ts";
-import { type ActContext, operation } from "#core/engine/db/index.ts";
+import { type ActContext, defineOperation } from "#core/engine/db/index.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
@@ -63,7 +63,7 @@ export function createRestoreOperations(
   };
 
   return {
-    "restores.list": operation({
+    "restores.list": defineOperation({
       api: ["GET /restores", "List restores, newest first"],
       input: restoreListInput,
       output: restorePage,
@@ -73,7 +73,7 @@ export function createRestoreOperations(
       target: () => allRestores,
       run: (context, input) => restores.page(input, context.reach),
     }),
-    "restores.get": operation({
+    "restores.get": defineOperation({
       api: ["GET /restores/{id}", "Get a restore"],
       input: restoreRef,
       output: restoreDetail,
@@ -85,7 +85,7 @@ export function createRestoreOperations(
       run: (context, input) => restores.get(input.id, context.caller, context.reach),
     }),
     ...createPreflightOperations(deps),
-    "restores.start": operation({
+    "restores.start": defineOperation({
       api: ["POST /restores", "Restore a snapshot into a datacenter", { status: 202 }],
       uses: "restore",
       input: startRestoreInput,
@@ -100,7 +100,7 @@ export function createRestoreOperations(
       run: async (context, input) =>
         beginAfterCommit(context, await restores.prepare(input, requesterOf(context), context.tx)),
     }),
-    "restores.request": operation({
+    "restores.request": defineOperation({
       api: ["POST /restores/requests", "Request a restore that requires approval"],
       input: startRestoreInput,
       ...running,
@@ -117,7 +117,7 @@ export function createRestoreOperations(
         return { id };
       },
     }),
-    "restores.approve": operation({
+    "restores.approve": defineOperation({
       api: ["POST /restores/{id}/approve", "Approve a restore", { status: 202 }],
       uses: "restore",
       input: restoreRef,
@@ -137,7 +137,7 @@ export function createRestoreOperations(
         return { id: input.id };
       },
     }),
-    "restores.decline": operation({
+    "restores.decline": defineOperation({
       api: ["POST /restores/{id}/decline", "Decline a restore"],
       input: declineInput,
       ...running,
@@ -151,7 +151,7 @@ export function createRestoreOperations(
         return { id: input.id };
       },
     }),
-    "restores.returnToSafety": operation({
+    "restores.returnToSafety": defineOperation({
       api: ["POST /restores/{id}/return", "Roll back to the safety snapshot", { status: 202 }],
       uses: "restore",
       input: returnInput,
@@ -163,7 +163,7 @@ export function createRestoreOperations(
       run: async (context, input) =>
         beginAfterCommit(context, await restores.prepareReturn(input, requesterOf(context), context.tx)),
     }),
-    "restores.checkAgain": operation({
+    "restores.checkAgain": defineOperation({
       api: ["POST /restores/{id}/check", "Compare the datacenter with the snapshot again", { status: 202 }],
       uses: "restore",
       input: checkAgainInput,
@@ -176,7 +176,7 @@ export function createRestoreOperations(
         return beginAfterCommit(context, await restores.prepareCheck(id, token, context.tx, saveTokenFor));
       },
     }),
-    "restores.checkAuthMethods": operation({
+    "restores.checkAuthMethods": defineOperation({
       api: [
         "GET /restores/{id}/auth-methods/check",
         "Check whether recreated auth methods would reach the datacenter",
@@ -191,7 +191,7 @@ export function createRestoreOperations(
       target: (_, input) => targetOf(input.id),
       run: (_, input) => restores.checkAuthMethods(input.id),
     }),
-    "restores.writeAuthMethods": operation({
+    "restores.writeAuthMethods": defineOperation({
       api: ["POST /restores/{id}/auth-methods", "Recreate the auth methods saved with the safety snapshot"],
       uses: "answer",
       input: writeAuthMethodsInput,
@@ -204,7 +204,7 @@ export function createRestoreOperations(
       run: (_, input) => restores.writeAuthMethods(input.id, input.token),
     }),
     ...createRepairOperations(restores, targetOf),
-    "restores.finishWatch": operation({
+    "restores.finishWatch": defineOperation({
       api: ["POST /restores/{id}/finish", "End monitoring after a restore"],
       input: restoreRef,
       ...running,
@@ -216,7 +216,7 @@ export function createRestoreOperations(
         return { id: input.id };
       },
     }),
-    "restores.cancel": operation({
+    "restores.cancel": defineOperation({
       api: ["POST /restores/{id}/cancel", "Cancel a restore before the first byte is sent to Consul"],
       input: restoreRef,
       ...running,

@@ -1,6 +1,6 @@
 import { snapshotRef } from "#core/backup/snapshots/contract.ts";
 import { createRestoreTarget, snapshotTarget } from "#core/backup/snapshots/index.ts";
-import { type ActContext, operation } from "#core/engine/db/index.ts";
+import { type ActContext, defineOperation } from "#core/engine/db/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
 import { origin } from "#core/restore/origin/contract.ts";
@@ -26,7 +26,7 @@ export function createPreflightOperations(
   };
 
   return {
-    "snapshots.origin": operation({
+    "snapshots.origin": defineOperation({
       api: [
         "GET /snapshots/{id}/origin",
         "Check whether a snapshot is from the datacenter that it is listed under",
@@ -44,7 +44,7 @@ export function createPreflightOperations(
         return originWithin(await findOrigin(deps, snapshot, snapshot), reach);
       },
     }),
-    "restores.startPreflight": operation({
+    "restores.startPreflight": defineOperation({
       api: ["POST /restores/preflights", "Run a preflight", { status: 202 }],
       uses: "restore",
       input: startPreflightInput,
@@ -58,7 +58,7 @@ export function createPreflightOperations(
       run: async (context, input) =>
         beginAfterCommit(context, await preflights.prepare(input, startedBy(context), context.tx)),
     }),
-    "restores.preflight": operation({
+    "restores.preflight": defineOperation({
       api: ["GET /restores/preflights/{id}", "Get the results and impact of a preflight"],
       input: restoreRef,
       output: preflight,
@@ -69,7 +69,7 @@ export function createPreflightOperations(
       target: preflightTarget,
       run: ({ reach }, input) => preflights.get(input.id, reach),
     }),
-    "restores.checkToken": operation({
+    "restores.checkToken": defineOperation({
       api: [
         "POST /restores/preflights/{id}/check-token",
         "Check whether the snapshot contains a token and whether it is a management token",

@@ -1,4 +1,4 @@
-import { keptFactsOf } from "#core/engine/archive/changes/index.ts";
+import { getIndexFacts } from "#core/engine/archive/changes/index.ts";
 import type { PreflightDeps } from "./preflight/deps.ts";
 import type { RestoreRecord } from "./store.ts";
 
@@ -13,5 +13,5 @@ export async function hasRestoredVault(
   if (returnOf === null || (state !== "succeeded" && state !== "unknown")) return null;
   // The restore's page must still open if the snapshot is deleted, or its disk fails.
   const index = await contents.openWhole(snapshotId, null).catch(() => null);
-  return index === null ? null : (keptFactsOf(index).hasVault ?? null);
+  return index === null ? null : (getIndexFacts(index).hasVault ?? null);
 }

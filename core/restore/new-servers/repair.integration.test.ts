@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
-import { createConsulClient, renewedConnectionFromEnv } from "#core/engine/consul/index.ts";
+import { createConsulClient, followConnectionFromEnv } from "#core/engine/consul/index.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import type { ConsulAgent } from "#testing/consul/consul-agent.ts";
@@ -22,7 +22,7 @@ beforeAll(async () => {
   consul = await startConsulFederation({ dev: true });
   agent = await startConsulClient(consul.primary, "local-agent");
   proxy = await startFaultProxy({ target: agent.httpAddress });
-  const connection = renewedConnectionFromEnv(readEnv({ CONSUL_HTTP_ADDR: proxy.address }));
+  const connection = followConnectionFromEnv(readEnv({ CONSUL_HTTP_ADDR: proxy.address }));
   if (connection === null) throw new Error("An address was given.");
   where = {
     client: createConsulClient(connection.read, createTargetPolicy(true)),

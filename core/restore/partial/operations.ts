@@ -1,5 +1,5 @@
 import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
-import { type ActContext, operation } from "#core/engine/db/index.ts";
+import { type ActContext, defineOperation } from "#core/engine/db/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import { formatUtcTime, toUtcDayKey } from "#core/kernel/time-words.ts";
 import { evaluate, neededRoles } from "#core/platform/access/contract.ts";
@@ -62,7 +62,7 @@ export function createPartialRestoreOperations(deps: {
   };
 
   return {
-    "recoveries.list": operation({
+    "recoveries.list": defineOperation({
       api: ["GET /recoveries", "List partial restores, newest first"],
       input: partialRestoreListInput,
       output: partialRestorePage,
@@ -76,7 +76,7 @@ export function createPartialRestoreOperations(deps: {
         return { ...page, rows: page.rows.map((row) => ({ ...row, requestState: findRequest(row)?.state })) };
       },
     }),
-    "recoveries.get": operation({
+    "recoveries.get": defineOperation({
       api: ["GET /recoveries/{id}", "Get a partial restore"],
       ...readAccess,
       input: partialRestoreRef,
@@ -97,7 +97,7 @@ export function createPartialRestoreOperations(deps: {
         };
       },
     }),
-    "recoveries.latestSnapshot": operation({
+    "recoveries.latestSnapshot": defineOperation({
       api: [
         "GET /recoveries/{id}/latest-snapshot",
         "Check whether the latest snapshot lacks what a partial restore wrote",
@@ -109,7 +109,7 @@ export function createPartialRestoreOperations(deps: {
       auditAction: "recovery.get",
       run: (_, { id }) => partialRestores.checkLatestSnapshot(id),
     }),
-    "recoveries.items": operation({
+    "recoveries.items": defineOperation({
       api: ["GET /recoveries/{id}/items", "List the planned change of each key and record"],
       ...readAccess,
       input: partialRestoreItemsInput,
@@ -118,7 +118,7 @@ export function createPartialRestoreOperations(deps: {
       run: (_, input) => partialRestores.items(input),
     }),
     ...createValueOperations(deps),
-    "recoveries.plan": operation({
+    "recoveries.plan": defineOperation({
       api: ["POST /recoveries", "Plan a partial restore; nothing is written", { status: 202 }],
       uses: "restore",
       input: planInput,
@@ -138,7 +138,7 @@ export function createPartialRestoreOperations(deps: {
         );
       },
     }),
-    "recoveries.addFolders": operation({
+    "recoveries.addFolders": defineOperation({
       api: [
         "POST /recoveries/{id}/add-folders",
         "Plan again, with the missing keys of the warning keys_below",
@@ -162,7 +162,7 @@ export function createPartialRestoreOperations(deps: {
         );
       },
     }),
-    "recoveries.apply": operation({
+    "recoveries.apply": defineOperation({
       api: ["POST /recoveries/{id}/apply", "Apply a partial restore", { status: 202 }],
       uses: "restore",
       input: applyInput,
@@ -183,7 +183,7 @@ export function createPartialRestoreOperations(deps: {
         return beginAfterCommit(context, await partialRestores.prepareApply(input, by, context.tx));
       },
     }),
-    "recoveries.request": operation({
+    "recoveries.request": defineOperation({
       api: ["POST /recoveries/{id}/request", "Ask for approval of a partial restore"],
       input: requestInput,
       output: savedRef,
@@ -223,7 +223,7 @@ export function createPartialRestoreOperations(deps: {
         return { id: waiting, waiting: true };
       },
     }),
-    "recoveries.undo": operation({
+    "recoveries.undo": defineOperation({
       api: ["POST /recoveries/{id}/undo", "Undo a partial restore", { status: 202 }],
       uses: "restore",
       input: undoInput,

@@ -3,8 +3,8 @@ import path from "node:path";
 import { pipeline } from "node:stream/promises";
 import {
   compareIdentity,
+  describeExpectedLosses,
   type IdentityReport,
-  lossesText,
   type RestoreFacts,
   readRestoreFacts,
 } from "#core/engine/archive/identity/index.ts";
@@ -185,7 +185,7 @@ export function verdictOn(
     const countsText = [`${formatCount(equal)} records match`, ...movedWords(report)].join("; ");
     return {
       outcome: "passed",
-      text: `Consul ${version} restored ${restoredData}: ${countsText}.${lossesText(report)}`,
+      text: `Consul ${version} restored ${restoredData}: ${countsText}.${describeExpectedLosses(report)}`,
     };
   }
   const differences = [

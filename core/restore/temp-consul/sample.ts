@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { z } from "zod";
 import type { SampledKey } from "#core/engine/archive/identity/index.ts";
-import { consulSays } from "#core/engine/consul/index.ts";
+import { hasConsulErrorText } from "#core/engine/consul/index.ts";
 import { DrillFailed, oneLine } from "./failure.ts";
 import type { TempConsulApi } from "./http.ts";
 
@@ -42,7 +42,7 @@ async function readBatch(api: TempConsulApi, keys: readonly SampledKey[]): Promi
   const gets = keys.map(({ key }) => ({ KV: { Verb: "get", Key: key } }));
   const { status, text } = await api.putJson("/v1/txn?consistent", gets);
   // One refused key name fails the whole transaction, and Consul doesn't say which. So the batch is halved.
-  if (status === 400 && consulSays("keyNameInvalid", text)) {
+  if (status === 400 && hasConsulErrorText("keyNameInvalid", text)) {
     const half = Math.ceil(keys.length / 2);
     if (keys.length === 1) return { read: 0, equal: 0 };
     return sumOf([await readBatch(api, keys.slice(0, half)), await readBatch(api, keys.slice(half))]);

@@ -8,7 +8,7 @@ type Open = () => Promise<AsyncIterable<Buffer>>;
 export type Side = {
   open: Open;
   /**
-   * Records that Consul removes automatically, with names from `idOfRecord`. Includes tokens that expire before this
+   * Records that Consul removes automatically, with names from `toKindAndIdentityKey`. Includes tokens that expire before this
    * time.
    */
   endsByItself: (endsBeforeMs: number) => Promise<readonly string[]>;

@@ -1,4 +1,4 @@
-import { type IdentityReport, lossesText } from "#core/engine/archive/identity/index.ts";
+import { describeExpectedLosses, type IdentityReport } from "#core/engine/archive/identity/index.ts";
 import { tooLargeHelp } from "#core/engine/consul/index.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatCount, pluralize } from "#core/kernel/words.ts";
@@ -106,7 +106,7 @@ function matchText(report: IdentityReport): string {
     ...(replicated > 0 ? [`${formatCount(replicated)} replicated from the primary datacenter`] : []),
     ...(writtenSince > 0 ? [`${formatCount(writtenSince)} written since`] : []),
   ];
-  return `${parts.join(", ")}.${lossesText(report)}`;
+  return `${parts.join(", ")}.${describeExpectedLosses(report)}`;
 }
 
 /** Nothing is proven: the target could not be compared. */

@@ -1,5 +1,5 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { type Database, probeRecords } from "#core/engine/db/index.ts";
+import { type Database, probeDatabaseWrite } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type Supervisor, stalledAfterMinutes } from "#core/kernel/supervisor.ts";
@@ -30,7 +30,7 @@ export function createReadiness({ db, snapshots, lastCheckMs, supervisor, isStop
     const nowMs = clock.monotonicMs();
     if (probe !== null && (!probe.isOver || nowMs - probe.sinceMs < freshMs)) return probe.fault;
     const next = { sinceMs: nowMs, isOver: false, fault: Promise.resolve<string | null>(null) };
-    next.fault = probeRecords(db)
+    next.fault = probeDatabaseWrite(db)
       .then(() => null)
       .catch((error: unknown) => {
         log.warn({ err: error }, "database not writable");

@@ -2,7 +2,7 @@ import { readFile, stat, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { z } from "zod";
 import type { OldDatabase, OldDatabaseCause } from "#core/backup/retention/index.ts";
-import { postgresqlIdentity, readSetting, writeSetting } from "#core/engine/db/index.ts";
+import { readPostgresqlIdentity, readSetting, writeSetting } from "#core/engine/db/index.ts";
 import { nullIfMissing } from "#core/kernel/missing-file.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { Base } from "../base.ts";
@@ -63,7 +63,7 @@ function causeOf(before: Origin | null, now: Origin): OldDatabaseCause | null {
 }
 
 async function identityOf({ db, env, images }: Deps): Promise<Omit<Origin, "count">> {
-  if (images === null) return { kind: "postgresql", marks: [await postgresqlIdentity(db)] };
+  if (images === null) return { kind: "postgresql", marks: [await readPostgresqlIdentity(db)] };
   const { ino, birthtimeMs } = await stat(databaseOf(env));
   return { kind: "sqlite", marks: [`inode ${ino}`, ...(birthtimeMs > 0 ? [`born ${birthtimeMs}`] : [])] };
 }

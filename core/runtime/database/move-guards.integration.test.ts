@@ -3,10 +3,10 @@ import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import {
   copyToPostgresql,
-  databaseUrl,
   holdLease,
   lockInstance,
   openDatabase,
+  readDatabaseUrl,
   saveDatabaseUrl,
 } from "#core/engine/db/index.ts";
 import { systemClock } from "#core/kernel/clock.ts";
@@ -86,7 +86,7 @@ it.each<[string, Preparation[]]>([
   const installation = await install();
   for (const step of steps) await step(installation);
   await installation.move();
-  expect(databaseUrl(installation.env)).toBe(installation.url);
+  expect(readDatabaseUrl(installation.env)).toBe(installation.url);
   expect(existsSync(path.join(installation.dataFolder, "postgresql.used"))).toBe(true);
 });
 
@@ -107,7 +107,7 @@ it.each<[string, string, Preparation[]]>([
   const installation = await install();
   for (const step of steps) await step(installation);
   expect(await refusal(installation.move())).toMatch(reason);
-  expect(databaseUrl(installation.env)).not.toBe(installation.url);
+  expect(readDatabaseUrl(installation.env)).not.toBe(installation.url);
 });
 
 it("a move with the wrong key doesn't upgrade the SQLite file", async () => {

@@ -3,10 +3,10 @@ import path from "node:path";
 import {
   copyToPostgresql,
   type Database,
-  databaseUrl,
   lockInstance,
   openDatabase,
   openPostgresql,
+  readDatabaseUrl,
   saveDatabaseUrl,
 } from "#core/engine/db/index.ts";
 import { systemClock } from "#core/kernel/clock.ts";
@@ -42,7 +42,7 @@ export async function moveRecords(options: {
   const { env, to, migrationsFolder, log } = options;
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
   const file = databaseOf(env);
-  if (databaseUrl(env) !== null)
+  if (readDatabaseUrl(env) !== null)
     throw new AppError({ code: "conflict", userMessage: "This installation already uses PostgreSQL." });
   if (!existsSync(file))
     throw new AppError({

@@ -5,12 +5,12 @@ import {
   createDatabaseImages,
   type Database,
   type DatabaseImages,
-  damagedWords,
-  databaseUrl,
+  describeDamagedDatabase,
   type Lease,
   lockInstance,
   openDatabase,
   openPostgresql,
+  readDatabaseUrl,
 } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, createConflictError, toAppError } from "#core/kernel/errors.ts";
@@ -52,7 +52,7 @@ export async function openRecords(options: Options): Promise<OpenRecords> {
   const { env, dataFolder, migrationsFolder, log, onWritten, lease } = options;
   const assertKey = (known: string | null): void => assertKeyOf({ env, dataFolder }, known);
   if (env.SNAPKEEP_NEW_DATABASE === true) log.warn(newDatabaseWarning);
-  const url = databaseUrl(env);
+  const url = readDatabaseUrl(env);
   if (url !== null) {
     const db = await openPostgresql({
       ...postgresqlSource(env, url),
@@ -85,7 +85,7 @@ export async function openBesideServer(
 ): Promise<{ db: Database; isAlone: boolean; close(): Promise<void> }> {
   const { env, dataFolder, migrationsFolder, mayMigrate } = options;
   const assertKey = (known: string | null): void => assertKeyOf({ env, dataFolder }, known);
-  const url = databaseUrl(env);
+  const url = readDatabaseUrl(env);
   if (url !== null) {
     const folder = postgresqlMigrationsOf(migrationsFolder);
     const db = await openPostgresql({
@@ -150,7 +150,7 @@ async function openFile(
   void check.fault.then((found) => {
     isChecked = true;
     if (found === null) return;
-    fault = damagedWords(file, found);
+    fault = describeDamagedDatabase(file, found);
     options.log.error(fault);
   });
   return {

@@ -1,4 +1,4 @@
-import { examinePostgresql, parameterWarnings } from "#core/engine/db/index.ts";
+import { describeIgnoredParameters, examinePostgresql } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { postgresqlSource } from "../database/postgresql-marks.ts";
@@ -19,7 +19,7 @@ const ignoredSchemaWords =
 export async function* checkPostgresql(env: Env, url: string): AsyncGenerator<Finding, boolean> {
   const name = "database";
   try {
-    for (const text of parameterWarnings(url)) yield { name, result: "warning", text };
+    for (const text of describeIgnoredParameters(url)) yield { name, result: "warning", text };
     const { address, schema, protection, state, ignoresSchema } = await examinePostgresql(
       postgresqlSource(env, url),
     );

@@ -1,4 +1,4 @@
-import { renewedConnectionFromEnv } from "#core/engine/consul/index.ts";
+import { followConnectionFromEnv } from "#core/engine/consul/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { readOidcSettings } from "#core/platform/access/index.ts";
 import { readSettings } from "../settings-file/form.ts";
@@ -10,6 +10,6 @@ import { readSettings } from "../settings-file/form.ts";
  */
 export function checkSettings(env: Env): void {
   readOidcSettings(env);
-  renewedConnectionFromEnv(env);
+  followConnectionFromEnv(env);
   if (env.SNAPKEEP_SETTINGS !== undefined) readSettings(env.SNAPKEEP_SETTINGS);
 }

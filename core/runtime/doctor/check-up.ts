@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { checkDatabase, damagedWords, databaseUrl } from "#core/engine/db/index.ts";
+import { checkDatabase, describeDamagedDatabase, readDatabaseUrl } from "#core/engine/db/index.ts";
 import { resolveArchivesFolder } from "#core/kernel/archives-folder.ts";
 import { toReachableAddress } from "#core/kernel/command-access.ts";
 import { readDiskSize } from "#core/kernel/disk-size.ts";
@@ -51,7 +51,7 @@ export async function* checkUp({
   if (env.isRehearsal)
     yield { name: "data folder", result: "warning", text: "This is a rehearsal. It runs no schedules." };
   yield await askServer(env);
-  const url = databaseUrl(env);
+  const url = readDatabaseUrl(env);
   if (url !== null) {
     if (!(yield* checkPostgresql(env, url))) return;
   } else {
@@ -67,7 +67,7 @@ export async function* checkUp({
       yield { name: "settings", result: "warning", text: newDatabaseWarning };
     yield await found("database", async () => {
       const fault = await checkDatabase(file).fault;
-      if (fault !== null) throw new Error(damagedWords(file, fault));
+      if (fault !== null) throw new Error(describeDamagedDatabase(file, fault));
       return "whole";
     });
   }

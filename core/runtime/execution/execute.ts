@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { type ActContext, type Database, fullDiskFault, type Tx } from "#core/engine/db/index.ts";
+import { type ActContext, type Database, type Tx, toDatabaseFullError } from "#core/engine/db/index.ts";
 import { toChanges } from "#core/kernel/audit-changes.ts";
 import { AppError, createNotFoundError, revealServerMessage, toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
@@ -73,7 +73,7 @@ export function createExecute(deps: Deps) {
       return output;
     } catch (error) {
       const about = { operation: operation.name, requestId: request.requestId };
-      const failure = fullDiskFault(error) ?? toAppError(error);
+      const failure = toDatabaseFullError(error) ?? toAppError(error);
       const forCaller = caller !== null && readsForeignWords(caller) ? revealServerMessage(failure) : failure;
       // The page repeats the request if allowed, and that is logged.
       if (request.isAhead === true) throw forCaller;

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { z } from "zod";
-import { operation } from "#core/engine/db/index.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
 import { createNotFoundError } from "#core/kernel/errors.ts";
 import { createLimits } from "#core/kernel/limits.ts";
 import { createLogger } from "#core/kernel/logger.ts";
@@ -21,7 +21,7 @@ const nobodyMuch: UserCaller = {
 /** Its target is found at once or thrown at once, without a promise, as comparisons' are. */
 const look = {
   name: "things.get",
-  ...operation({
+  ...defineOperation({
     input: z.object({ id: z.string() }),
     output: z.object({}),
     permission: "snapshot.read",

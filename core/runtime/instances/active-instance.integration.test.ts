@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { markOf, openPostgresql, writeKeyMark } from "#core/engine/db/index.ts";
+import { computeKeyMark, openPostgresql, writeKeyMark } from "#core/engine/db/index.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
@@ -33,7 +33,7 @@ describe("an instance on PostgreSQL", () => {
       migrationsFolder: postgresqlMigrationsOf(migrationsFolder),
       lease,
     });
-    await writeKeyMark(db, markOf(createSecretBox(secret)));
+    await writeKeyMark(db, computeKeyMark(createSecretBox(secret)));
     await expect(start("another secret that doesn't fit here")).rejects.toThrow(/encrypted with another key/);
 
     const stopping = new AbortController();

@@ -3,9 +3,9 @@ import { networkInterfaces } from "node:os";
 import path from "node:path";
 import {
   checkPostgresql,
+  describeIgnoredParameters,
   holdLease,
   type Lease,
-  parameterWarnings,
   type Seen,
 } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
@@ -52,7 +52,7 @@ export function becomeActive({
     log.error({ reason }, "this instance is no longer the active one and ends; once restarted, it stands by");
     process.exit(1);
   };
-  for (const warning of parameterWarnings(url)) log.warn(warning);
+  for (const warning of describeIgnoredParameters(url)) log.warn(warning);
   const useless = new AbortController();
   const check = createCheck({ env, url, migrationsFolder }, (error) => useless.abort(error));
   const tidy = atMostEvery(tidyEveryMs, () =>

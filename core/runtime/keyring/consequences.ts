@@ -4,8 +4,8 @@ import { readKeys } from "#core/backup/destinations/index.ts";
 import { backupKeyOf, getsDatabase } from "#core/backup/destinations/names.ts";
 import { databaseName } from "#core/backup/self/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
-import { keyFileOf, markInFile, markOf, oldKeyFiles } from "#core/engine/db/index.ts";
-import { hasSecret, locationWords, storedConfig } from "#core/engine/storage/contract.ts";
+import { computeKeyMark, listOldKeyFiles, markInFile, toKeyFilePath } from "#core/engine/db/index.ts";
+import { formatDestinationLocation, hasSecret, storedConfig } from "#core/engine/storage/contract.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { openIfFits } from "#core/kernel/secret-box.ts";
 import { parseIfJson } from "#core/kernel/stored-json.ts";
@@ -20,7 +20,7 @@ export async function readConsequences(
   box: Keyring,
 ) {
   const { prisma } = db;
-  const files = [keyFileOf(dataFolder), ...oldKeyFiles(dataFolder)];
+  const files = [toKeyFilePath(dataFolder), ...listOldKeyFiles(dataFolder)];
   const fileOf = (mark: string) => files.find((file) => markInFile(file) === mark) ?? null;
   const backups = await prisma.auditEntry.findMany({
     where: { action: "records.backup" },
@@ -30,7 +30,7 @@ export async function readConsequences(
   return {
     database: db.dialect.database,
     /** The file with the new key; null: it is set as SNAPKEEP_SECRET. */
-    keyFile: fileOf(markOf(box)),
+    keyFile: fileOf(computeKeyMark(box)),
     /** Oldest first. */
     oldKeys: box.generations.earlier.map(({ at, mark }) => ({ until: at, file: fileOf(mark) })),
     /** When `snapkeep backup` wrote a file, as far as the audit log in the database reaches. */
@@ -68,7 +68,7 @@ async function destinationsIn({ prisma }: Database, box: Keyring) {
     const fields = Object.entries(config ?? {}).map(([name, value]) => [name, String(value ?? "")]);
     return {
       name: row.name,
-      location: config === null ? null : locationWords(config),
+      location: config === null ? null : formatDestinationLocation(config),
       hasBackups: getsDatabase(row) || backedUp.some(({ key }) => key === backupKeyOf(row.id)),
       hasAccessKey: hasSecret(Object.fromEntries(fields)),
       isEncrypted: keys !== null && readKeys(keys).used.length > 0,

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
-import { type Database, keyFileOf, markOfKey, readKeyMark, writeKeyMark } from "#core/engine/db/index.ts";
+import { type Database, markOfKey, readKeyMark, toKeyFilePath, writeKeyMark } from "#core/engine/db/index.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
@@ -48,7 +48,7 @@ it.each<[string, RegExp, Record<string, string>]>([
   expect(await refusal(keyOfCommand(installation))).toMatch(result);
   expect(await refusal(upgrade())).toMatch(result);
   expect(await readKeyMark(db)).toBe(markOfKey(ownKey));
-  expect(existsSync(keyFileOf(installation.dataFolder))).toBe("secret.key" in files);
+  expect(existsSync(toKeyFilePath(installation.dataFolder))).toBe("secret.key" in files);
 });
 
 it("only the server replaces a key that is declared lost", async () => {

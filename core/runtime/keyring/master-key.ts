@@ -3,12 +3,12 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import {
   type Database,
   isKeyFileOf,
-  keyFileOf,
+  listOldKeyFiles,
   markInFile,
   markOfKey,
-  oldKeyFiles,
   readKeyMark,
   settleKeyFile,
+  toKeyFilePath,
   writeKeyMark,
 } from "#core/engine/db/index.ts";
 import { type Env, secretCharsMin } from "#core/kernel/env.ts";
@@ -86,7 +86,7 @@ export function keyOfWaiting(installation: Installation): SecretBox | null {
 function readKey({ env, dataFolder }: Installation, known: string | null, mayCreate: boolean): string | null {
   if (env.SNAPKEEP_SECRET !== undefined) return env.SNAPKEEP_SECRET;
   settleKeyFile(dataFolder, known);
-  const file = keyFileOf(dataFolder);
+  const file = toKeyFilePath(dataFolder);
   if (!existsSync(file)) {
     if (!mayCreate) return null;
     writeFileSync(file, `${newKey()}\n`, { mode: 0o600, flag: "wx" });
@@ -105,7 +105,7 @@ function checked(secret: string, where: string): string {
 }
 
 function otherKey({ env, dataFolder }: Installation, known: string | null): AppError {
-  const file = keyFileOf(dataFolder);
+  const file = toKeyFilePath(dataFolder);
   return new AppError({
     code: "conflict",
     userMessage: `The database in ${dataFolder} was encrypted with another key. ${whereLooked(env, file)} ${wayOn({ env, dataFolder }, known)}`,
@@ -120,10 +120,10 @@ function whereLooked(env: Env, file: string): string {
 }
 
 function wayOn({ env, dataFolder }: Installation, known: string | null): string {
-  const file = keyFileOf(dataFolder);
+  const file = toKeyFilePath(dataFolder);
   if (env.SNAPKEEP_SECRET !== undefined && isKeyFileOf(dataFolder, known))
     return `The correct key is in ${file}. Unset SNAPKEEP_SECRET.`;
-  const old = oldKeyFiles(dataFolder).find((one) => markInFile(one) === known);
+  const old = listOldKeyFiles(dataFolder).find((one) => markInFile(one) === known);
   if (old !== undefined)
     return `The database is from before a rotation, and its key is in ${old}. Move ${file} away, and copy that file in its place.`;
   return (

@@ -2,11 +2,11 @@ import { mkdirSync, readdirSync } from "node:fs";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import {
-  keyFileOf,
   lockInstance,
   markInFile,
   markOfKey,
   readKeyMark,
+  toKeyFilePath,
   writeKeyMark,
 } from "#core/engine/db/index.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
@@ -48,7 +48,7 @@ async function install(keyOfSecret = oldKey) {
         log: createLogger("silent"),
       }),
     stored: async () => ({
-      inFile: markInFile(keyFileOf(folder)),
+      inFile: markInFile(toKeyFilePath(folder)),
       inDatabase: await readKeyMark(db),
       secret: (await db.prisma.approval.findFirstOrThrow()).sealedInput,
     }),

@@ -1,7 +1,7 @@
 import path from "node:path";
 import {
+  computeKeyMark,
   type Database,
-  markOf,
   markOfKey,
   prepareKeyFile,
   readKeyMark,
@@ -74,7 +74,7 @@ async function rotateTo(key: string, installation: Installation): Promise<Counts
     await replaceKeyring(db, before, { instanceKey: key, secret, lastEntry, at: new Date().toISOString() });
     return { ...encrypted, sessions };
   });
-  settleKeyFile(dataFolder, markOf(after));
+  settleKeyFile(dataFolder, computeKeyMark(after));
   return counts;
 }
 
@@ -83,7 +83,7 @@ function assertNew(key: string, before: Keyring, env: Env): void {
   const example = "Create one with: openssl rand -base64 32";
   if (env.SNAPKEEP_SECRET !== undefined && env.SNAPKEEP_NEW_SECRET === undefined)
     throw refuse(`The key comes from SNAPKEEP_SECRET, so set SNAPKEEP_NEW_SECRET to the new one. ${example}`);
-  const used = [markOf(before), ...before.generations.earlier.map(({ mark }) => mark)];
+  const used = [computeKeyMark(before), ...before.generations.earlier.map(({ mark }) => mark)];
   if (used.includes(markOfKey(key)))
     throw refuse(`SNAPKEEP_NEW_SECRET is the current key or an earlier one. Use a new key. ${example}`);
 }

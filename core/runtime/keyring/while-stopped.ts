@@ -1,10 +1,10 @@
 import path from "node:path";
 import {
   type Database,
-  databaseUrl,
   holdLease,
   lockInstance,
   openPostgresql,
+  readDatabaseUrl,
 } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { createConflictError, toAppError } from "#core/kernel/errors.ts";
@@ -25,7 +25,7 @@ const leaseWaitMs = 8_000;
  * @throws AppError `conflict` if one does.
  */
 export function whileStopped<T>(options: Options, work: Work<T>): Promise<T> {
-  const url = databaseUrl(options.env);
+  const url = readDatabaseUrl(options.env);
   return url === null ? withFile(options, work) : withLease({ ...options, url }, work);
 }
 

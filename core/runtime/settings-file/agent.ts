@@ -1,5 +1,5 @@
 import { noRules } from "#core/backup/retention/names.ts";
-import { caOfFile, caOfFolder, readPem } from "#core/engine/consul/index.ts";
+import { readCaFromFile, readCaFromFolder, readPem } from "#core/engine/consul/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import {
   agentDestinations,
@@ -197,11 +197,11 @@ class Translation {
         this.#datacenter = text();
         return "Datacenter for the schedule and retention.";
       case "ca_file":
-        this.#cluster.caPem = caOfFile(key, text());
+        this.#cluster.caPem = readCaFromFile(key, text());
         return "The cluster's CA certificate.";
       case "ca_path":
         // Like Consul, prefers a file over a folder.
-        this.#cluster.caPem ??= caOfFolder(key, text());
+        this.#cluster.caPem ??= readCaFromFolder(key, text());
         return "The cluster's CA certificates.";
       case "cert_file":
         this.#cluster.clientCertPem = readPem(key, text());

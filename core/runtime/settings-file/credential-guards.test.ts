@@ -1,7 +1,7 @@
 import { rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, afterEach, expect, it, vi } from "vitest";
-import { renewedConnectionFromEnv } from "#core/engine/consul/index.ts";
+import { followConnectionFromEnv } from "#core/engine/consul/index.ts";
 import { followSecret, readEnv } from "#core/kernel/env.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { createAuthority } from "#testing/servers/certificates.ts";
@@ -86,7 +86,7 @@ it.each([
   writeFileSync(file, "a:old");
   const env = readEnv({ CONSUL_HTTP_ADDR: "127.0.0.1:1", CONSUL_HTTP_AUTH_FILE: file, ...variables });
   const secret = followSecret(env, "CONSUL_HTTP_AUTH");
-  const connection = renewedConnectionFromEnv(env);
+  const connection = followConnectionFromEnv(env);
   renew(next);
   expect([secret(), connection?.read().httpAuth]).toEqual([used, used]);
 });

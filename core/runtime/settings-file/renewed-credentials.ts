@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import { assertWhole } from "#core/engine/consul/index.ts";
-import { type DriverConfig, driverConfig, locationWords } from "#core/engine/storage/contract.ts";
+import { type DriverConfig, driverConfig, formatDestinationLocation } from "#core/engine/storage/contract.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { followFiles } from "#core/kernel/follow-files.ts";
 import { describeInputFault, readInput } from "#core/kernel/input-words.ts";
@@ -86,7 +86,7 @@ function checkedCluster(entry: object): object {
 /** A connection string of Azure also names the account, and the copies that Snapkeep knows aren't in another one. */
 function checkedDestination(saved: DriverConfig, texts: FieldTexts): object {
   const renewed = parsed(driverConfig, { ...saved, ...texts });
-  if (locationWords(renewed) !== locationWords(saved))
+  if (formatDestinationLocation(renewed) !== formatDestinationLocation(saved))
     throw invalid("The renewed key is for another location");
   return renewed;
 }

@@ -7,7 +7,7 @@ import { keyWords } from "#app/_ui/values/key-name.tsx";
 import { showUnseenInLine } from "#app/_ui/values/show-unseen.ts";
 import { fromBase64 } from "#app/_ui/values/value-view-text.ts";
 import { VisibleText } from "#app/_ui/values/visible-text.tsx";
-import { virtualAddress } from "#core/engine/archive/contract.ts";
+import { decodeVirtualIp } from "#core/engine/archive/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { bytesOf, cutBytesOf, type Field, type Fields, isObject, isRedacted } from "./field-values.ts";
 import css from "./records.module.css";
@@ -116,7 +116,7 @@ function Whole({ value }: { value: { [name: string]: Field } }) {
   if (cut !== null) return <span className="t3">{formatBytes(cut)}, too large to show here</span>;
   const base64 = bytesOf(value);
   if (base64 === null) return <span className="t3">no fields</span>;
-  const address = base64.length === virtualIpChars ? virtualAddress(fromBase64(base64)) : null;
+  const address = base64.length === virtualIpChars ? decodeVirtualIp(fromBase64(base64)) : null;
   if (address !== null) return <span className="mono">{address}</span>;
   const length = Math.floor((base64.replace(/=+$/, "").length * 3) / 4);
   return (

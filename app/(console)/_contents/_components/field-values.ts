@@ -1,5 +1,5 @@
 import { fromBase64 } from "#app/_ui/values/value-view-text.ts";
-import { virtualAddress } from "#core/engine/archive/contract.ts";
+import { decodeVirtualIp } from "#core/engine/archive/contract.ts";
 import type { RecordRow, RedactedValue } from "#core/inspect/contents/contract.ts";
 import { maskText } from "#core/inspect/contents/names.ts";
 
@@ -54,7 +54,7 @@ export function bytesOf(value: Field): string | null {
 /** The address of a virtual IP, or an empty text for other bytes. */
 export function addressAt(fields: Fields, ...path: readonly string[]): string {
   const base64 = bytesOf(fieldAt(fields, ...path) ?? null);
-  return base64 === null ? "" : (virtualAddress(fromBase64(base64)) ?? "");
+  return base64 === null ? "" : (decodeVirtualIp(fromBase64(base64)) ?? "");
 }
 
 /** The length of a value that was too large for the index. */

@@ -3,7 +3,7 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatDuration, formatNumber, unknownText } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
-import { portWords } from "#core/engine/archive/contract.ts";
+import { formatServicePorts } from "#core/engine/archive/contract.ts";
 import type { RecordRow } from "#core/inspect/contents/contract.ts";
 import { addressAt, type Fields, fieldAt, isObject, momentAt, namesAt, textAt } from "./field-values.ts";
 import type { TableKind } from "./kinds.ts";
@@ -73,7 +73,7 @@ const identity: Column = { head: "Record", cell: (_fields, row) => words(row.ide
 const addressOf = (fields: Fields): string => {
   const address = textAt(fields, "Service", "Address") || textAt(fields, "Address");
   const service = fieldAt(fields, "Service");
-  const ports = isObject(service) ? portWords(service) : "";
+  const ports = isObject(service) ? formatServicePorts(service) : "";
   if (ports === "") return address;
   // Several ports have names: `10.1.0.1 http:8080, admin:9090`.
   if (!/^\d+$/.test(ports)) return `${address} ${ports}`;

@@ -1,4 +1,4 @@
-import { kindWords } from "#core/engine/archive/names.ts";
+import { getRecordKindLabels } from "#core/engine/archive/names.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { ReturnedRecords } from "#core/restore/differences/contract.ts";
@@ -20,7 +20,7 @@ export function RecordsToCheck({ tokens, others, unnamedCount }: ReturnedRecords
           ACL token {label}, AccessorID <code>{accessorId}</code>
         </p>
       ))}
-      {[...groupBy(others, ({ kind }) => kindWords(kind, "").title)].map(([title, records]) => (
+      {[...groupBy(others, ({ kind }) => getRecordKindLabels(kind, "").title)].map(([title, records]) => (
         <p key={title}>
           {title}: {records.map(({ label }) => label).join(", ")}
         </p>

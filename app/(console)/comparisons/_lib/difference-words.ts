@@ -1,6 +1,6 @@
 import { formatNumber } from "#app/_ui/text/format.ts";
 import type { Times } from "#app/_ui/text/times.ts";
-import { kindWords } from "#core/engine/archive/names.ts";
+import { getRecordKindLabels } from "#core/engine/archive/names.ts";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type {
@@ -30,7 +30,7 @@ const reasonTexts: Record<LeftOutReason, string> = {
 function describeReason({ reason, kind }: OutlineFolder): string | null {
   if (reason === undefined) return null;
   return reason === "added" && !kind.startsWith("acl-")
-    ? `added ${kindWords(kind, "").one}`
+    ? `added ${getRecordKindLabels(kind, "").one}`
     : reasonTexts[reason];
 }
 

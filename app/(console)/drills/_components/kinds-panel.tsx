@@ -5,7 +5,7 @@ import { exampleWords } from "#app/_ui/restores/example-words.ts";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { kindTitle } from "#core/engine/archive/names.ts";
+import { formatKindTitle } from "#core/engine/archive/names.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { DrillReport } from "#core/restore/drills/contract.ts";
 import classes from "./drills.module.css";
@@ -60,7 +60,7 @@ function columnsOf(report: DrillReport): Column<DrillReport["kinds"][number]>[] 
   return [
     {
       head: "Type",
-      cell: kindTitle,
+      cell: formatKindTitle,
       className: classes.kind,
       foot: "Total",
     },

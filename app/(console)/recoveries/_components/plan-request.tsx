@@ -2,7 +2,7 @@ import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
 import { RequestPanel } from "#app/_ui/restores/request-panel.tsx";
 import { describeAcceptance, takeFirstSentence, WarningLine } from "#app/_ui/restores/warning-line.tsx";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
-import { tokenLabel } from "#core/engine/archive/names.ts";
+import { formatAclTokenLabel } from "#core/engine/archive/names.ts";
 import type { PartialRestoreDetail, PlanWarning } from "#core/restore/partial/contract.ts";
 import { describeApplying } from "../_lib/partial-restore-words.ts";
 import { findWarningDocs } from "../_lib/warning-docs.ts";
@@ -71,7 +71,7 @@ function Warning({
         <ul className={classes.notes} aria-label="Tokens that become valid again">
           {tokens.map(({ accessorId, description }) => (
             <li key={accessorId}>
-              <KeyName text={tokenLabel(accessorId, description)} className={classes.label} />
+              <KeyName text={formatAclTokenLabel(accessorId, description)} className={classes.label} />
             </li>
           ))}
         </ul>

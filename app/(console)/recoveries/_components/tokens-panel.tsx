@@ -9,7 +9,7 @@ import { OwnToken } from "#app/_ui/controls/own-token.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
-import { tokenLabel } from "#core/engine/archive/names.ts";
+import { formatAclTokenLabel } from "#core/engine/archive/names.ts";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { warnedNamesMax } from "#core/restore/partial/names.ts";
 import { planPartialRestore } from "../actions.ts";
@@ -46,13 +46,13 @@ export function TokensPanel({ row }: { row: PartialRestore }) {
       <ul className={`lines ${classes.tokens}`}>
         {tokens.map(({ accessorId, description }) => (
           <li key={accessorId}>
-            <KeyName text={tokenLabel(accessorId, description)} className="grow" />
+            <KeyName text={formatAclTokenLabel(accessorId, description)} className="grow" />
             {!isFromList && (
               <GuardedButton
                 permission="restore.run"
                 scopes={[row]}
                 size="xs"
-                aria-label={`Leave out ${tokenLabel(accessorId, description)}`}
+                aria-label={`Leave out ${formatAclTokenLabel(accessorId, description)}`}
                 reason={
                   withoutTokens(selections, [accessorId]).length === 0
                     ? "This token is the only item in the plan"

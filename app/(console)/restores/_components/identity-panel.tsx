@@ -9,7 +9,7 @@ import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import { keyWords } from "#app/_ui/values/key-name.tsx";
-import { kindWords } from "#core/engine/archive/names.ts";
+import { getRecordKindLabels } from "#core/engine/archive/names.ts";
 import { formatAndList, pluralize } from "#core/kernel/words.ts";
 import type { IdentityView, RestoreDetail } from "#core/restore/full/contract.ts";
 import classes from "./restores.module.css";
@@ -93,7 +93,7 @@ function Kinds({ comparison }: { comparison: IdentityView }) {
   const words = comparison.kinds
     .filter((kind) => kind.unexplained > 0)
     .map((kind) => {
-      const { one, many } = kindWords(kind.kind, kind.typeName);
+      const { one, many } = getRecordKindLabels(kind.kind, kind.typeName);
       return pluralize(kind.unexplained, one, many);
     });
   if (words.length === 0) return null;

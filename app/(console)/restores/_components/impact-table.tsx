@@ -1,7 +1,7 @@
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { kindTitle } from "#core/engine/archive/names.ts";
+import { formatKindTitle } from "#core/engine/archive/names.ts";
 import type { Impact } from "#core/restore/full/contract.ts";
 import { countChanges } from "../_lib/impact-text.ts";
 import { groupNames } from "../_lib/preflight-words.ts";
@@ -28,7 +28,11 @@ type Row = { key: string; label: string; comesBack: number; reverts: number; dis
 
 function rowsOf(impact: Impact, byType: boolean): Row[] {
   const rows = byType
-    ? impact.kinds.map((kind) => ({ ...kind, key: `${kind.kind} ${kind.typeName}`, label: kindTitle(kind) }))
+    ? impact.kinds.map((kind) => ({
+        ...kind,
+        key: `${kind.kind} ${kind.typeName}`,
+        label: formatKindTitle(kind),
+      }))
     : impact.groups.map((group) => ({ ...group, key: group.group, label: groupNames[group.group] }));
   return rows.filter((row) => countChanges(row) > 0);
 }

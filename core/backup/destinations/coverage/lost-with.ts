@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { DriverConfig } from "#core/engine/storage/contract.ts";
-import { realFolder } from "#core/engine/storage/index.ts";
+import { resolveRealFolder } from "#core/engine/storage/index.ts";
 import type { DestinationKind } from "#core/engine/storage/names.ts";
 import type { LostWith } from "../names.ts";
 
@@ -44,7 +44,7 @@ export function createMountFinder() {
     const typed = path.resolve(folder);
     const asking =
       asked.get(typed) ??
-      realFolder(typed)
+      resolveRealFolder(typed)
         .catch(() => typed)
         .finally(() => asked.delete(typed));
     asked.set(typed, asking);

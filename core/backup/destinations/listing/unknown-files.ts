@@ -1,6 +1,6 @@
 import type { Deletion } from "#core/backup/deletion/index.ts";
 import type { AdoptedSnapshot, SnapshotService } from "#core/backup/snapshots/index.ts";
-import { inspectArchive, kindOfFile, startBytes } from "#core/engine/archive/index.ts";
+import { detectFileKind, inspectArchive, startBytes } from "#core/engine/archive/index.ts";
 import type { Driver, Listed } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { isAppError } from "#core/kernel/errors.ts";
@@ -94,7 +94,7 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
     try {
       if (!archiveName.test(name)) {
         const start = await turn.waitFor(readStart(driver, name, startBytes));
-        const { kind } = kindOfFile(start ?? Buffer.alloc(0));
+        const { kind } = detectFileKind(start ?? Buffer.alloc(0));
         if (kind === "other") return await passOver(null);
         if (kind === "wrapped")
           return await passOver(`${name} is a packed file. Add it with snapkeep import.`);

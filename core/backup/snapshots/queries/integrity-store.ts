@@ -1,4 +1,4 @@
-import { type Database, inPages } from "#core/engine/db/index.ts";
+import { type Database, readInPages } from "#core/engine/db/index.ts";
 import { keptStates, missingCode } from "../contract.ts";
 import { isKeptSql } from "./page-sql.ts";
 import { hasArchive } from "./row-filters.ts";
@@ -29,7 +29,7 @@ export function createIntegrityStore(db: Database) {
         select: { id: true, archiveBytes: true },
       }),
     /** Local archives that are missing or damaged. */
-    unusable: () => inPages((page) => prisma.snapshot.findMany(page({ state: "corrupt", awayAt: null }))),
+    unusable: () => readInPages((page) => prisma.snapshot.findMany(page({ state: "corrupt", awayAt: null }))),
     /** The first verification doesn't count, or many new snapshots would leave nothing of the daily limit. */
     async bytesReadSince(time: Date, now: Date): Promise<number> {
       const readAgain = [
@@ -45,7 +45,7 @@ export function createIntegrityStore(db: Database) {
     async *keptIds(rowsAtOnce?: number) {
       const select = { id: true, archiveBytes: true, state: true } as const;
       // With the states in the query, SQLite would use their index, and sort all rows for each page.
-      for await (const rows of inPages(
+      for await (const rows of readInPages(
         (page) => prisma.snapshot.findMany({ ...page({ awayAt: null }), select }),
         rowsAtOnce,
       )) {

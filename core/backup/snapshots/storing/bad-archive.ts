@@ -1,4 +1,4 @@
-import { adviceFor, type VerifyReport } from "#core/engine/archive/index.ts";
+import { describeFindingAdvice, type VerifyReport } from "#core/engine/archive/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 
 /** Turns a failed verification into an error with the words of its first finding. */
@@ -6,7 +6,7 @@ export function badArchive(report: VerifyReport, from: "consul" | "upload"): App
   const first = report.findings[0];
   const text = first?.text ?? "The archive failed verification.";
   if (from === "upload") {
-    const advice = first && adviceFor(first.code);
+    const advice = first && describeFindingAdvice(first.code);
     const userMessage = advice ? `${text.replace(/\.$/, "")}. ${advice}` : text;
     return new AppError({ code: "archive_invalid", userMessage });
   }

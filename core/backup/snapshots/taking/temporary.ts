@@ -65,7 +65,7 @@ export async function copyTemporary(
   id: string,
   signal: AbortSignal,
 ): Promise<ArchiveWriter> {
-  const linked = await into.link(id, from.store.pathOf(from.id));
+  const linked = await into.link(id, from.store.getArchivePath(from.id));
   const writer = linked ?? (await into.create(id));
   try {
     if (linked === null) await copyArchive(from, writer, signal);

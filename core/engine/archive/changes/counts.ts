@@ -1,12 +1,12 @@
-import { allKeys, type KvReader, keysBelow } from "../contents-index/kv-reader.ts";
+import { allKeys, type KvReader, toPrefixRange } from "../contents-index/kv-reader.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
 import type { OtherRecord, RecordKind } from "../records/visitor.ts";
 import type { RecordCounts } from "./contract.ts";
-import { keptFactsOf } from "./kept-facts.ts";
-import { isLastingToken, recordsOf } from "./records.ts";
+import { getIndexFacts } from "./kept-facts.ts";
+import { isLastingToken, readIndexRecords } from "./records.ts";
 
 /** Under which the keys of a folder are counted. */
-export const folderName = (folder: string): string => `folder:${folder}`;
+export const toFolderCountName = (folder: string): string => `folder:${folder}`;
 
 /**
  * Counts the records whose loss would matter. Leaves out records that come and go in normal operation: locks, and
@@ -20,10 +20,10 @@ export async function countRecords(
   const kinds = new Map(index.kinds().map(({ kind, count }) => [kind, count]));
   const counter = createCounter();
   for (const kind of ["acl-token", "intention"] as const)
-    for await (const record of recordsOf(index, kind)) counter.add(record);
-  const counts = counter.result(kinds, keptFactsOf(index).keysWithoutLock ?? (await countKeys(index.kv)));
+    for await (const record of readIndexRecords(index, kind)) counter.add(record);
+  const counts = counter.result(kinds, getIndexFacts(index).keysWithoutLock ?? (await countKeys(index.kv)));
   for (const folder of folders)
-    counts[folderName(folder)] = await countKeys(index.kv, keysBelow(Buffer.from(folder)));
+    counts[toFolderCountName(folder)] = await countKeys(index.kv, toPrefixRange(Buffer.from(folder)));
   return counts;
 }
 
@@ -49,13 +49,14 @@ export function createCounter() {
         intentionTargets.add(`${String(fields.DestinationNS)}/${String(fields.DestinationName)}`);
     },
     result(kinds: ReadonlyMap<RecordKind, number>, keysWithoutLock: number): Record<string, number> {
-      const of = (...wanted: RecordKind[]) => wanted.reduce((sum, kind) => sum + (kinds.get(kind) ?? 0), 0);
+      const sumKinds = (...wanted: RecordKind[]) =>
+        wanted.reduce((sum, kind) => sum + (kinds.get(kind) ?? 0), 0);
       return {
         keys: keysWithoutLock,
-        nodes: of("node"),
-        services: of("service"),
-        acl: of("acl-policy", "acl-role", "acl-binding-rule", "acl-auth-method") + lastingTokens,
-        config: of("config-entry") + intentionTargets.size,
+        nodes: sumKinds("node"),
+        services: sumKinds("service"),
+        acl: sumKinds("acl-policy", "acl-role", "acl-binding-rule", "acl-auth-method") + lastingTokens,
+        config: sumKinds("config-entry") + intentionTargets.size,
       };
     },
   };

@@ -1,10 +1,10 @@
 // In a datacenter that only moves forward, a raft index never changes its meaning. If Monday's snapshot ends at index 100
 // and has `password` from index 90, then Tuesday's can have it from index 90 or from above 100, but not from index 40.
 import type { ContentsIndex } from "../contents-index/open.ts";
-import { longKeyStart } from "../contents-index/short-key.ts";
+import { getLongKeyStart } from "../contents-index/short-key.ts";
 import type { RecordKind } from "../records/visitor.ts";
 import { type Side, walkKeyChanges } from "./key-changes.ts";
-import { recordsOf, type Version, versionOf } from "./records.ts";
+import { readIndexRecords, toRecordVersion, type Version } from "./records.ts";
 
 /** A snapshot's contents, and the raft index in its meta.json. */
 export type History = { index: ContentsIndex; raftIndex: number };
@@ -53,17 +53,18 @@ export async function compareHistories(earlier: History, later: History): Promis
 
   await walkKeyChanges(earlier.index.kv, later.index.kv, (change, key, old) => {
     // The index of an earlier version lists a long key under another name.
-    if (change === "removed" || (change === "added" && longKeyStart(key.block.key(key.at)) !== null)) return;
-    judge("kv", versionOfKey(key), old && versionOfKey(old));
+    if (change === "removed" || (change === "added" && getLongKeyStart(key.block.key(key.at)) !== null))
+      return;
+    judge("kv", toKeyVersion(key), old && toKeyVersion(old));
   });
   for (const kind of judgedKinds) {
     const before = new Map<string, Version>();
     // Consul gives a legacy token its AccessorID later, and keeps its CreateIndex.
     const createdWithoutName = new Set<number>();
-    for await (const [name, version] of versionsOf(earlier.index, kind))
+    for await (const [name, version] of readRecordVersions(earlier.index, kind))
       if (hasName(name)) before.set(name, version);
       else createdWithoutName.add(version.created);
-    for await (const [name, version] of versionsOf(later.index, kind))
+    for await (const [name, version] of readRecordVersions(later.index, kind))
       if (kind === "config-entry" || name === configTable) judgeConfig(version, before.get(name));
       else if (hasName(name) && !createdWithoutName.has(version.created))
         judge(kind, version, before.get(name));
@@ -71,14 +72,17 @@ export async function compareHistories(earlier: History, later: History): Promis
   return { contradictions, highestFork };
 }
 
-const versionOfKey = ({ marks, at }: Side): Version => ({
+const toKeyVersion = ({ marks, at }: Side): Version => ({
   created: marks.createIndexes[at] ?? 0,
   modified: marks.modifyIndexes[at] ?? 0,
 });
 
-async function* versionsOf(index: ContentsIndex, kind: RecordKind): AsyncGenerator<[string, Version]> {
+async function* readRecordVersions(
+  index: ContentsIndex,
+  kind: RecordKind,
+): AsyncGenerator<[string, Version]> {
   const isTable = kind === "index";
-  for await (const { identity, fields } of recordsOf(
+  for await (const { identity, fields } of readIndexRecords(
     index,
     kind,
     (name) => !isTable || judgedTables.includes(name),
@@ -86,7 +90,7 @@ async function* versionsOf(index: ContentsIndex, kind: RecordKind): AsyncGenerat
     // A config entry that is written again in another letter case is the same one.
     yield [
       identity.toLowerCase(),
-      isTable ? { created: 0, modified: Number(fields.Value) } : versionOf(fields),
+      isTable ? { created: 0, modified: Number(fields.Value) } : toRecordVersion(fields),
     ];
   }
 }

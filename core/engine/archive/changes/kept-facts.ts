@@ -1,11 +1,11 @@
 // Facts that never change, and that would take a pass over the whole index each time. They are collected while the index
 // is built. An index from before 1.5 has none of them, so each reader can also work its fact out.
 import type { ContentsIndex } from "../contents-index/open.ts";
-import { fieldsOf, textOf } from "../records/identity.ts";
+import { getMapField, getTextField } from "../records/identity.ts";
 import type { KvRecord, OtherRecord, RecordFields } from "../records/visitor.ts";
-import { looksSecret } from "../redaction/secret-shapes.ts";
+import { hasSecretPattern } from "../redaction/secret-shapes.ts";
 import { createVaultFinder } from "../vault-storage.ts";
-import { recordsOf } from "./records.ts";
+import { readIndexRecords } from "./records.ts";
 
 type KeptFacts = {
   /** Keys that neither hold nor held a lock. */
@@ -34,7 +34,7 @@ export function createFactKeeper() {
       if (isWithoutLock(record)) keysWithoutLock += 1;
     },
     other({ kind, fields }: OtherRecord): void {
-      const node = kind === "check" ? agentNodeIn(fields) : null;
+      const node = kind === "check" ? findAgentNodeName(fields) : null;
       if (node === null) return;
       agentNodeChars += node.length;
       if (agentNodeChars <= agentNodeCharsMax) agentNodes.add(node);
@@ -48,7 +48,7 @@ export function createFactKeeper() {
   };
 }
 
-export const keptFactsOf = ({ facts }: Pick<ContentsIndex, "facts">): KeptFacts =>
+export const getIndexFacts = ({ facts }: Pick<ContentsIndex, "facts">): KeptFacts =>
   (facts.kept ?? {}) as KeptFacts;
 
 export const isWithoutLock = ({ lockIndex, session }: KvRecord): boolean => lockIndex === 0 && session === "";
@@ -57,12 +57,12 @@ export const isWithoutLock = ({ lockIndex, session }: KvRecord): boolean => lock
 const readAgentNodes = new WeakMap<ContentsIndex, readonly string[]>();
 
 /** The nodes with a Consul agent: those with a serfHealth check. */
-export async function agentNodesOf(index: ContentsIndex): Promise<readonly string[]> {
-  const knownNodes = keptFactsOf(index).agentNodes ?? readAgentNodes.get(index);
+export async function listAgentNodes(index: ContentsIndex): Promise<readonly string[]> {
+  const knownNodes = getIndexFacts(index).agentNodes ?? readAgentNodes.get(index);
   if (knownNodes !== undefined) return knownNodes;
   const nodes = new Set<string>();
-  for await (const { fields } of recordsOf(index, "check", (id) => /serfHealth$/i.test(id))) {
-    const node = agentNodeIn(fields);
+  for await (const { fields } of readIndexRecords(index, "check", (id) => /serfHealth$/i.test(id))) {
+    const node = findAgentNodeName(fields);
     if (node !== null) nodes.add(node);
   }
   readAgentNodes.set(index, [...nodes]);
@@ -70,12 +70,14 @@ export async function agentNodesOf(index: ContentsIndex): Promise<readonly strin
 }
 
 /** The node of a serfHealth check. null: it is another check. */
-export function agentNodeIn(fields: RecordFields): string | null {
-  return textOf(fieldsOf(fields, "Check"), "CheckID") === "serfHealth" ? publicText(fields, "Node") : null;
+export function findAgentNodeName(fields: RecordFields): string | null {
+  return getTextField(getMapField(fields, "Check"), "CheckID") === "serfHealth"
+    ? getNonSecretText(fields, "Node")
+    : null;
 }
 
 /** An index redacts a text that looks like a secret, whatever its field. */
-export function publicText(fields: RecordFields, name: string): string {
+export function getNonSecretText(fields: RecordFields, name: string): string {
   const text = fields[name];
-  return typeof text === "string" && !looksSecret(text) ? text : "";
+  return typeof text === "string" && !hasSecretPattern(text) ? text : "";
 }

@@ -1,6 +1,6 @@
 import type { KvReader } from "../contents-index/kv-reader.ts";
 import type { KvSlice } from "../contents-index/kv-sequence.ts";
-import { isLongKey, shortKey } from "../contents-index/short-key.ts";
+import { isLongKey, shortenLongKey } from "../contents-index/short-key.ts";
 import type { Change, ChangeCounts } from "./contract.ts";
 
 /**
@@ -40,7 +40,7 @@ export async function walkKeyChanges(
   tell: (change: Change, key: Side, earlier?: Side) => void,
 ): Promise<void> {
   const [olds, news] = [before.slices(), after.slices()];
-  let [old, now] = [await next(olds), await next(news)];
+  let [old, now] = [await readNextSlice(olds), await readNextSlice(news)];
   while (old !== null || now !== null) {
     // Continues to the end of the shorter block without waiting.
     while ((old === null || old.at < old.end) && (now === null || now.at < now.end)) {
@@ -52,8 +52,8 @@ export async function walkKeyChanges(
       if (old !== null && order <= 0) old.at += 1;
       if (now !== null && order >= 0) now.at += 1;
     }
-    if (old !== null && old.at >= old.end) old = await next(olds);
-    if (now !== null && now.at >= now.end) now = await next(news);
+    if (old !== null && old.at >= old.end) old = await readNextSlice(olds);
+    if (now !== null && now.at >= now.end) now = await readNextSlice(news);
   }
 }
 
@@ -63,7 +63,7 @@ export type Side = Pick<KvSlice, "block" | "end"> & {
   at: number;
 };
 
-async function next(slices: ReturnType<KvReader["slices"]>): Promise<Side | null> {
+async function readNextSlice(slices: ReturnType<KvReader["slices"]>): Promise<Side | null> {
   const { value, done } = await slices.next();
   return done === true
     ? null
@@ -75,17 +75,17 @@ const hasLongKey = ({ block, at }: Side): boolean =>
 
 /** The index of an earlier version lists a long key in full. It wasn't removed if the next one has its shortened name. */
 const isShortenedIn = async (after: KvReader, { block, at }: Side): Promise<boolean> =>
-  (await after.find(shortKey(block.key(at)))) !== null;
+  (await after.find(shortenLongKey(block.key(at)))) !== null;
 
 function isWritten(old: Side, now: Side): boolean {
   return (
     old.marks.modifyIndexes[old.at] !== now.marks.modifyIndexes[now.at] ||
     old.marks.createIndexes[old.at] !== now.marks.createIndexes[now.at] ||
-    valueBytes(old) !== valueBytes(now)
+    getValueSize(old) !== getValueSize(now)
   );
 }
 
-const valueBytes = ({ block, at }: Side): number =>
+const getValueSize = ({ block, at }: Side): number =>
   block.valueBytesBefore(at + 1) - block.valueBytesBefore(at);
 
 /** A loop, as most neighbours are equal or differ in their last bytes: a call of Buffer.compare costs more. */

@@ -1,6 +1,11 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { kvRecord, makeIndex, sourceOf, testFacts } from "../contents-index/index-for-tests.ts";
+import {
+  createTestIndexSource,
+  createTestKvRecord,
+  makeIndex,
+  testFacts,
+} from "../contents-index/index-for-tests.ts";
 import { type ContentsIndex, openContentsIndex } from "../contents-index/open.ts";
 import { findLastHolders } from "./last-holders.ts";
 import { summarizeChanges } from "./summarize.ts";
@@ -10,8 +15,8 @@ type State = Record<string, number>;
 
 function open(state: State, lastIndex: number): Promise<ContentsIndex> {
   const names = Object.keys(state).sort((a, b) => Buffer.compare(Buffer.from(a), Buffer.from(b)));
-  const records = names.map((name) => kvRecord(name, { modifyIndex: state[name] ?? 0 }));
-  return openContentsIndex(sourceOf(makeIndex(records, { facts: { ...testFacts, lastIndex } })));
+  const records = names.map((name) => createTestKvRecord(name, { modifyIndex: state[name] ?? 0 }));
+  return openContentsIndex(createTestIndexSource(makeIndex(records, { facts: { ...testFacts, lastIndex } })));
 }
 
 /** Finds the keys missing in the last snapshot, using the positions in the summaries. */
@@ -113,8 +118,8 @@ it("treats a single key separately, and reports an unreadable snapshot", async (
 
 it("a long key in the index of an earlier version is only missing if its shortened name is gone", async () => {
   const [kept = "", ...deleted] = ["a", "b", "c"].map((end) => `${"d/".repeat(60_000)}${end}`);
-  const records = [kept, ...deleted].map((key) => kvRecord(key));
-  const before = await openContentsIndex(sourceOf(makeIndex(records, { keepsLongKeys: true })));
+  const records = [kept, ...deleted].map((key) => createTestKvRecord(key));
+  const before = await openContentsIndex(createTestIndexSource(makeIndex(records, { keepsLongKeys: true })));
   const latest = await open({ [kept]: 10 }, 1);
   const { removedFrom: keyPaths } = await summarizeChanges(before, latest);
   expect(keyPaths.reduce((sum, { removed }) => sum + removed, 0)).toBe(2);

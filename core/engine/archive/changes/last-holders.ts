@@ -1,7 +1,7 @@
-import { keyBytesOfId, sharedFolder, startsWith, toKeyName } from "../contents-index/key-bytes.ts";
+import { decodeKeyId, findSharedFolder, hasKeyPrefix, toKeyName } from "../contents-index/key-bytes.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
 import type { KeyPath, MissingKeys } from "./contract.ts";
-import { isAmong, keyNamesIn } from "./listed-keys.ts";
+import { isAmong, readIndexKeyNames } from "./listed-keys.ts";
 import { findMissingKeys } from "./missing-keys.ts";
 import { createNameSet } from "./name-set.ts";
 
@@ -31,7 +31,7 @@ export async function findLastHolders<Source>(
   earlier: readonly Earlier<Source>[],
   comparedMax = 1_500_000,
 ): Promise<FoundMissing<Source>> {
-  const found: Writable<MissingKeys<Source>>[] = [];
+  const missingGroups: Writable<MissingKeys<Source>>[] = [];
   const counted = createNameSet();
   let compared = 0;
   let isWhole = true;
@@ -42,33 +42,33 @@ export async function findLastHolders<Source>(
       continue;
     }
     const here: Writable<MissingKeys<Source>>[] = [];
-    for (const keyPath of inFolders(keyPaths)) {
-      const bytes = keyBytesOfId(keyPath.keyId);
+    for (const keyPath of groupIntoFolders(keyPaths)) {
+      const bytes = decodeKeyId(keyPath.keyId);
       const of = keyPath.isFolder ? (await before.kv.stats(bytes)).keys : 1;
       const { lastIndex } = before.facts;
-      const present = await keyNamesIn(latest, [keyPath], "exact");
+      const present = await readIndexKeyNames(latest, [keyPath], "exact");
       const missing = findMissingKeys(before, (key) => !isAmong(present, key), "exact");
       const { count, modifyIndex } = await missing.count(keyPath, counted);
       compared += of + present.size();
       if (count > 0) here.push({ ...keyPath, keys: count, of, modifyIndex, source, lastIndex });
     }
-    found.push(...(await asWholeFolders(here, before)));
+    missingGroups.push(...(await asWholeFolders(here, before)));
   }
-  return { keyPaths: together(found).sort((a, b) => b.keys - a.keys), isWhole };
+  return { keyPaths: mergeFolderLosses(missingGroups).sort((a, b) => b.keys - a.keys), isWhole };
 }
 
 /** Groups several keys of a folder into the folder. Keys inside another listed folder count there. */
-function inFolders(keyPaths: readonly KeyPath[]): KeyPath[] {
+function groupIntoFolders(keyPaths: readonly KeyPath[]): KeyPath[] {
   const folders = new Map<string, KeyPath[]>();
   for (const keyPath of keyPaths) {
-    const bytes = keyBytesOfId(keyPath.keyId);
+    const bytes = decodeKeyId(keyPath.keyId);
     const folder = keyPath.isFolder ? bytes : bytes.subarray(0, bytes.lastIndexOf("/") + 1);
     const id = folder.toString("base64url");
     folders.set(id, [...(folders.get(id) ?? []), keyPath]);
   }
   return [...folders]
     .flatMap(([id, inside]) =>
-      inside.length === 1 || id === "" ? inside : [{ ...toKeyName(keyBytesOfId(id)), isFolder: true }],
+      inside.length === 1 || id === "" ? inside : [{ ...toKeyName(decodeKeyId(id)), isFolder: true }],
     )
     .sort((a, b) => b.keyId.length - a.keyId.length);
 }
@@ -78,14 +78,14 @@ async function asWholeFolders<Source>(
   here: readonly Writable<MissingKeys<Source>>[],
   before: ContentsIndex,
 ): Promise<Writable<MissingKeys<Source>>[]> {
-  let left = here.map((keyPath) => ({ keyPath, name: keyBytesOfId(keyPath.keyId) }));
-  for (const folder of sharedFolders(left.map(({ name }) => name))) {
-    const inside = left.filter(({ name }) => startsWith(name, folder)).map(({ keyPath }) => keyPath);
+  let left = here.map((keyPath) => ({ keyPath, name: decodeKeyId(keyPath.keyId) }));
+  for (const folder of findSharedFolders(left.map(({ name }) => name))) {
+    const inside = left.filter(({ name }) => hasKeyPrefix(name, folder)).map(({ keyPath }) => keyPath);
     const [first] = inside;
     if (first === undefined || inside.length === 1) continue;
-    const keys = inside.reduce((sum, one) => sum + one.keys, 0);
+    const keys = inside.reduce((sum, group) => sum + group.keys, 0);
     if (keys !== (await before.kv.stats(folder)).keys) continue;
-    const modifyIndex = Math.max(...inside.map((one) => one.modifyIndex));
+    const modifyIndex = Math.max(...inside.map((group) => group.modifyIndex));
     const whole = { ...first, ...toKeyName(folder), isFolder: true, keys, of: keys, modifyIndex };
     left = [...left.filter(({ keyPath }) => !inside.includes(keyPath)), { keyPath: whole, name: folder }];
   }
@@ -96,11 +96,11 @@ async function asWholeFolders<Source>(
  * The innermost folder of each group of names, outermost first, without the root. There are fewer of them than names,
  * however deep the names are.
  */
-function sharedFolders(names: readonly Buffer[]): Buffer[] {
+function findSharedFolders(names: readonly Buffer[]): Buffer[] {
   const sorted = names.toSorted(Buffer.compare);
   return sorted
     .slice(1)
-    .map((name, at) => sharedFolder(name, sorted[at] ?? name))
+    .map((name, at) => findSharedFolder(name, sorted[at] ?? name))
     .filter((folder) => folder.length > 0)
     .sort((a, b) => a.length - b.length);
 }
@@ -111,9 +111,11 @@ type Writable<T> = { -readonly [Name in keyof T]: T[Name] };
  * Merges the losses of a folder in several steps into one, if the snapshot before the first step has the last version
  * of all its keys.
  */
-function together<Source>(found: readonly Writable<MissingKeys<Source>>[]): MissingKeys<Source>[] {
-  return found.filter((newer, at) => {
-    const older = found
+function mergeFolderLosses<Source>(
+  missingGroups: readonly Writable<MissingKeys<Source>>[],
+): MissingKeys<Source>[] {
+  return missingGroups.filter((newer, at) => {
+    const older = missingGroups
       .slice(at + 1)
       .find(({ keyId, lastIndex }) => keyId === newer.keyId && lastIndex >= newer.modifyIndex);
     if (older === undefined) return true;

@@ -1,9 +1,9 @@
 // Reads the keys of a snapshot under the names that Consul lists, so that both can be compared.
 import { isUtf8 } from "node:buffer";
-import { keyBytesOfId, toKeyName } from "../contents-index/key-bytes.ts";
-import { keyAlone, keysBelow } from "../contents-index/kv-reader.ts";
+import { decodeKeyId, toKeyName } from "../contents-index/key-bytes.ts";
+import { toPrefixRange, toSingleKeyRange } from "../contents-index/kv-reader.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
-import { longKeyStart } from "../contents-index/short-key.ts";
+import { getLongKeyStart } from "../contents-index/short-key.ts";
 import type { KeyPath } from "./contract.ts";
 import { createNameSet, type NameSet } from "./name-set.ts";
 
@@ -36,8 +36,10 @@ export async function* listKeys(
   keyPath: KeyPath,
   naming: Naming = "listed",
 ): AsyncGenerator<ListedKey[]> {
-  const path = keyBytesOfId(keyPath.keyId);
-  for await (const { block, start, end } of kv.slices(keyPath.isFolder ? keysBelow(path) : keyAlone(path))) {
+  const path = decodeKeyId(keyPath.keyId);
+  for await (const { block, start, end } of kv.slices(
+    keyPath.isFolder ? toPrefixRange(path) : toSingleKeyRange(path),
+  )) {
     const { locks, namespaces, createIndexes, modifyIndexes } = block.marks();
     const keys: ListedKey[] = [];
     for (let at = start; at < end; at += 1) {
@@ -96,12 +98,12 @@ export const addKey = (names: NameSet, { bytes, start, end }: ListedKey): boolea
 
 /** A path from the index of an earlier version can be longer than the shortened names of its keys. */
 function withShortenedKeys(keyPath: KeyPath): KeyPath {
-  const start = longKeyStart(keyBytesOfId(keyPath.keyId));
+  const start = getLongKeyStart(decodeKeyId(keyPath.keyId));
   return start === null ? keyPath : { ...toKeyName(Buffer.from(start)), isFolder: true };
 }
 
 /** The names of a snapshot's keys in some folders. */
-export async function keyNamesIn(
+export async function readIndexKeyNames(
   index: ContentsIndex,
   keyPaths: readonly KeyPath[] = [rootFolder],
   naming?: Naming,

@@ -1,12 +1,12 @@
-import { allowsAclWrite, globalManagementId } from "../acl-rules.ts";
+import { globalManagementId, hasAclWriteRule } from "../acl-rules.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
-import { listIn, textOf } from "../records/identity.ts";
+import { getListField, getTextField } from "../records/identity.ts";
 import { isFields } from "../records/msgpack-reader.ts";
 import type { RecordFields } from "../records/visitor.ts";
-import { recordsOf } from "./records.ts";
+import { readIndexRecords } from "./records.ts";
 
-const linksTo = (ids: ReadonlySet<string>, fields: RecordFields, list: string): boolean =>
-  listIn(fields, list).some((link) => isFields(link) && ids.has(textOf(link, "ID")));
+const hasLinkToAny = (ids: ReadonlySet<string>, fields: RecordFields, list: string): boolean =>
+  getListField(fields, list).some((link) => isFields(link) && ids.has(getTextField(link, "ID")));
 
 /**
  * Returns a test for whether a token's policies and roles give it acl = "write", which snapshots and restores require.
@@ -18,10 +18,10 @@ export async function readManagementLinks(
   const policyIds = new Set([globalManagementId]);
   const roleIds = new Set<string>();
   for (const index of indexes)
-    for await (const { fields } of recordsOf(index, "acl-policy"))
-      if (allowsAclWrite(textOf(fields, "Rules"))) policyIds.add(textOf(fields, "ID"));
+    for await (const { fields } of readIndexRecords(index, "acl-policy"))
+      if (hasAclWriteRule(getTextField(fields, "Rules"))) policyIds.add(getTextField(fields, "ID"));
   for (const index of indexes)
-    for await (const { fields } of recordsOf(index, "acl-role"))
-      if (linksTo(policyIds, fields, "Policies")) roleIds.add(textOf(fields, "ID"));
-  return (token) => linksTo(policyIds, token, "Policies") || linksTo(roleIds, token, "Roles");
+    for await (const { fields } of readIndexRecords(index, "acl-role"))
+      if (hasLinkToAny(policyIds, fields, "Policies")) roleIds.add(getTextField(fields, "ID"));
+  return (token) => hasLinkToAny(policyIds, token, "Policies") || hasLinkToAny(roleIds, token, "Roles");
 }

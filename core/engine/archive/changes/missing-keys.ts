@@ -51,17 +51,17 @@ export function findMissingKeys(index: ContentsIndex, isMissing: KeyTest, naming
     },
     async count(keyPath, counted = createNameSet()) {
       const names: string[] = [];
-      const found = { count: 0, of: 0, names, modifyIndex: 0 };
+      const missingCounts = { count: 0, of: 0, names, modifyIndex: 0 };
       for await (const keys of listKeys(index, keyPath, naming))
         for (const key of keys) {
           if (key.isLock) continue;
-          found.of += 1;
+          missingCounts.of += 1;
           if (!isMissing(key) || !addKey(counted, key)) continue;
-          found.count += 1;
-          found.modifyIndex = Math.max(found.modifyIndex, key.modifyIndex);
+          missingCounts.count += 1;
+          missingCounts.modifyIndex = Math.max(missingCounts.modifyIndex, key.modifyIndex);
           if (names.length < namesShown) names.push(key.bytes.toString("utf8", key.start, key.end));
         }
-      return found;
+      return missingCounts;
     },
   };
 }

@@ -1,4 +1,4 @@
-import { isLongKey, shortKey } from "../contents-index/short-key.ts";
+import { isLongKey, shortenLongKey } from "../contents-index/short-key.ts";
 
 export type NameSet = ReturnType<typeof createNameSet>;
 
@@ -8,11 +8,11 @@ export const hashBytes = 8;
 let high = 0;
 let low = 0;
 
-function hash(bytes: Uint8Array, start: number, end: number): void {
+function computeKeyHash(bytes: Uint8Array, start: number, end: number): void {
   // Consul lists a long key in full, and an index under its shortened name.
   if (isLongKey(end - start)) {
-    const short = shortKey(bytes.subarray(start, end));
-    hash(short, 0, short.length);
+    const short = shortenLongKey(bytes.subarray(start, end));
+    computeKeyHash(short, 0, short.length);
     return;
   }
   let a = 0x811c9dc5 | 0;
@@ -40,7 +40,7 @@ export function createNameSet() {
   let sum = 0;
 
   /** The slot that has this hash, or the empty one where it belongs. */
-  function slotOf(a: number, b: number): number {
+  function findSlot(a: number, b: number): number {
     const mask = slots.length - 2;
     let at = (a << 1) & mask;
     while (slots[at + 1] !== 0 && (slots[at] !== a || slots[at + 1] !== b)) at = (at + 2) & mask;
@@ -48,7 +48,7 @@ export function createNameSet() {
   }
 
   function put(a: number, b: number): boolean {
-    const at = slotOf(a, b);
+    const at = findSlot(a, b);
     if (slots[at + 1] !== 0) return false;
     slots[at] = a;
     slots[at + 1] = b;
@@ -72,7 +72,7 @@ export function createNameSet() {
   return {
     /** @returns false if the set had it already */
     add(bytes: Uint8Array, start = 0, end = bytes.length): boolean {
-      hash(bytes, start, end);
+      computeKeyHash(bytes, start, end);
       return addHash(high, low);
     },
     addHashes(hashes: Buffer): void {
@@ -98,13 +98,13 @@ export function createNameSet() {
       for (let at = 0; at < hashes.length; at += hashBytes) {
         const a = hashes.readInt32LE(at);
         const b = hashes.readInt32LE(at + 4);
-        if (slots[slotOf(a, b) + 1] === 0) to = left.writeInt32LE(b, left.writeInt32LE(a, to));
+        if (slots[findSlot(a, b) + 1] === 0) to = left.writeInt32LE(b, left.writeInt32LE(a, to));
       }
       return left.subarray(0, to);
     },
     has(bytes: Uint8Array, start = 0, end = bytes.length): boolean {
-      hash(bytes, start, end);
-      return slots[slotOf(high, low) + 1] !== 0;
+      computeKeyHash(bytes, start, end);
+      return slots[findSlot(high, low) + 1] !== 0;
     },
     size: () => size,
     bytes: () => slots.byteLength,

@@ -35,7 +35,7 @@ export function createOutlinePass(fingerprintOf: Fingerprinter): OutlinePass {
 }
 
 /** null if the archive isn't good. */
-export async function outlineArchive(
+export async function readArchiveOutline(
   source: AsyncIterable<Uint8Array>,
   fingerprintOf: Fingerprinter,
 ): Promise<Outline | null> {

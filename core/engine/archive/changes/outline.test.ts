@@ -1,9 +1,9 @@
 import { createReadStream } from "node:fs";
 import { expect, it } from "vitest";
-import { sourceOf } from "../contents-index/index-for-tests.ts";
+import { createTestIndexSource } from "../contents-index/index-for-tests.ts";
 import { openContentsIndex } from "../contents-index/open.ts";
 import { readInThread } from "../thread/index.ts";
-import { type Outline, outlineOf, outlineWithoutWorkloads } from "./outline.ts";
+import { loadIndexOutline, type Outline, readOutlineWithoutWorkloads } from "./outline.ts";
 
 const key = { fingerprintKey: "a key for tests" };
 /** An index has its records by type, and an archive in Consul's order. */
@@ -25,16 +25,16 @@ it.each(["1.8.7", "1.21", "2.1"])(
     expect(outlined.outline?.instances.length).toBeGreaterThan(0);
 
     const indexed = await readInThread({ kind: "verify", index: key }, [open], options);
-    const index = await openContentsIndex(sourceOf(Buffer.concat(output)));
-    expect(sorted(outlined.outline)).toEqual(sorted(await outlineOf(index)));
+    const index = await openContentsIndex(createTestIndexSource(Buffer.concat(output)));
+    expect(sorted(outlined.outline)).toEqual(sorted(await loadIndexOutline(index)));
     expect(outlined.inspection).toEqual(indexed.inspection);
 
     const { kept, ...factsBefore15 } = index.facts;
     expect(kept).toMatchObject({ hasVault: false, agentNodes: expect.arrayContaining([expect.any(String)]) });
-    const outline = await outlineOf(index);
-    expect(await outlineOf({ ...index, facts: factsBefore15 })).toEqual(outline);
+    const outline = await loadIndexOutline(index);
+    expect(await loadIndexOutline({ ...index, facts: factsBefore15 })).toEqual(outline);
     const servers = outline.instances.filter(({ name }) => name === "consul");
     expect(servers).not.toEqual([]);
-    expect(await outlineWithoutWorkloads(index)).toEqual({ ...outline, instances: servers });
+    expect(await readOutlineWithoutWorkloads(index)).toEqual({ ...outline, instances: servers });
   },
 );

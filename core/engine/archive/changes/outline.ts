@@ -1,13 +1,13 @@
 import type { ContentsIndex } from "../contents-index/open.ts";
 import { decodeRecord } from "../contents-index/record-lines.ts";
 import type { Inspection, LoadFault } from "../contract.ts";
-import { fieldsOf, textOf } from "../records/identity.ts";
+import { getMapField, getTextField } from "../records/identity.ts";
 import type { KvRecord, OtherRecord, RecordFields, RecordKind } from "../records/visitor.ts";
 import { redactRecord } from "../redaction/redact-record.ts";
 import type { Fingerprinter } from "../redaction/redacted-value.ts";
 import type { RecordCounts } from "./contract.ts";
 import { countRecords, createCounter } from "./counts.ts";
-import { agentNodeIn, agentNodesOf, isWithoutLock, publicText } from "./kept-facts.ts";
+import { findAgentNodeName, getNonSecretText, isWithoutLock, listAgentNodes } from "./kept-facts.ts";
 
 type OutlinedRecord = Pick<OtherRecord, "kind" | "identity" | "fields">;
 
@@ -73,14 +73,14 @@ export function createOutliner(fingerprintOf: Fingerprinter) {
 const outlines = new WeakMap<ContentsIndex, Outline>();
 
 /** The same outline for an archive that has an index, whose records are redacted already. */
-export async function outlineOf(index: ContentsIndex): Promise<Outline> {
+export async function loadIndexOutline(index: ContentsIndex): Promise<Outline> {
   const outline = outlines.get(index) ?? (await readOutline(index));
   outlines.set(index, outline);
   return outline;
 }
 
 /** An outline without the instances of other services than Consul's own. Decoding those takes most of the time. */
-export const outlineWithoutWorkloads = (index: ContentsIndex): Promise<Outline> =>
+export const readOutlineWithoutWorkloads = (index: ContentsIndex): Promise<Outline> =>
   readOutline(index, (line) => line.includes('"Service":"consul"'));
 
 async function readOutline(
@@ -95,7 +95,7 @@ async function readOutline(
       for (const line of lines)
         if (kind !== "service" || (isWantedService?.(line) ?? true)) add(decodeRecord(kind, line));
   }
-  for (const node of await agentNodesOf(index)) collected.agentNodes.add(node.toLowerCase());
+  for (const node of await listAgentNodes(index)) collected.agentNodes.add(node.toLowerCase());
   const { loadFaults } = index.facts.inspection as unknown as Inspection;
   return { ...collected, kinds, counts: await countRecords(index), loadFaults };
 }
@@ -107,7 +107,7 @@ function createCollector(redact: (record: OutlinedRecord) => Omit<OutlinedRecord
 
   function add(record: OutlinedRecord): void {
     const { kind, fields } = record;
-    const agentNode = kind === "check" ? agentNodeIn(fields) : null;
+    const agentNode = kind === "check" ? findAgentNodeName(fields) : null;
     if (agentNode !== null) agentNodes.add(agentNode.toLowerCase());
     const instance = kind === "service" ? toInstance(fields) : null;
     if (instance !== null) instances.push(instance);
@@ -115,22 +115,23 @@ function createCollector(redact: (record: OutlinedRecord) => Omit<OutlinedRecord
     if (names === undefined || (kind === "config-entry" && !record.identity.includes("service-intentions/")))
       return;
     const redacted = redact(record);
-    const kept = Object.fromEntries(names.map((name) => [name, redacted.fields[name] ?? null]));
-    records.push({ kind, identity: redacted.identity, fields: kept });
+    const outlineFields = Object.fromEntries(names.map((name) => [name, redacted.fields[name] ?? null]));
+    records.push({ kind, identity: redacted.identity, fields: outlineFields });
   }
 
   return { add, agentNodes, instances, records };
 }
 
 function toInstance(fields: RecordFields): Instance | null {
-  const service = fieldsOf(fields, "Service");
-  if (service === null || service.Kind === "connect-proxy" || textOf(service, "PeerName") !== "") return null;
-  const node = publicText(fields, "Node");
-  const address = publicText(service, "Address") || publicText(fields, "Address");
-  const scope = ["Partition", "Namespace"].map((name) => publicText(service, name) || "default");
+  const service = getMapField(fields, "Service");
+  if (service === null || service.Kind === "connect-proxy" || getTextField(service, "PeerName") !== "")
+    return null;
+  const node = getNonSecretText(fields, "Node");
+  const address = getNonSecretText(service, "Address") || getNonSecretText(fields, "Address");
+  const scope = ["Partition", "Namespace"].map((name) => getNonSecretText(service, name) || "default");
   return {
-    id: [...scope, node, publicText(service, "ID"), address, service.Port].join(" "),
-    name: publicText(service, "Service"),
+    id: [...scope, node, getNonSecretText(service, "ID"), address, service.Port].join(" "),
+    name: getNonSecretText(service, "Service"),
     node: node.toLowerCase(),
   };
 }

@@ -21,7 +21,8 @@ const keysNamed = 4;
 const slash = 47;
 
 const sum = (node: Counts): number => node.added + node.changed + node.removed;
-const busiest = (nodes: readonly PathNode[]): PathNode[] => [...nodes].sort((a, b) => sum(b) - sum(a));
+const sortBusiestFirst = (nodes: readonly PathNode[]): PathNode[] =>
+  [...nodes].sort((a, b) => sum(b) - sum(a));
 const newNode = (name: Buffer, isFolder: boolean): PathNode => ({
   name,
   isFolder,
@@ -47,7 +48,11 @@ export function createPathTally() {
     parent.removed += done.removed;
     parent.folders.push(done);
     if (parent.folders.length > foldersKept * 4)
-      parent.folders.splice(0, parent.folders.length, ...busiest(parent.folders).slice(0, foldersKept));
+      parent.folders.splice(
+        0,
+        parent.folders.length,
+        ...sortBusiestFirst(parent.folders).slice(0, foldersKept),
+      );
   }
 
   return {
@@ -84,20 +89,20 @@ export function createPathTally() {
       let chosen = sum(root) > 0 ? [root] : [];
       for (;;) {
         let left = most - chosen.length;
-        const finer = busiest(chosen).flatMap((node) => {
-          const inside = busiest([...node.folders, ...(node.own <= keysNamed ? node.keys : [])]).slice(
-            0,
-            left + 1,
-          );
-          const held = inside.reduce((total, one) => total + sum(one), 0);
-          if (inside.length === 0 || held < share * sum(node)) return [node];
+        const finer = sortBusiestFirst(chosen).flatMap((node) => {
+          const inside = sortBusiestFirst([
+            ...node.folders,
+            ...(node.own <= keysNamed ? node.keys : []),
+          ]).slice(0, left + 1);
+          const coveredChanges = inside.reduce((total, child) => total + sum(child), 0);
+          if (inside.length === 0 || coveredChanges < share * sum(node)) return [node];
           left -= inside.length - 1;
           return inside;
         });
         if (finer.every((node) => chosen.includes(node))) break;
         chosen = finer;
       }
-      return busiest(chosen).map(({ name, isFolder, added, changed, removed }) => ({
+      return sortBusiestFirst(chosen).map(({ name, isFolder, added, changed, removed }) => ({
         ...toKeyName(name),
         isFolder,
         added,

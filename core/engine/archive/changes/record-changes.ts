@@ -1,8 +1,8 @@
-import { canonicalRecord } from "../compare/canonical.ts";
+import { toCanonicalRecord } from "../compare/canonical.ts";
 import { isDerivedRecord } from "../compare/derived-fields.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
 import { hasCutValue } from "../contents-index/record-json.ts";
-import { decodeRecord, fieldsIn, identityIn } from "../contents-index/record-lines.ts";
+import { decodeRecord, extractFieldsText, parseLineIdentity } from "../contents-index/record-lines.ts";
 import type { RecordKind } from "../records/visitor.ts";
 import type { ChangeCounts } from "./contract.ts";
 
@@ -24,20 +24,20 @@ export async function compareRecords(
   const countSingle = (identity: string, change: "added" | "removed", times = 1) => {
     counts[isDerivedRecord(kind, identity) ? "churn" : change] += times;
   };
-  const take = (line: string, own: Waiting, other: Waiting, hasOtherEnded = false) => {
-    const identity = identityIn(line);
+  const take = (line: string, ownSide: Waiting, other: Waiting, hasOtherEnded = false) => {
+    const identity = parseLineIdentity(line);
     const counterpart = other.get(identity);
     if (counterpart === undefined && hasOtherEnded)
-      return countSingle(identity, own === made ? "added" : "removed");
+      return countSingle(identity, ownSide === made ? "added" : "removed");
     if (counterpart === undefined) {
-      const waiting = own.get(identity);
-      if (waiting === undefined) own.set(identity, [line]);
+      const waiting = ownSide.get(identity);
+      if (waiting === undefined) ownSide.set(identity, [line]);
       else waiting.push(line);
       return;
     }
-    const found = counterpart.shift();
+    const counterpartLine = counterpart.shift();
     if (counterpart.length === 0) other.delete(identity);
-    const change = found === undefined ? null : changeOf(kind, found, line);
+    const change = counterpartLine === undefined ? null : classifyChange(kind, counterpartLine, line);
     if (change !== null) counts[change] += 1;
     if (change === "changed") onChanged?.(identity);
   };
@@ -54,15 +54,15 @@ export async function compareRecords(
 }
 
 /** Returns null if nothing differs. */
-function changeOf(kind: RecordKind, before: string, after: string): "changed" | "churn" | null {
-  const [old, now] = [fieldsIn(before), fieldsIn(after)];
+function classifyChange(kind: RecordKind, before: string, after: string): "changed" | "churn" | null {
+  const [old, now] = [extractFieldsText(before), extractFieldsText(after)];
   if (old === now) return null;
   // The index doesn't contain fields that are too large, so they can't be compared. But the record was written again.
   if (hasCutValue(now) || hasCutValue(old)) return "changed";
   // Nearly every check has a different output and nearly every record different indexes. This avoids decoding them.
   if (withoutChurn(kind, old) === withoutChurn(kind, now)) return "churn";
   const [left, right] = [decodeRecord(kind, before), decodeRecord(kind, after)];
-  const [a, b] = [canonicalRecord(left.fields, left), canonicalRecord(right.fields, right)];
+  const [a, b] = [toCanonicalRecord(left.fields, left), toCanonicalRecord(right.fields, right)];
   if (a.content === b.content) return a.churn === b.churn ? null : "churn";
   return isDerivedRecord(kind, left.identity) ? "churn" : "changed";
 }

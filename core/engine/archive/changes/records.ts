@@ -1,26 +1,26 @@
 import { isDerivedRecord } from "../compare/derived-fields.ts";
 import type { IndexedRecord } from "../contents-index/contract.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
-import { decodeRecord, identityIn } from "../contents-index/record-lines.ts";
-import { fieldsOf } from "../records/identity.ts";
-import { ownerOf } from "../records/owners.ts";
+import { decodeRecord, parseLineIdentity } from "../contents-index/record-lines.ts";
+import { getMapField } from "../records/identity.ts";
+import { findRecordOwner } from "../records/owners.ts";
 import { type FieldValue, type RecordFields, type RecordKind, zeroTime } from "../records/visitor.ts";
 
 /** The records of a type, block by block. @param isWanted saves decoding the others */
-export async function* recordsOf(
+export async function* readIndexRecords(
   index: ContentsIndex,
   kind: RecordKind,
   isWanted?: (identity: string) => boolean,
 ): AsyncGenerator<IndexedRecord> {
   for await (const lines of index.lines(kind))
-    for (const line of lines) if (isWanted?.(identityIn(line)) ?? true) yield decodeRecord(kind, line);
+    for (const line of lines) if (isWanted?.(parseLineIdentity(line)) ?? true) yield decodeRecord(kind, line);
 }
 
 /** The CreateIndex and the ModifyIndex of a record. 0: it has none. */
 export type Version = { created: number; modified: number };
 
-export function versionOf(fields: RecordFields): Version {
-  const { CreateIndex, ModifyIndex } = fieldsOf(fields, "Entry") ?? fields;
+export function toRecordVersion(fields: RecordFields): Version {
+  const { CreateIndex, ModifyIndex } = getMapField(fields, "Entry") ?? fields;
   return { created: Number(CreateIndex) || 0, modified: Number(ModifyIndex) || 0 };
 }
 
@@ -34,5 +34,5 @@ export const isLastingToken = ({ AuthMethod, ExpirationTime }: RecordFields): bo
 /** Whether a record stays until a user removes it. A prepared query with a session ends with that session. */
 export function isLasting({ kind, identity, fields }: IndexedRecord): boolean {
   if (kind === "acl-token") return isLastingToken(fields);
-  return ownerOf({ kind, identity, fields }) !== "session" && !isDerivedRecord(kind, identity);
+  return findRecordOwner({ kind, identity, fields }) !== "session" && !isDerivedRecord(kind, identity);
 }

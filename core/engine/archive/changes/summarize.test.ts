@@ -4,8 +4,13 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { encodeMsgpack, type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
 import { compareArchives } from "../compare/compare-archives.ts";
-import { churnOfKind, type Difference } from "../compare/contract.ts";
-import { kvRecord, makeIndex, sourceOf, testFingerprinter } from "../contents-index/index-for-tests.ts";
+import { classifyKindChurn, type Difference } from "../compare/contract.ts";
+import {
+  createTestIndexSource,
+  createTestKvRecord,
+  fingerprintForTests,
+  makeIndex,
+} from "../contents-index/index-for-tests.ts";
 import { type ContentsIndex, openContentsIndex } from "../contents-index/open.ts";
 import { createContentsIndexWriter } from "../contents-index/writer.ts";
 import type { RecordKind } from "../records/visitor.ts";
@@ -21,12 +26,12 @@ async function indexOf(archive: Buffer): Promise<ContentsIndex> {
   const pieces: Uint8Array[] = [];
   const writer = createContentsIndexWriter({
     onBytes: (bytes) => void pieces.push(Uint8Array.from(bytes)),
-    fingerprintOf: testFingerprinter,
+    fingerprintOf: fingerprintForTests,
   });
   const report = await verifyArchive(inPieces(archive), { visitor: writer });
   expect(report.findings).toEqual([]);
   writer.finish({ stateSha256: report.digests.stateSha256 ?? "", lastIndex: report.lastIndex ?? 0 });
-  return openContentsIndex(sourceOf(Buffer.concat(pieces)));
+  return openContentsIndex(createTestIndexSource(Buffer.concat(pieces)));
 }
 
 type Counted = Partial<Record<RecordKind, ChangeCounts>>;
@@ -35,7 +40,7 @@ type Counted = Partial<Record<RecordKind, ChangeCounts>>;
 async function compared(before: Buffer, after: Buffer): Promise<Counted> {
   const kinds = new Map<RecordKind, Record<keyof ChangeCounts, number>>();
   const onDifference = (difference: Difference) => {
-    if (churnOfKind(difference.kind) !== "none") return;
+    if (classifyKindChurn(difference.kind) !== "none") return;
     const counts = kinds.get(difference.kind) ?? { added: 0, changed: 0, removed: 0, churn: 0 };
     counts[bucketOf(difference)] += 1;
     kinds.set(difference.kind, counts);
@@ -134,15 +139,17 @@ it("counts any changes of keys as the full comparison does, and finds each remov
 });
 
 const open = (records: Parameters<typeof makeIndex>[0], options = {}) =>
-  openContentsIndex(sourceOf(makeIndex(records, options)));
+  openContentsIndex(createTestIndexSource(makeIndex(records, options)));
 const kv = async (before: ContentsIndex, after: ContentsIndex) =>
   (await summarizeChanges(before, after)).kinds.find(({ kind }) => kind === "kv");
 
 it("names the folder that was removed, and not the folders around it", async () => {
   const keys = (team: string, count: number) =>
-    Array.from({ length: count }, (_, at) => kvRecord(`apps/${team}/key-${String(at).padStart(4, "0")}`));
-  const before = await open([...keys("checkout", 900), ...keys("search", 600), kvRecord("flat")]);
-  const after = await open([...keys("checkout", 900), kvRecord("flat", { modifyIndex: 11 })]);
+    Array.from({ length: count }, (_, at) =>
+      createTestKvRecord(`apps/${team}/key-${String(at).padStart(4, "0")}`),
+    );
+  const before = await open([...keys("checkout", 900), ...keys("search", 600), createTestKvRecord("flat")]);
+  const after = await open([...keys("checkout", 900), createTestKvRecord("flat", { modifyIndex: 11 })]);
   const { mostlyIn, removedFrom } = await summarizeChanges(before, after);
   expect(removedFrom).toMatchObject([{ text: "apps/search/", isFolder: true, removed: 600 }]);
   expect(mostlyIn.slice(0, 1)).toMatchObject([{ text: "apps/search/", removed: 600 }]);
@@ -150,7 +157,7 @@ it("names the folder that was removed, and not the folders around it", async () 
 
 it("keeps a key of several namespaces apart, and doesn't need the order of a Consul server", async () => {
   const of = (namespace: string, modifyIndex = 10) =>
-    kvRecord("a", { namespace, partition: "p", modifyIndex });
+    createTestKvRecord("a", { namespace, partition: "p", modifyIndex });
   const both = await open([of("one"), of("two")]);
   expect(await kv(both, await open([of("two")]))).toMatchObject({
     removed: 1,
@@ -158,7 +165,9 @@ it("keeps a key of several namespaces apart, and doesn't need the order of a Con
     before: 2,
     after: 1,
   });
-  const sorted = Array.from({ length: 700 }, (_, at) => kvRecord(`k${String(at).padStart(3, "0")}`));
+  const sorted = Array.from({ length: 700 }, (_, at) =>
+    createTestKvRecord(`k${String(at).padStart(3, "0")}`),
+  );
   const mixed = await open([...sorted.slice(300), ...sorted.slice(0, 299)], { lateBytesFull: 2_000 });
   expect(await kv(await open(sorted), mixed)).toMatchObject({ removed: 1, added: 0, changed: 0 });
 });
@@ -180,7 +189,10 @@ it("counts a record whose content is too large for the index as changed when it 
 });
 
 it("only counts the records of the first snapshot", async () => {
-  const summary = await summarizeChanges(null, await open([kvRecord("a"), kvRecord("b")]));
+  const summary = await summarizeChanges(
+    null,
+    await open([createTestKvRecord("a"), createTestKvRecord("b")]),
+  );
   expect(summary).toEqual({
     kinds: [{ kind: "kv", before: 0, after: 2, added: 0, changed: 0, removed: 0, churn: 0 }],
     mostlyIn: [],

@@ -1,4 +1,4 @@
-import { churnOfKind } from "../compare/contract.ts";
+import { classifyKindChurn } from "../compare/contract.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
 import { type RecordKind, recordKinds } from "../records/visitor.ts";
 import type { ChangeCounts, ChangeSummary } from "./contract.ts";
@@ -18,14 +18,14 @@ export async function summarizeChanges(
   before: ContentsIndex | null,
   after: ContentsIndex,
 ): Promise<ChangeSummary> {
-  const all = createPathTally();
+  const changedPaths = createPathTally();
   const removed = createPathTally();
-  const countsOf = async (kind: RecordKind): Promise<ChangeCounts> => {
+  const countKindChanges = async (kind: RecordKind): Promise<ChangeCounts> => {
     // Sessions, coordinates and similar records change all the time.
-    if (before === null || churnOfKind(kind) !== "none") return none;
+    if (before === null || classifyKindChurn(kind) !== "none") return none;
     if (kind !== "kv") return compareRecords(kind, before, after);
     return compareKeys(before.kv, after.kv, (change, keys, start, end) => {
-      all.add(change, keys, start, end);
+      changedPaths.add(change, keys, start, end);
       if (change === "removed") removed.add(change, keys, start, end);
     });
   };
@@ -33,7 +33,7 @@ export async function summarizeChanges(
   for (const kind of recordKinds) {
     const had = before?.count(kind) ?? 0;
     const has = after.count(kind);
-    if (had + has > 0) kinds.push({ kind, before: had, after: has, ...(await countsOf(kind)) });
+    if (had + has > 0) kinds.push({ kind, before: had, after: has, ...(await countKindChanges(kind)) });
   }
-  return { kinds, mostlyIn: all.top(3, 0.8), removedFrom: removed.top(20, 1) };
+  return { kinds, mostlyIn: changedPaths.top(3, 0.8), removedFrom: removed.top(20, 1) };
 }

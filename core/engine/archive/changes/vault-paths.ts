@@ -1,24 +1,24 @@
 import type { ContentsIndex } from "../contents-index/open.ts";
-import { vaultMarks, vaultStorageOf } from "../vault-storage.ts";
-import { keptFactsOf } from "./kept-facts.ts";
+import { parseVaultStoragePath, vaultMarks } from "../vault-storage.ts";
+import { getIndexFacts } from "./kept-facts.ts";
 
 /** The paths of the Vault storages in a snapshot, or only of those that have a mark below a prefix. */
-export async function vaultsIn({ kv }: ContentsIndex, prefix = ""): Promise<Set<string>> {
+export async function findVaultPaths({ kv }: ContentsIndex, prefix = ""): Promise<Set<string>> {
   const paths = new Set<string>();
   let after: string | undefined;
   do {
     const page = await kv.search({ prefix, pattern: "*core/?e*", limit: 200, after });
-    for (const path of page.items.flatMap(({ text }) => vaultStorageOf(text) ?? [])) paths.add(path);
+    for (const path of page.items.flatMap(({ text }) => parseVaultStoragePath(text) ?? [])) paths.add(path);
     after = page.next ?? undefined;
   } while (after !== undefined);
   return paths;
 }
 
 /** Whether a prefix lies in a Vault's storage, or contains one. */
-export async function overlapsVault(index: ContentsIndex, prefix: string): Promise<boolean> {
-  if (keptFactsOf(index).hasVault === false) return false;
+export async function isOverlappingVault(index: ContentsIndex, prefix: string): Promise<boolean> {
+  if (getIndexFacts(index).hasVault === false) return false;
   const folders = ["", ...[...prefix.matchAll(/\//g)].map((slash) => prefix.slice(0, slash.index + 1))];
   for (const folder of folders)
     for (const mark of vaultMarks) if ((await index.kv.find(folder + mark)) !== null) return true;
-  return (await vaultsIn(index, prefix)).size > 0;
+  return (await findVaultPaths(index, prefix)).size > 0;
 }

@@ -1,7 +1,7 @@
 // Gives all records with the same meaning the same text. Browser-safe.
 import { type FieldValue, type RecordFields, zeroTime } from "../records/visitor.ts";
 import { type FieldOwner, isDerivedField, isForeignField, isMap } from "./derived-fields.ts";
-import { isOptionalBlock, type Names, namesBelow } from "./names.ts";
+import { classifyNestedNames, isOptionalBlock, type Names } from "./names.ts";
 
 export type CanonicalRecord = {
   /** The content that users care about. */
@@ -14,12 +14,12 @@ export type CanonicalRecord = {
 export type FieldPosition = { readonly path: readonly (string | number)[]; readonly names: Names };
 
 /** The canonical text of a record's fields, without those that belong to another record (see `isForeignField`). */
-export function canonicalRecord(fields: RecordFields, owner: FieldOwner): CanonicalRecord {
+export function toCanonicalRecord(fields: RecordFields, owner: FieldOwner): CanonicalRecord {
   const write: Writer = { owner, path: [], churn: "" };
   let content = "";
-  for (const name of sortedNames(fields)) {
+  for (const name of sortFieldNames(fields)) {
     if (!isForeignField(owner, name, fields)) {
-      content += fieldText(write, name, fields[name] ?? null, "fields");
+      content += serializeField(write, name, fields[name] ?? null, "fields");
     }
   }
   return { content, churn: write.churn };
@@ -30,7 +30,7 @@ export function canonicalRecord(fields: RecordFields, owner: FieldOwner): Canoni
  * matter.
  * @param owner null: the text also includes what Consul writes automatically
  */
-export function canonicalField(
+export function toCanonicalField(
   value: FieldValue,
   { path, names }: FieldPosition,
   owner: FieldOwner | null,
@@ -38,22 +38,22 @@ export function canonicalField(
   const name = path[path.length - 1];
   const write: Writer = { owner, path: path.slice(0, -1), churn: "" };
   if (typeof name === "string") {
-    return fieldText(write, name, value, names);
+    return serializeField(write, name, value, names);
   }
   write.path.push(name ?? 0);
-  return valueText(write, value, names);
+  return serializeValue(write, value, names);
 }
 
 type Writer = { readonly owner: FieldOwner | null; readonly path: (string | number)[]; churn: string };
 
-function fieldText(write: Writer, name: string, value: FieldValue, names: Names): string {
+function serializeField(write: Writer, name: string, value: FieldValue, names: Names): string {
   if (isNone(name, value, names)) {
     return "";
   }
   const parent = write.path[write.path.length - 1];
   write.path.push(name);
   const isDerived = write.owner !== null && isDerivedField(write.owner, write.path, value);
-  const text = valueText(write, value, namesBelow(names, name, parent));
+  const text = serializeValue(write, value, classifyNestedNames(names, name, parent));
   write.path.pop();
   // All its contents are empty or written by Consul.
   if (text === "{}" && names !== "keys" && !isOptionalBlock(name)) {
@@ -80,7 +80,7 @@ function isNone(name: string, value: FieldValue, names: Names): boolean {
   );
 }
 
-function valueText(write: Writer, value: FieldValue, names: Names): string {
+function serializeValue(write: Writer, value: FieldValue, names: Names): string {
   switch (typeof value) {
     case "string":
       return `s${value.length}.${value}`;
@@ -90,11 +90,11 @@ function valueText(write: Writer, value: FieldValue, names: Names): string {
     case "boolean":
       return value ? "t" : "f";
     default:
-      return value === null ? "0" : objectText(write, value, names);
+      return value === null ? "0" : serializeObject(write, value, names);
   }
 }
 
-function objectText(write: Writer, value: Exclude<FieldValue, null>, names: Names): string {
+function serializeObject(write: Writer, value: Exclude<FieldValue, null>, names: Names): string {
   if (value instanceof Uint8Array) {
     let hex = `b${value.length}.`;
     for (const byte of value) {
@@ -104,14 +104,14 @@ function objectText(write: Writer, value: Exclude<FieldValue, null>, names: Name
   }
   if (isMap(value)) {
     let text = "{";
-    for (const name of sortedNames(value)) {
-      text += fieldText(write, name, value[name] ?? null, names);
+    for (const name of sortFieldNames(value)) {
+      text += serializeField(write, name, value[name] ?? null, names);
     }
     return `${text}}`;
   }
   // Only maps can have keys chosen by users. A list below such a name belongs to Consul's structures.
   const below = names === "keys" ? "fields" : names;
-  const items = isList(value) ? value.map((item) => valueText(write, item, below)) : [];
+  const items = isList(value) ? value.map((item) => serializeValue(write, item, below)) : [];
   return `[${(isPairs(value) ? items.sort() : items).join(",")}]`;
 }
 
@@ -147,7 +147,7 @@ function isEmpty(value: object): boolean {
 }
 
 /** Consul writes structs in order, so sorting is rarely needed. */
-function sortedNames(map: RecordFields): string[] {
+function sortFieldNames(map: RecordFields): string[] {
   const names = Object.keys(map);
   for (let at = 1; at < names.length; at++) {
     if ((names[at - 1] ?? "") > (names[at] ?? "")) {

@@ -46,7 +46,7 @@ export async function comparePass(sources: Sources, options: PassOptions): Promi
     const pair = openPair(sources, work);
     // An abort or a failed source must reject immediately, even if another part still waits for data.
     const failed = Promise.all(pair.sides.map(({ done }) => done)).then(() => new Promise<never>(() => {}));
-    return await Promise.race([failed, aborted(signal), comparePair(pair, work)]);
+    return await Promise.race([failed, rejectOnAbort(signal), comparePair(pair, work)]);
   } catch (error) {
     options.signal?.throwIfAborted();
     throw error;
@@ -96,7 +96,7 @@ function openPair(sources: Sources, { tally, options, signal }: Work): Pair {
     sides[0].taken();
     sides[1].taken();
   };
-  const take = takeKey(tally, teller(tally, options));
+  const take = takeKey(tally, createDifferenceReporter(tally, options));
   const merge =
     options.keys === "in-memory" ? null : createKeysMerge(mergeSide(0), mergeSide(1), take, onTaken);
   for (const side of sides) {
@@ -105,7 +105,7 @@ function openPair(sources: Sources, { tally, options, signal }: Work): Pair {
   return { sides, tables: [tables[0].table, tables[1].table], versions, keys, merge };
 }
 
-function aborted(signal: AbortSignal): Promise<never> {
+function rejectOnAbort(signal: AbortSignal): Promise<never> {
   const promise = new Promise<never>((_, reject) => {
     signal.addEventListener("abort", () => reject(signal.reason), { once: true });
   });
@@ -132,8 +132,8 @@ async function comparePair(pair: Pair, { tally, options, signal }: Work): Promis
   if (!inOrder()) {
     return { outcome: "keys-unsorted", reports, summary: null };
   }
-  const tell = teller(tally, options);
-  const breathe = breather(signal);
+  const tell = createDifferenceReporter(tally, options);
+  const breathe = createEventLoopYielder(signal);
   if (keys[0].map !== null && keys[1].map !== null) {
     const take = takeKey(tally, tell);
     await compareKeyMaps(
@@ -157,7 +157,7 @@ async function comparePair(pair: Pair, { tally, options, signal }: Work): Promis
 type Tell = (difference: Difference) => Promise<void> | undefined;
 
 /** Counts a difference and reports it, unless it is churn and churn isn't wanted. */
-function teller(tally: Tally, { onDifference, includeChurn = false }: PassOptions): Tell {
+function createDifferenceReporter(tally: Tally, { onDifference, includeChurn = false }: PassOptions): Tell {
   return (difference) => {
     tally.addDifference(difference);
     if (onDifference === undefined || (difference.churn && !includeChurn)) {
@@ -178,7 +178,7 @@ function takeKey(tally: Tally, tell: Tell): TakeKey {
 }
 
 /** Gives timers, streams and aborts a turn in a long loop that never waits. */
-function breather(signal: AbortSignal): () => Promise<void> | undefined {
+function createEventLoopYielder(signal: AbortSignal): () => Promise<void> | undefined {
   let count = 0;
   return () => {
     count += 1;

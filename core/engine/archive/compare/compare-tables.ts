@@ -7,7 +7,7 @@ import {
   type RecordSide,
 } from "./contract.ts";
 import { isDerivedRecord } from "./derived-fields.ts";
-import { explainAdded, explainChange, migrated } from "./explain.ts";
+import { createMigrationNote, explainAdded, explainChange } from "./explain.ts";
 import { pairRecords } from "./record-pairs.ts";
 import { isSameContent, type RecordEntry, type RecordTable, toRecord } from "./record-table.ts";
 import { explainReplicated } from "./replicated.ts";
@@ -47,18 +47,18 @@ export function* compareTables(
     (primary === null ? null : explainReplicated(pair, toRecord(pair.after ?? pair.before), primary));
   const explainLoad = (pair: Pair): ByConsul | null => {
     const { kind, identity, before, after } = pair;
-    const why = made.get(nameOf(pair));
-    if (why !== undefined) return migrated(consul, why);
+    const why = made.get(toPairKey(pair));
+    if (why !== undefined) return createMigrationNote(consul, why);
     if (before === null) return explainAdded(kind, identity, consul, wasThere);
     const records = [before, after].map(toRecord);
     return records[0] && records[1] ? explainChange(records[0], records[1], consul) : null;
   };
   for (const kind of differenceOrder) {
-    if (kind !== "kv") for (const pair of pairsOf(kind, a, b)) yield comparePair(pair, explain);
+    if (kind !== "kv") for (const pair of pairByIdentity(kind, a, b)) yield comparePair(pair, explain);
   }
 }
 
-function* pairsOf(kind: Kind, a: RecordTable, b: RecordTable): Generator<Pair> {
+function* pairByIdentity(kind: Kind, a: RecordTable, b: RecordTable): Generator<Pair> {
   const before = a.get(kind) ?? new Map<string, RecordEntry>();
   const after = b.get(kind) ?? new Map<string, RecordEntry>();
   const added = [...after.keys()].filter((identity) => !before.has(identity));
@@ -74,27 +74,27 @@ const pairedKinds = [
   "acl-token",
 ] as const satisfies readonly Kind[];
 
-/** Explains records that exist on only one side but have a counterpart on the other, by `nameOf`. */
+/** Explains records that exist on only one side but have a counterpart on the other, by `toPairKey`. */
 function explainPairs([a, b]: readonly [RecordTable, RecordTable]): ReadonlyMap<string, string> {
   const names = new Map<OtherRecord, string>();
   const [gone, made]: [OtherRecord[], OtherRecord[]] = [[], []];
   for (const kind of pairedKinds) {
-    for (const pair of pairsOf(kind, a, b)) {
+    for (const pair of pairByIdentity(kind, a, b)) {
       const record = pair.before === null || pair.after === null ? toRecord(pair.before ?? pair.after) : null;
       if (record === null) continue;
-      names.set(record, nameOf(pair));
+      names.set(record, toPairKey(pair));
       (pair.after === null ? gone : made).push(record);
     }
   }
   return new Map([...pairRecords({ gone, made })].map(([record, why]) => [names.get(record) ?? "", why]));
 }
 
-const nameOf = ({ kind, identity }: Pair): string => `${kind} ${identity}`;
+const toPairKey = ({ kind, identity }: Pair): string => `${kind} ${identity}`;
 
 function comparePair(pair: Pair, explain: (pair: Pair) => ByConsul | null): RecordFinding {
   const { kind, identity, before, after } = pair;
   const { type, typeName } = after ?? before ?? { type: 0, typeName: "" };
-  const change = changeOf(before, after);
+  const change = classifyChange(before, after);
   if (change === null) return { difference: null, kind, type, typeName };
   const churn = change === "touched" || isDerivedRecord(kind, identity);
   const byConsul = churn ? null : explain(pair);
@@ -105,20 +105,23 @@ function comparePair(pair: Pair, explain: (pair: Pair) => ByConsul | null): Reco
       identity,
       change,
       churn,
-      before: side(before),
-      after: side(after),
+      before: toRecordSide(before),
+      after: toRecordSide(after),
       ...(byConsul === null ? {} : { byConsul }),
     },
   };
 }
 
-function changeOf(before: RecordEntry | null, after: RecordEntry | null): RecordDifference["change"] | null {
+function classifyChange(
+  before: RecordEntry | null,
+  after: RecordEntry | null,
+): RecordDifference["change"] | null {
   if (before === null || after === null) return before === null ? "added" : "removed";
   if (before.digest === after.digest) return null;
   return isSameContent(before, after) ? "touched" : "changed";
 }
 
-function side(entry: RecordEntry | null): RecordSide | null {
+function toRecordSide(entry: RecordEntry | null): RecordSide | null {
   return entry === null
     ? null
     : { type: entry.type, offset: entry.offset, bytes: entry.bytes, modifyIndex: entry.modifyIndex };

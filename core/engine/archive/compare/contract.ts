@@ -48,7 +48,7 @@ export const differenceOrder = [
  * How records of a kind change without user actions. `always`: every difference counts as churn. `often`: differences
  * are listed, but the records are short-lived, so a view can hide them together with churn.
  */
-export function churnOfKind(kind: RecordKind): "always" | "often" | "none" {
+export function classifyKindChurn(kind: RecordKind): "always" | "often" | "none" {
   if (derivedRecords.some((record) => record.kind === kind && record.of === undefined)) {
     return "always";
   }

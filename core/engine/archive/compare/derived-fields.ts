@@ -33,12 +33,12 @@ export function isDerivedField(
   }
   // A gateway's virtual IPs have the service's name after a colon.
   const colon = name.indexOf(":");
-  const known = fields.get(colon < 0 ? name : name.slice(0, colon));
-  if (known === undefined) {
+  const candidates = fields.get(colon < 0 ? name : name.slice(0, colon));
+  if (candidates === undefined) {
     return false;
   }
   const whole = path.join(".");
-  return known.some(
+  return candidates.some(
     (field) => (whole === field.path || whole.startsWith(`${field.path}:`)) && isOf(field, identity),
   );
 }

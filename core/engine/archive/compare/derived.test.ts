@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { FieldValue, OtherRecord, RecordFields, RecordKind } from "../records/visitor.ts";
-import { canonicalRecord } from "./canonical.ts";
+import { toCanonicalRecord } from "./canonical.ts";
 import { derivedFields, globalManagement, loadedFields } from "./derived.ts";
 import { isDerivedRecord } from "./derived-fields.ts";
 import { explainAdded, explainChange } from "./explain.ts";
@@ -42,14 +42,14 @@ describe("a field that Consul derives", () => {
     (_name, { kind, path, of }) => {
       const owner = { kind, identity: identityFor(of) };
       const content = (value: FieldValue, more?: RecordFields) =>
-        canonicalRecord(at(path, value, more), owner).content;
+        toCanonicalRecord(at(path, value, more), owner).content;
       expect(content("a")).toBe(content("b"));
       expect(content("a")).toBe(content(null));
       expect(content("a", { Mine: "1" })).not.toBe(content("b", { Mine: "2" }));
       if (of !== undefined) {
         const other = { kind, identity: "service-defaults/web" };
-        expect(canonicalRecord(at(path, "a"), other).content).not.toBe(
-          canonicalRecord(at(path, "b"), other).content,
+        expect(toCanonicalRecord(at(path, "a"), other).content).not.toBe(
+          toCanonicalRecord(at(path, "b"), other).content,
         );
       }
     },

@@ -125,7 +125,8 @@ export const loadedFields: readonly LoadedField[] = [
     kind: "ca-root",
     path: "Name",
     act: "migrated",
-    when: ({ before, after }) => caProvider(before) !== null && caProvider(before) === caProvider(after),
+    when: ({ before, after }) =>
+      parseCaProvider(before) !== null && parseCaProvider(before) === parseCaProvider(after),
     why: "the root certificate has a different name since 1.10",
   },
   {
@@ -161,7 +162,7 @@ export function hasPolicy({ Policies: links }: RecordFields, id: string): boolea
   );
 }
 
-function caProvider(name: FieldValue | undefined): string | null {
+function parseCaProvider(name: FieldValue | undefined): string | null {
   return typeof name === "string" ? (caName.exec(name)?.[1]?.toLowerCase() ?? null) : null;
 }
 

@@ -4,7 +4,7 @@ import type { ByConsul, FieldDifference } from "./contract.ts";
 import { type LoadedField, loadedFields, loadedRecords } from "./derived.ts";
 import { isOf } from "./derived-fields.ts";
 import { diffFields } from "./field-differences.ts";
-import { type Names, namesBelow } from "./names.ts";
+import { classifyNestedNames, type Names } from "./names.ts";
 
 /**
  * These records are Protocol Buffers, which leave out empty fields. A missing field therefore says nothing about the
@@ -28,21 +28,23 @@ const namesMax = 5;
 export function explainChange(before: OtherRecord, after: OtherRecord, consul: string): ByConsul | null {
   const fields = diffFields(before.fields, after.fields, before).filter(({ churn }) => !churn);
   const unknown: string[] = [];
-  const known: LoadedField[] = [];
+  const matchedRules: LoadedField[] = [];
   for (const field of fields) {
-    const rule = ruleOf(before, after, field);
-    if (rule !== undefined) known.push(rule);
-    else if (!sparseKinds.has(before.kind) && isUnknownField(field)) unknown.push(nameOf(field.path));
+    const rule = findLoadRule(before, after, field);
+    if (rule !== undefined) matchedRules.push(rule);
+    else if (!sparseKinds.has(before.kind) && isUnknownField(field))
+      unknown.push(formatFieldName(field.path));
     else return null;
   }
-  if (unknown.length > 0) return { act: "lost", text: `${consul} doesn't support ${listed(unknown)}.` };
-  const lost = known.find(({ act }) => act === "lost");
+  if (unknown.length > 0)
+    return { act: "lost", text: `${consul} doesn't support ${formatNameList(unknown)}.` };
+  const lost = matchedRules.find(({ act }) => act === "lost");
   if (lost !== undefined) return { act: "lost", text: `${consul} ${lost.why}.` };
-  const [first] = known;
-  return first === undefined ? null : migrated(consul, first.why);
+  const [first] = matchedRules;
+  return first === undefined ? null : createMigrationNote(consul, first.why);
 }
 
-export function migrated(consul: string, why: string): ByConsul {
+export function createMigrationNote(consul: string, why: string): ByConsul {
   return { act: "migrated", text: `Migrated by ${consul}: ${why}.` };
 }
 
@@ -57,15 +59,17 @@ export function explainAdded(
   wasThere: (kind: RecordKind, identity: string) => boolean,
 ): ByConsul | null {
   const record = loadedRecords.find(
-    (one) =>
-      one.kind === kind && isOf(one, identity) && (one.without === undefined || !wasThere(...one.without)),
+    (candidate) =>
+      candidate.kind === kind &&
+      isOf(candidate, identity) &&
+      (candidate.without === undefined || !wasThere(...candidate.without)),
   );
-  return record === undefined ? null : migrated(consul, record.why);
+  return record === undefined ? null : createMigrationNote(consul, record.why);
 }
 
-function ruleOf(
+function findLoadRule(
   { kind, identity }: OtherRecord,
-  { fields: found }: OtherRecord,
+  { fields: loadedRecordFields }: OtherRecord,
   { path, before, after }: FieldDifference,
 ): LoadedField | undefined {
   const whole = path.join(".");
@@ -74,7 +78,7 @@ function ruleOf(
       rule.kind === kind &&
       rule.path === whole &&
       isOf(rule, identity) &&
-      rule.when({ before, after, found }),
+      rule.when({ before, after, found: loadedRecordFields }),
   );
 }
 
@@ -86,23 +90,23 @@ function isUnknownField({ path, before, after }: FieldDifference): boolean {
   if (before === undefined || after !== undefined) return false;
   let names: Names = "fields";
   for (const [at, step] of path.slice(0, -1).entries()) {
-    if (typeof step === "string") names = namesBelow(names, step, path[at - 1]);
+    if (typeof step === "string") names = classifyNestedNames(names, step, path[at - 1]);
     else if (names === "keys") names = "fields";
   }
   return names === "fields" && typeof path[path.length - 1] === "string";
 }
 
 /** The name that users know: without the outer part that all fields of the record share. */
-function nameOf(path: FieldDifference["path"]): string {
+function formatFieldName(path: FieldDifference["path"]): string {
   const [first] = path;
   const inner = first === "Service" || first === "Entry" || first === "Check" ? path.slice(1) : path;
   return (inner.length === 0 ? path : inner).filter((step) => typeof step === "string").join(".");
 }
 
-function listed(names: readonly string[]): string {
-  const all = [...new Set(names)];
-  const shown = all.slice(0, namesMax);
-  const more = all.length - shown.length;
-  if (more > 0) return `${shown.join(", ")} and ${more} more`;
-  return formatAndList(shown);
+function formatNameList(names: readonly string[]): string {
+  const uniqueNames = [...new Set(names)];
+  const shownNames = uniqueNames.slice(0, namesMax);
+  const more = uniqueNames.length - shownNames.length;
+  if (more > 0) return `${shownNames.join(", ")} and ${more} more`;
+  return formatAndList(shownNames);
 }

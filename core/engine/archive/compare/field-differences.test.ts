@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { FieldValue, RecordFields } from "../records/visitor.ts";
-import { canonicalRecord } from "./canonical.ts";
+import { toCanonicalRecord } from "./canonical.ts";
 import { diffFields } from "./field-differences.ts";
 
 const { value } = fc.letrec<{ value: FieldValue }>((tie) => ({
@@ -38,7 +38,7 @@ describe("diffFields", () => {
     fc.assert(
       fc.property(fields, fields, (before, after) => {
         const found = diffFields(before, after);
-        const [a, b] = [canonicalRecord(before, {}), canonicalRecord(after, {})];
+        const [a, b] = [toCanonicalRecord(before, {}), toCanonicalRecord(after, {})];
         expect(found.length > 0).toBe(a.content !== b.content || a.churn !== b.churn);
       }),
       { numRuns: 700 },
@@ -71,7 +71,7 @@ describe("diffFields", () => {
     );
     fc.assert(
       fc.property(some, some, owners, (before, after, owner) => {
-        const [a, b] = [canonicalRecord(before, owner), canonicalRecord(after, owner)];
+        const [a, b] = [toCanonicalRecord(before, owner), toCanonicalRecord(after, owner)];
         const isSomebodys = diffFields(before, after, owner).some(({ churn }) => !churn);
         expect(isSomebodys).toBe(a.content !== b.content);
       }),
@@ -83,7 +83,7 @@ describe("diffFields", () => {
     fc.assert(
       fc.property(fields, (before) => {
         expect(diffFields(before, turned(before) as RecordFields)).toEqual([]);
-        expect(canonicalRecord(turned(before) as RecordFields, {})).toEqual(canonicalRecord(before, {}));
+        expect(toCanonicalRecord(turned(before) as RecordFields, {})).toEqual(toCanonicalRecord(before, {}));
       }),
       { numRuns: 500 },
     );

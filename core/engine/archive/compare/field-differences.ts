@@ -2,10 +2,10 @@
 import { diffArrays } from "diff";
 import type { FieldValue, RecordFields } from "../records/visitor.ts";
 import { isRedactedValue } from "../redaction/redacted-value.ts";
-import { canonicalField, type FieldPosition, isPairs } from "./canonical.ts";
+import { type FieldPosition, isPairs, toCanonicalField } from "./canonical.ts";
 import type { FieldDifference } from "./contract.ts";
 import { type FieldOwner, isDerivedField, isForeignField, isMap } from "./derived-fields.ts";
-import { namesBelow } from "./names.ts";
+import { classifyNestedNames } from "./names.ts";
 
 /** Longer lists, and lists with more changed items, are reported as a whole. */
 const listItemsMax = 2_000;
@@ -24,9 +24,9 @@ export function diffFields(
   owner: FieldOwner = {},
 ): FieldDifference[] {
   const walk: Walk = { owner, found: [] };
-  const compared = (fields: RecordFields): RecordFields =>
+  const omitForeignFields = (fields: RecordFields): RecordFields =>
     Object.fromEntries(Object.entries(fields).filter(([name]) => !isForeignField(owner, name, fields)));
-  diffMaps(walk, { path: [], names: "fields" }, compared(before), compared(after));
+  diffMaps(walk, { path: [], names: "fields" }, omitForeignFields(before), omitForeignFields(after));
   return walk.found;
 }
 
@@ -35,12 +35,17 @@ type Walk = { readonly owner: FieldOwner; readonly found: FieldDifference[] };
 /** @param inside the position of the fields; `names` says who chose their names */
 function diffMaps(walk: Walk, inside: FieldPosition, before: RecordFields, after: RecordFields): void {
   for (const name of [...new Set([...Object.keys(before), ...Object.keys(after)])].sort()) {
-    diffValues(walk, { ...inside, path: [...inside.path, name] }, own(before, name), own(after, name));
+    diffValues(
+      walk,
+      { ...inside, path: [...inside.path, name] },
+      getOwnField(before, name),
+      getOwnField(after, name),
+    );
   }
 }
 
 /** The fields can come from JSON, where an object has a prototype. */
-function own(fields: RecordFields, name: string): FieldValue | undefined {
+function getOwnField(fields: RecordFields, name: string): FieldValue | undefined {
   return Object.hasOwn(fields, name) ? fields[name] : undefined;
 }
 
@@ -50,11 +55,11 @@ function diffValues(
   before: FieldValue | undefined,
   after: FieldValue | undefined,
 ): void {
-  if (sameValue(position, before, after, null)) {
+  if (isSameValue(position, before, after, null)) {
     return;
   }
   const foundBefore = walk.found.length;
-  const below = positionBelow(position);
+  const below = toInnerPosition(position);
   if (isMap(before) && isMap(after) && !isRedactedValue(before) && !isRedactedValue(after)) {
     diffMaps(walk, below, before, after);
   } else if (isPlainList(before) && isPlainList(after)) {
@@ -67,9 +72,12 @@ function diffValues(
 }
 
 /** The same path, with the `names` that apply inside the value. Items of a list inherit them. */
-function positionBelow({ path, names }: FieldPosition): FieldPosition {
+function toInnerPosition({ path, names }: FieldPosition): FieldPosition {
   const name = path[path.length - 1];
-  return { path, names: typeof name === "string" ? namesBelow(names, name, path[path.length - 2]) : names };
+  return {
+    path,
+    names: typeof name === "string" ? classifyNestedNames(names, name, path[path.length - 2]) : names,
+  };
 }
 
 function tell(
@@ -82,17 +90,19 @@ function tell(
   const isItem = typeof position.path[position.path.length - 1] === "number";
   const churn =
     isDerivedField(walk.owner, position.path, after ?? before) ||
-    (!isItem && sameValue(position, before, after, walk.owner));
+    (!isItem && isSameValue(position, before, after, walk.owner));
   walk.found.push({ path: position.path, before, after, churn });
 }
 
-function sameValue(
+function isSameValue(
   position: FieldPosition,
   before: FieldValue | undefined,
   after: FieldValue | undefined,
   owner: FieldOwner | null,
 ): boolean {
-  return canonicalField(before ?? null, position, owner) === canonicalField(after ?? null, position, owner);
+  return (
+    toCanonicalField(before ?? null, position, owner) === toCanonicalField(after ?? null, position, owner)
+  );
 }
 
 function isPlainList(value: FieldValue | undefined): value is readonly FieldValue[] {
@@ -109,9 +119,10 @@ function diffLists(
   if (Math.max(before.length, after.length) > listItemsMax) {
     return;
   }
-  const at = (item: number): FieldPosition => ({ ...position, path: [...position.path, item] });
-  const texts = (list: readonly FieldValue[]) => list.map((item) => canonicalField(item, at(0), null));
-  const runs = diffArrays(texts(before), texts(after), { maxEditLength: listEditsMax });
+  const toItemPosition = (item: number): FieldPosition => ({ ...position, path: [...position.path, item] });
+  const toCanonicalItems = (list: readonly FieldValue[]) =>
+    list.map((item) => toCanonicalField(item, toItemPosition(0), null));
+  const runs = diffArrays(toCanonicalItems(before), toCanonicalItems(after), { maxEditLength: listEditsMax });
   if (runs === undefined) {
     return;
   }
@@ -122,11 +133,11 @@ function diffLists(
     const isReplaced = run.removed && next?.added === true && next.count === run.count;
     for (let item = 0; item < run.count; item++) {
       if (isReplaced) {
-        diffValues(walk, at(atAfter + item), before[atBefore + item], after[atAfter + item]);
+        diffValues(walk, toItemPosition(atAfter + item), before[atBefore + item], after[atAfter + item]);
       } else if (run.removed) {
-        tell(walk, at(atBefore + item), before[atBefore + item], undefined);
+        tell(walk, toItemPosition(atBefore + item), before[atBefore + item], undefined);
       } else if (run.added && !isReplacement(runs[index - 1], run.count)) {
-        tell(walk, at(atAfter + item), undefined, after[atAfter + item]);
+        tell(walk, toItemPosition(atAfter + item), undefined, after[atAfter + item]);
       }
     }
     atBefore += run.added ? 0 : run.count;

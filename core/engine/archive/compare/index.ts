@@ -1,4 +1,4 @@
-export { canonicalField } from "./canonical.ts";
+export { toCanonicalField } from "./canonical.ts";
 export { type ArchiveSource, compareArchives } from "./compare-archives.ts";
 export * from "./contract.ts";
 export { diffFields } from "./field-differences.ts";

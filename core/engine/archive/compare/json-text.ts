@@ -15,7 +15,7 @@ export function toPrettyJson(text: string): string | null {
   // The text is valid JSON, so the code below doesn't check for errors.
   const tokens = text.match(/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\],:]|[^\s{}[\],:"]+/g) ?? [];
   const read: Tokens = { tokens, at: 0 };
-  return prettyValue(read, 0);
+  return formatNextValue(read, 0);
 }
 
 type Tokens = { readonly tokens: readonly string[]; at: number };
@@ -26,7 +26,7 @@ function take(read: Tokens): string {
   return token;
 }
 
-function prettyValue(read: Tokens, depth: number): string | null {
+function formatNextValue(read: Tokens, depth: number): string | null {
   const token = take(read);
   if (token !== "{" && token !== "[") {
     return token;
@@ -41,7 +41,7 @@ function prettyValue(read: Tokens, depth: number): string | null {
     if (token === "{") {
       take(read);
     }
-    const text = prettyValue(read, depth + 1);
+    const text = formatNextValue(read, depth + 1);
     if (text === null) {
       return null;
     }
@@ -51,7 +51,7 @@ function prettyValue(read: Tokens, depth: number): string | null {
     }
   }
   take(read);
-  return joined(token, close, token === "{" ? items.sort(byName) : items, depth);
+  return formatContainer(token, close, token === "{" ? items.sort(byName) : items, depth);
 }
 
 /** Repeated names keep their order, because the last one counts. */
@@ -59,7 +59,7 @@ function byName(a: { readonly name: string }, b: { readonly name: string }): num
   return a.name < b.name ? -1 : a.name > b.name ? 1 : 0;
 }
 
-function joined(
+function formatContainer(
   open: string,
   close: string,
   items: readonly { readonly name: string; readonly text: string }[],

@@ -1,5 +1,5 @@
 import type { KvRecord } from "../records/visitor.ts";
-import { createKvKeeper, isSameRecord, type KvEntry, keyText } from "./kv-entry.ts";
+import { createKvKeeper, isSameRecord, type KvEntry, toEntryKeyText } from "./kv-entry.ts";
 import { createKvQueue, type KvQueue } from "./kv-queue.ts";
 import type { RecordSink } from "./side.ts";
 
@@ -11,7 +11,7 @@ export type KeySink = {
   readonly shift: () => void;
   /** False as soon as this archive can't be compared in this way. */
   readonly inOrder: () => boolean;
-  /** All keys by `keyText`, or null for a merge. */
+  /** All keys by `toEntryKeyText`, or null for a merge. */
   readonly map: ReadonlyMap<string, KvEntry> | null;
 };
 
@@ -25,10 +25,10 @@ type QueueEvents = {
 /** For two archives that are merged. Most keys are equal in both, and only one of each pair is ever stored. */
 export function createQueueSinks(events: QueueEvents): [KeySink, KeySink] {
   const queues: [KvQueue, KvQueue] = [createKvQueue(), createKvQueue()];
-  return [queueSink(queues[0], queues[1], events), queueSink(queues[1], queues[0], events)];
+  return [createQueueSink(queues[0], queues[1], events), createQueueSink(queues[1], queues[0], events)];
 }
 
-function queueSink(queue: KvQueue, other: KvQueue, { onSame, onPush }: QueueEvents): KeySink {
+function createQueueSink(queue: KvQueue, other: KvQueue, { onSame, onPush }: QueueEvents): KeySink {
   const { push, full, discard, head, shift, sorted, passed } = queue;
   const kv = (record: KvRecord): void => {
     const waiting = head() === null ? other.head() : null;
@@ -66,7 +66,7 @@ export function createMapSink(keysMax: number): KeySink {
           return;
         }
         const entry = keep(record, true);
-        map.set(keyText(entry), entry);
+        map.set(toEntryKeyText(entry), entry);
         if (map.size > keysMax) {
           tooMany = true;
           map.clear();

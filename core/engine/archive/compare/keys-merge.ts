@@ -1,5 +1,5 @@
 import type { KvDifference } from "./contract.ts";
-import { compareKeys, differingParts, type KvEntry, toKvDifference } from "./kv-entry.ts";
+import { compareKeys, findDifferingKvParts, type KvEntry, toKvDifference } from "./kv-entry.ts";
 
 /** Gets the difference of each key, or null if nothing differs. A returned promise is awaited before the next key. */
 export type TakeKey = (difference: KvDifference | null, entry: KvEntry) => Promise<void> | undefined;
@@ -107,7 +107,7 @@ function takePair(before: KvEntry | null, after: KvEntry | null, take: TakeKey):
       ? undefined
       : take(toKvDifference(before === null ? "added" : "removed", before, after), only);
   }
-  const parts = differingParts(before, after);
+  const parts = findDifferingKvParts(before, after);
   if (parts.length > 0) {
     return take(toKvDifference("changed", before, after, parts), after);
   }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { KvRecord } from "../records/visitor.ts";
-import { compareKeys, createKvKeeper, differingParts, isSameRecord } from "./kv-entry.ts";
+import { compareKeys, createKvKeeper, findDifferingKvParts, isSameRecord } from "./kv-entry.ts";
 
 const record = ({
   key = "k",
@@ -29,24 +29,24 @@ describe("a stored KV record", () => {
     const [whole, hashed] = [keep(record(), false), keep(record(), true)];
     const other = keep(record({ value: Buffer.from("w".repeat(100)) }), true);
     expect(hashed.end - hashed.keyEnd).toBe(32);
-    expect(differingParts(whole, hashed)).toEqual([]);
-    expect(differingParts(hashed, whole)).toEqual([]);
-    expect(differingParts(whole, other)).toEqual(["value"]);
-    expect(differingParts(other, hashed)).toEqual(["value"]);
+    expect(findDifferingKvParts(whole, hashed)).toEqual([]);
+    expect(findDifferingKvParts(hashed, whole)).toEqual([]);
+    expect(findDifferingKvParts(whole, other)).toEqual(["value"]);
+    expect(findDifferingKvParts(other, hashed)).toEqual(["value"]);
   });
 
   it("whose value wasn't read counts as changed if it was written again", () => {
     const unread = (modifyIndex: number) => keep(record({ value: null, modifyIndex }), false);
-    expect(differingParts(unread(2), unread(2))).toEqual([]);
-    expect(differingParts(unread(2), unread(3))).toEqual(["value"]);
-    expect(differingParts(unread(2), keep(record({ modifyIndex: 3 }), true))).toEqual(["value"]);
+    expect(findDifferingKvParts(unread(2), unread(2))).toEqual([]);
+    expect(findDifferingKvParts(unread(2), unread(3))).toEqual(["value"]);
+    expect(findDifferingKvParts(unread(2), keep(record({ modifyIndex: 3 }), true))).toEqual(["value"]);
     expect(isSameRecord(unread(2), record({ value: null }))).toBe(false);
   });
 
   it("treats a nil value and an empty value as equal", () => {
     const nil = keep(record({ value: null, valueBytes: 0 }), false);
     const empty = keep(record({ value: Buffer.alloc(0), valueBytes: 0 }), false);
-    expect(differingParts(nil, empty)).toEqual([]);
+    expect(findDifferingKvParts(nil, empty)).toEqual([]);
   });
 
   it.each([

@@ -1,7 +1,7 @@
 import { hash } from "node:crypto";
 import type { KvRecord } from "../records/visitor.ts";
 import type { DifferenceChange, KvDifference, KvPart, KvSide } from "./contract.ts";
-import { createSlabs, type KvSlab, retain } from "./kv-slabs.ts";
+import { createSlabs, type KvSlab, retainSlab } from "./kv-slabs.ts";
 
 /**
  * A KV record that outlives its call. `slab` contains its partition, namespace and key, with a zero byte after each of
@@ -30,7 +30,7 @@ export class KvEntry {
     record: KvRecord,
     home: KvSlab,
     scope: Uint8Array | null,
-    kept: Uint8Array,
+    valueOrHash: Uint8Array,
     value: KvEntry["value"],
   ) {
     const { buffer: slab, used: start } = home;
@@ -39,7 +39,7 @@ export class KvEntry {
     this.start = start;
     this.keyStart = start + (scope === null ? noScopeBytes : scope.length);
     this.keyEnd = this.keyStart + record.key.length;
-    this.end = this.keyEnd + kept.length;
+    this.end = this.keyEnd + valueOrHash.length;
     this.value = value;
     this.type = record.type;
     this.offset = record.offset;
@@ -57,7 +57,7 @@ export class KvEntry {
       slab.set(scope, start);
     }
     slab.set(record.key, this.keyStart);
-    slab.set(kept, this.keyEnd);
+    slab.set(valueOrHash, this.keyEnd);
   }
 }
 
@@ -73,26 +73,27 @@ const noScopeBytes = 2;
 export function createKvKeeper(): KvKeeper {
   const slabs = createSlabs();
   return (record, hashed) => {
-    const scope = scopeOf(record);
+    const scope = encodeScope(record);
     const isUnread = record.value === null && record.valueBytes > 0;
     const isHashed = hashed && record.value !== null && record.value.length > hashBytes;
-    const kept = isHashed && record.value !== null ? sha256(record.value) : (record.value ?? noBytes);
-    const bytes = (scope === null ? noScopeBytes : scope.length) + record.key.length + kept.length;
+    const valueOrHash =
+      isHashed && record.value !== null ? hashSha256(record.value) : (record.value ?? noBytes);
+    const bytes = (scope === null ? noScopeBytes : scope.length) + record.key.length + valueOrHash.length;
     const value = isUnread ? "unread" : isHashed ? "hash" : "whole";
     const slab = slabs.withSpace(bytes);
-    const entry = new KvEntry(record, slab, scope, kept, value);
+    const entry = new KvEntry(record, slab, scope, valueOrHash, value);
     slab.used = entry.end;
-    retain(slab);
+    retainSlab(slab);
     return entry;
   };
 }
 
 /** Returns null if both are empty: only Enterprise sets them. */
-function scopeOf({ partition, namespace }: KvRecord): Buffer | null {
+function encodeScope({ partition, namespace }: KvRecord): Buffer | null {
   return partition === "" && namespace === "" ? null : Buffer.from(`${partition}\0${namespace}\0`);
 }
 
-function sha256(bytes: Uint8Array): Buffer {
+function hashSha256(bytes: Uint8Array): Buffer {
   return hash("sha256", bytes, "buffer");
 }
 
@@ -148,7 +149,7 @@ function compareBytes(
 }
 
 /** Partition, namespace and key with one character per byte, so that two texts are equal exactly if the bytes are. */
-export function keyText(entry: KvEntry): string {
+export function toEntryKeyText(entry: KvEntry): string {
   return entry.slab.toString("latin1", entry.start, entry.keyEnd);
 }
 
@@ -156,9 +157,9 @@ export function keyText(entry: KvEntry): string {
  * Returns the parts that differ. A nil value equals an empty one, because Consul can change one to the other without a
  * user's change.
  */
-export function differingParts(a: KvEntry, b: KvEntry): KvPart[] {
+export function findDifferingKvParts(a: KvEntry, b: KvEntry): KvPart[] {
   const parts: KvPart[] = [];
-  if (!sameValue(a, b)) {
+  if (!isSameValue(a, b)) {
     parts.push("value");
   }
   if (a.flags !== b.flags) {
@@ -173,7 +174,7 @@ export function differingParts(a: KvEntry, b: KvEntry): KvPart[] {
   return parts;
 }
 
-function sameValue(a: KvEntry, b: KvEntry): boolean {
+function isSameValue(a: KvEntry, b: KvEntry): boolean {
   if (a.valueBytes !== b.valueBytes) {
     return false;
   }
@@ -185,7 +186,7 @@ function sameValue(a: KvEntry, b: KvEntry): boolean {
     return compareBytes(a.slab, a.keyEnd, a.end, b.slab, b.keyEnd, b.end) === 0;
   }
   const [whole, digest] = a.value === "hash" ? [b, a] : [a, b];
-  const wholeHash = sha256(whole.slab.subarray(whole.keyEnd, whole.end));
+  const wholeHash = hashSha256(whole.slab.subarray(whole.keyEnd, whole.end));
   return wholeHash.equals(digest.slab.subarray(digest.keyEnd, digest.end));
 }
 
@@ -196,12 +197,12 @@ export function toKvDifference(
   after: KvEntry | null,
   parts: readonly KvPart[] = [],
 ): KvDifference {
-  const { key, partition, namespace } = keyOf(after ?? before);
+  const { key, partition, namespace } = decodeEntryKey(after ?? before);
   const sides = { before: toSide(before), after: toSide(after) };
   return { kind: "kv", key, partition, namespace, change, churn: change === "touched", parts, ...sides };
 }
 
-function keyOf(entry: KvEntry | null): Pick<KvDifference, "key" | "partition" | "namespace"> {
+function decodeEntryKey(entry: KvEntry | null): Pick<KvDifference, "key" | "partition" | "namespace"> {
   if (entry === null) {
     return { key: new Uint8Array(), partition: "", namespace: "" };
   }

@@ -1,6 +1,6 @@
 import type { KvRecord } from "../records/visitor.ts";
 import { compareKeys, createKvKeeper, type KvEntry } from "./kv-entry.ts";
-import { release, retain } from "./kv-slabs.ts";
+import { release, retainSlab } from "./kv-slabs.ts";
 
 /** From here on the reader of the archive waits for the merge. */
 const waitingRecordsMax = 16_384;
@@ -68,7 +68,7 @@ export function createKvQueue(): KvQueue {
       }
     },
     passed: (same) => {
-      retain(same.home);
+      retainSlab(same.home);
       setLast(same, same);
     },
     full: () => entries.length - first >= waitingRecordsMax || bytes >= waitingBytesMax,

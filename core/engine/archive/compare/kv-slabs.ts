@@ -37,7 +37,7 @@ export function createSlabs(): Slabs {
 }
 
 /** Call it for each entry, and again to keep an entry readable after its release. */
-export function retain(slab: KvSlab): void {
+export function retainSlab(slab: KvSlab): void {
   slab.live += 1;
 }
 

@@ -14,11 +14,11 @@ const timeMsMax = 1_000;
  */
 export function matchLines(before: readonly string[], after: readonly string[]): LinePair[] | null {
   const ids = new Map<string, number>();
-  const idsBefore = before.map((line) => idOf(ids, line));
-  const idsAfter = after.map((line) => idOf(ids, line));
+  const idsBefore = before.map((line) => internLine(ids, line));
+  const idsAfter = after.map((line) => internLine(ids, line));
   // A line that is missing in the other text can't stay. Without such lines, little is left to search.
-  const positionsBefore = sharedPositions(idsBefore, new Set(idsAfter));
-  const positionsAfter = sharedPositions(idsAfter, new Set(idsBefore));
+  const positionsBefore = findSharedPositions(idsBefore, new Set(idsAfter));
+  const positionsAfter = findSharedPositions(idsAfter, new Set(idsBefore));
   const runs = diffArrays(
     positionsBefore.map((position) => idsBefore[position]),
     positionsAfter.map((position) => idsAfter[position]),
@@ -41,15 +41,15 @@ export function matchLines(before: readonly string[], after: readonly string[]):
 }
 
 /** Numbers are quicker to compare than lines. */
-function idOf(ids: Map<string, number>, line: string): number {
-  const known = ids.get(line);
-  if (known !== undefined) {
-    return known;
+function internLine(ids: Map<string, number>, line: string): number {
+  const existingId = ids.get(line);
+  if (existingId !== undefined) {
+    return existingId;
   }
   ids.set(line, ids.size);
   return ids.size - 1;
 }
 
-function sharedPositions(ids: readonly number[], others: ReadonlySet<number>): number[] {
+function findSharedPositions(ids: readonly number[], others: ReadonlySet<number>): number[] {
   return ids.flatMap((id, position) => (others.has(id) ? [position] : []));
 }

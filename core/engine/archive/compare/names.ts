@@ -75,7 +75,7 @@ const optionalBlocks: ReadonlySet<string> = new Set([
 ]);
 
 /** Who chose the names in the map below `name`. */
-export function namesBelow(outer: Names, name: string, parent: string | number | undefined): Names {
+export function classifyNestedNames(outer: Names, name: string, parent: string | number | undefined): Names {
   if (outer === "free" || freeMaps.has(name)) {
     return "free";
   }

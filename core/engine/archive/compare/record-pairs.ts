@@ -1,9 +1,9 @@
 // Finds records that a newer Consul created from older ones when it loaded a snapshot: the old record is gone, and a
 // new one exists.
 
-import { fieldsOf, listIn, textOf } from "../records/identity.ts";
+import { getListField, getMapField, getTextField } from "../records/identity.ts";
 import type { OtherRecord, RecordFields } from "../records/visitor.ts";
-import { canonicalRecord } from "./canonical.ts";
+import { toCanonicalRecord } from "./canonical.ts";
 import { globalManagement, hasPolicy } from "./derived.ts";
 import { isMap } from "./derived-fields.ts";
 
@@ -12,37 +12,46 @@ export type Unpaired = { readonly gone: readonly OtherRecord[]; readonly made: r
 
 /** Each record with a counterpart, and what happened to it as the end of a sentence. */
 export function pairRecords(unpaired: Unpaired): ReadonlyMap<OtherRecord, string> {
-  return new Map([...providerStates(unpaired), ...tokens(unpaired), ...intentions(unpaired)]);
+  return new Map([
+    ...pairProviderStates(unpaired),
+    ...pairLegacyTokens(unpaired),
+    ...pairLegacyIntentions(unpaired),
+  ]);
 }
 
 type ExplainedRecords = readonly (readonly [OtherRecord, string])[];
 
-const of = (records: readonly OtherRecord[], ...kinds: readonly string[]): OtherRecord[] =>
+const filterByKind = (records: readonly OtherRecord[], ...kinds: readonly string[]): OtherRecord[] =>
   records.filter(({ kind }) => kinds.includes(kind));
 
 /** The built-in CA finds its key by a hash of its settings, and newer versions include more of them. */
-function providerStates({ gone, made }: Unpaired): ExplainedRecords {
+function pairProviderStates({ gone, made }: Unpaired): ExplainedRecords {
   const why = "the key of the built-in CA has a different ID";
-  const content = ({ fields }: OtherRecord) => canonicalRecord({ ...fields, ID: "" }, {}).content;
-  return of(gone, "ca-provider-state").flatMap((before) => {
-    const after = of(made, "ca-provider-state").find((one) => content(one) === content(before));
-    return after === undefined || textOf(before.fields, "PrivateKey") === ""
+  const toContentWithoutId = ({ fields }: OtherRecord) =>
+    toCanonicalRecord({ ...fields, ID: "" }, {}).content;
+  return filterByKind(gone, "ca-provider-state").flatMap((before) => {
+    const after = filterByKind(made, "ca-provider-state").find(
+      (candidate) => toContentWithoutId(candidate) === toContentWithoutId(before),
+    );
+    return after === undefined || getTextField(before.fields, "PrivateKey") === ""
       ? []
       : [[before, why] as const, [after, why] as const];
   });
 }
 
 /** Tokens from before 1.4 had no accessor. The first leader adds one and keeps the secret. */
-function tokens({ gone, made }: Unpaired): ExplainedRecords {
+function pairLegacyTokens({ gone, made }: Unpaired): ExplainedRecords {
   const why = "tokens created before 1.4 now have an AccessorID";
-  const bySecret = new Map(of(made, "acl-token").map((one) => [textOf(one.fields, "SecretID"), one]));
-  return of(gone, "acl-legacy", "acl-token").flatMap((before) => {
+  const bySecret = new Map(
+    filterByKind(made, "acl-token").map((newToken) => [getTextField(newToken.fields, "SecretID"), newToken]),
+  );
+  return filterByKind(gone, "acl-legacy", "acl-token").flatMap((before) => {
     const { kind, fields } = before;
-    if (kind === "acl-token" && textOf(fields, "AccessorID") !== "") return [];
-    const after = bySecret.get(textOf(fields, kind === "acl-token" ? "SecretID" : "ID"));
-    const name = textOf(fields, kind === "acl-token" ? "Description" : "Name");
+    if (kind === "acl-token" && getTextField(fields, "AccessorID") !== "") return [];
+    const after = bySecret.get(getTextField(fields, kind === "acl-token" ? "SecretID" : "ID"));
+    const name = getTextField(fields, kind === "acl-token" ? "Description" : "Name");
     return after !== undefined &&
-      textOf(after.fields, "Description") === name &&
+      getTextField(after.fields, "Description") === name &&
       mayTheSame(fields, after.fields)
       ? [[before, why] as const, [after, why] as const]
       : [];
@@ -50,45 +59,54 @@ function tokens({ gone, made }: Unpaired): ExplainedRecords {
 }
 
 function mayTheSame(before: RecordFields, after: RecordFields): boolean {
-  const same = ["Type", "Rules"].every((name) => textOf(before, name) === textOf(after, name));
-  return same && (textOf(before, "Type") !== "management" || hasPolicy(after, globalManagement));
+  const same = ["Type", "Rules"].every((name) => getTextField(before, name) === getTextField(after, name));
+  return same && (getTextField(before, "Type") !== "management" || hasPolicy(after, globalManagement));
 }
 
 /** Since 1.9, all intentions with the same destination are one config entry. Its sources keep the old IDs. */
-function intentions({ gone, made }: Unpaired): ExplainedRecords {
-  const before = new Map(of(gone, "intention").map((one) => [textOf(one.fields, "ID"), one]));
+function pairLegacyIntentions({ gone, made }: Unpaired): ExplainedRecords {
+  const before = new Map(
+    filterByKind(gone, "intention").map((intention) => [getTextField(intention.fields, "ID"), intention]),
+  );
   if (before.size === 0) return [];
-  const found: (readonly [OtherRecord, string])[] = [];
-  for (const entry of of(made, "config-entry")) {
-    if (textOf(entry.fields, "Kind") !== "service-intentions") continue;
-    const fields = fieldsOf(entry.fields, "Entry");
-    const sources = listIn(fields, "Sources").filter(isMap);
-    const known = sources.flatMap((source) => {
-      const one = before.get(textOf(source, "LegacyID"));
-      return one !== undefined && isSource(one.fields, source, textOf(fields, "Name")) ? [one] : [];
+  const explainedRecords: (readonly [OtherRecord, string])[] = [];
+  for (const entry of filterByKind(made, "config-entry")) {
+    if (getTextField(entry.fields, "Kind") !== "service-intentions") continue;
+    const fields = getMapField(entry.fields, "Entry");
+    const sources = getListField(fields, "Sources").filter(isMap);
+    const migratedIntentions = sources.flatMap((source) => {
+      const intention = before.get(getTextField(source, "LegacyID"));
+      return intention !== undefined && isSource(intention.fields, source, getTextField(fields, "Name"))
+        ? [intention]
+        : [];
     });
-    for (const one of known) found.push([one, "the intention is part of a config entry"]);
+    for (const intention of migratedIntentions)
+      explainedRecords.push([intention, "the intention is part of a config entry"]);
     // If a user added a source since, the entry counts as a user's change.
-    if (known.length === sources.length && known.length > 0 && hasOnlySources(fields))
-      found.push([entry, "it was created from intentions"]);
+    if (
+      migratedIntentions.length === sources.length &&
+      migratedIntentions.length > 0 &&
+      hasOnlySources(fields)
+    )
+      explainedRecords.push([entry, "it was created from intentions"]);
   }
-  return found;
+  return explainedRecords;
 }
 
 function isSource(intention: RecordFields, source: RecordFields, destination: string): boolean {
-  const of = (fields: RecordFields | null, name: string) =>
-    canonicalRecord({ A: fields?.[name] ?? null }, {}).content;
+  const toCanonicalValue = (fields: RecordFields | null, name: string) =>
+    toCanonicalRecord({ A: fields?.[name] ?? null }, {}).content;
   return (
-    textOf(intention, "DestinationName") === destination &&
-    textOf(intention, "SourceName") === textOf(source, "Name") &&
-    textOf(intention, "Action") === textOf(source, "Action") &&
-    textOf(intention, "Description") === textOf(source, "Description") &&
-    of(intention, "Meta") === of(source, "LegacyMeta") &&
-    listIn(source, "Permissions").length === 0
+    getTextField(intention, "DestinationName") === destination &&
+    getTextField(intention, "SourceName") === getTextField(source, "Name") &&
+    getTextField(intention, "Action") === getTextField(source, "Action") &&
+    getTextField(intention, "Description") === getTextField(source, "Description") &&
+    toCanonicalValue(intention, "Meta") === toCanonicalValue(source, "LegacyMeta") &&
+    getListField(source, "Permissions").length === 0
   );
 }
 
 /** The entry must have no metadata and no JWT requirement of its own, because intentions had neither. */
 function hasOnlySources(entry: RecordFields | null): boolean {
-  return canonicalRecord({ Meta: entry?.Meta ?? null, JWT: entry?.JWT ?? null }, {}).content === "";
+  return toCanonicalRecord({ Meta: entry?.Meta ?? null, JWT: entry?.JWT ?? null }, {}).content === "";
 }

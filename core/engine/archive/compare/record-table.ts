@@ -2,11 +2,11 @@ import { hash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { decodeRecord, isKvRecord } from "../records/record-decoder.ts";
 import type { FieldValue, OtherRecord, RecordFields, RecordKind } from "../records/visitor.ts";
-import { canonicalRecord } from "./canonical.ts";
-import { churnOfKind, type RecordSide } from "./contract.ts";
+import { toCanonicalRecord } from "./canonical.ts";
+import { classifyKindChurn, type RecordSide } from "./contract.ts";
 import { isMap } from "./derived-fields.ts";
 import { hasSameBytes } from "./same-bytes.ts";
-import { versionIn } from "./server-versions.ts";
+import { findNodeVersion } from "./server-versions.ts";
 
 /**
  * The stored data of a record: about 300 bytes with its identity and its share of the map. `raw` is the whole record
@@ -52,13 +52,15 @@ export function createRecordTables(): readonly [TableSide, TableSide] {
     entry.raw = null;
   };
 
-  function add(own: Table, other: Table, record: OtherRecord, raw?: Uint8Array): void {
-    const entry = toEntry(record, uniqueIdentity(own, record), own.inOrder.length);
-    const counterpart = insert(own, other, entry);
+  function add(ownTable: Table, other: Table, record: OtherRecord, raw?: Uint8Array): void {
+    const entry = toEntry(record, assignUniqueIdentity(ownTable, record), ownTable.inOrder.length);
+    const counterpart = insert(ownTable, other, entry);
     const isKept =
-      raw !== undefined && churnOfKind(record.kind) !== "always" && rawBytes + raw.length <= rawBytesMax;
+      raw !== undefined &&
+      classifyKindChurn(record.kind) !== "always" &&
+      rawBytes + raw.length <= rawBytesMax;
     if (counterpart !== undefined) digestIfDifferent(record, entry, counterpart);
-    else if (!isKept) entry.digest = digestOf(record);
+    else if (!isKept) entry.digest = computeDigest(record);
     if (counterpart !== undefined && isSameContent(counterpart, entry)) dropRaw(counterpart);
     else if (isKept) {
       entry.raw = Buffer.from(raw.buffer, raw.byteOffset, raw.length).toString("latin1");
@@ -67,22 +69,22 @@ export function createRecordTables(): readonly [TableSide, TableSide] {
   }
 
   /** Both tables get the same entry, because the position of an identical record is never reported. */
-  function recognizes(own: Table, other: Table, raw: Uint8Array): boolean {
+  function addIfIdentical(ownTable: Table, other: Table, raw: Uint8Array): boolean {
     const expected = other.inOrder[other.expectedAt];
     if (expected === undefined || expected.raw === null || !expected.canBeShared) return false;
-    if (entryIn(own, expected) !== undefined || !hasSameBytes(raw, expected.raw)) return false;
-    insert(own, other, expected);
+    if (findEntry(ownTable, expected) !== undefined || !hasSameBytes(raw, expected.raw)) return false;
+    insert(ownTable, other, expected);
     dropRaw(expected);
     return true;
   }
 
-  const side = (own: Table, other: Table): TableSide => ({
-    table: own.entries,
-    add: (record, raw) => add(own, other, record, raw),
-    recognizes: (raw) => recognizes(own, other, raw),
+  const createTableSide = (ownTable: Table, other: Table): TableSide => ({
+    table: ownTable.entries,
+    add: (record, raw) => add(ownTable, other, record, raw),
+    recognizes: (raw) => addIfIdentical(ownTable, other, raw),
   });
   const [a, b] = [createTable(), createTable()];
-  return [side(a, b), side(b, a)];
+  return [createTableSide(a, b), createTableSide(b, a)];
 }
 
 type Table = {
@@ -96,24 +98,24 @@ type Table = {
 
 const createTable = (): Table => ({ entries: new Map(), inOrder: [], expectedAt: 0, repeats: new Map() });
 
-const entryIn = ({ entries }: Table, { kind, identity }: RecordEntry): RecordEntry | undefined =>
+const findEntry = ({ entries }: Table, { kind, identity }: RecordEntry): RecordEntry | undefined =>
   entries.get(kind)?.get(identity);
 
 /** @returns the entry's counterpart, if the other table has it already */
-function insert(own: Table, other: Table, entry: RecordEntry): RecordEntry | undefined {
-  const ofKind = own.entries.get(entry.kind) ?? new Map<string, RecordEntry>();
-  own.entries.set(entry.kind, ofKind.set(entry.identity, entry));
-  own.inOrder.push(entry);
-  const counterpart = entryIn(other, entry);
+function insert(ownTable: Table, other: Table, entry: RecordEntry): RecordEntry | undefined {
+  const ofKind = ownTable.entries.get(entry.kind) ?? new Map<string, RecordEntry>();
+  ownTable.entries.set(entry.kind, ofKind.set(entry.identity, entry));
+  ownTable.inOrder.push(entry);
+  const counterpart = findEntry(other, entry);
   if (counterpart !== undefined) {
-    own.expectedAt = own.inOrder.length;
+    ownTable.expectedAt = ownTable.inOrder.length;
     other.expectedAt = counterpart.position + 1;
   }
   return counterpart;
 }
 
 /** An identity should be unique. If it isn't, no record is lost, and the nth is compared with the nth. */
-function uniqueIdentity({ entries, repeats }: Table, record: OtherRecord): string {
+function assignUniqueIdentity({ entries, repeats }: Table, record: OtherRecord): string {
   let identity = record.identity;
   while (entries.get(record.kind)?.has(identity) === true) {
     const count = (repeats.get(`${record.kind} ${record.identity}`) ?? 1) + 1;
@@ -136,11 +138,11 @@ function toEntry(record: OtherRecord, identity: string, position: number): Recor
     kind: record.kind,
     identity,
     position,
-    canBeShared: identity === record.identity && record.kind !== "unknown" && versionIn(record) === "",
+    canBeShared: identity === record.identity && record.kind !== "unknown" && findNodeVersion(record) === "",
     type: record.type,
     offset: record.offset,
     bytes: record.bytes,
-    modifyIndex: modifyIndexOf(record.fields),
+    modifyIndex: findModifyIndex(record.fields),
     typeName: record.typeName,
     digest: null,
     raw: null,
@@ -156,16 +158,16 @@ export function toRecord(entry: RecordEntry | null): OtherRecord | null {
 
 /** Other bytes don't prove a difference, because Go writes the entries of a map in random order. */
 function digestIfDifferent(record: OtherRecord, entry: RecordEntry, counterpart: RecordEntry): void {
-  const kept = toRecord(counterpart);
-  if (kept !== null && isDeepStrictEqual(kept.fields, record.fields)) return;
-  entry.digest = digestOf(record);
-  if (kept !== null) counterpart.digest = digestOf(kept);
+  const counterpartRecord = toRecord(counterpart);
+  if (counterpartRecord !== null && isDeepStrictEqual(counterpartRecord.fields, record.fields)) return;
+  entry.digest = computeDigest(record);
+  if (counterpartRecord !== null) counterpart.digest = computeDigest(counterpartRecord);
 }
 
 const digest = Buffer.alloc(contentBytes + churnBytes);
 
-function digestOf(record: OtherRecord): string {
-  const { content, churn } = canonicalRecord(record.fields, record);
+function computeDigest(record: OtherRecord): string {
+  const { content, churn } = toCanonicalRecord(record.fields, record);
   digest.set(hash("sha256", content, "buffer").subarray(0, contentBytes));
   digest.fill(0, contentBytes);
   if (churn !== "") {
@@ -176,7 +178,7 @@ function digestOf(record: OtherRecord): string {
 }
 
 /** Services, checks and config entries have their own indexes besides those of the outer record. */
-function modifyIndexOf(fields: RecordFields): number | null {
+function findModifyIndex(fields: RecordFields): number | null {
   for (const part of [fields.Service, fields.Check, fields.Entry, fields.State, fields]) {
     const index: FieldValue | undefined = isMap(part) ? part.ModifyIndex : undefined;
     if (typeof index === "number") {

@@ -1,6 +1,6 @@
 // Records that a datacenter gets from its primary one. Consul's leader compares them with the primary's, and writes,
 // changes and deletes them until they match.
-import { textOf } from "../records/identity.ts";
+import { getTextField } from "../records/identity.ts";
 import type { OtherRecord, RecordKind } from "../records/visitor.ts";
 import type { ByConsul, Primary } from "./contract.ts";
 
@@ -36,4 +36,5 @@ export function explainReplicated(
 }
 
 /** Tokens from before 1.4 that were never migrated have none, and replication skips them. */
-const hasAccessor = ({ fields }: Pick<OtherRecord, "fields">): boolean => textOf(fields, "AccessorID") !== "";
+const hasAccessor = ({ fields }: Pick<OtherRecord, "fields">): boolean =>
+  getTextField(fields, "AccessorID") !== "";

@@ -1,10 +1,10 @@
 import {
+  countContainedValues,
+  countPayloadBytes,
   lengthBytesByLead,
   payloadBytesByLead,
-  payloadBytesOf,
   readLength,
   valuesByLead,
-  valuesOf,
 } from "../state/msgpack-lead.ts";
 
 /** Searching more entries would take quadratic time. Consul allows 64 pairs of metadata. */
@@ -19,21 +19,21 @@ type Match = { readonly bytes: Uint8Array; readonly kept: string; keptAt: number
  * for which this is false can still have the same content.
  *
  * @param bytes a type byte and one whole msgpack value
- * @param kept a record that has been decoded, which limits the depth, with one character per byte
+ * @param keptBytes a record that has been decoded, which limits the depth, with one character per byte
  */
-export function hasSameBytes(bytes: Uint8Array, kept: string): boolean {
-  if (bytes.length !== kept.length || bytes[0] !== kept.charCodeAt(0)) return false;
-  return matchValue({ bytes, kept, keptAt: 1 }, 1) === bytes.length;
+export function hasSameBytes(bytes: Uint8Array, keptBytes: string): boolean {
+  if (bytes.length !== keptBytes.length || bytes[0] !== keptBytes.charCodeAt(0)) return false;
+  return matchValue({ bytes, kept: keptBytes, keptAt: 1 }, 1) === bytes.length;
 }
 
 /** Compares the value at `from` with the next one in `kept`. @returns its end, or `different` */
 function matchValue(match: Match, from: number): number {
   const { bytes, kept, keptAt } = match;
-  let at = endOfHead(bytes, from);
+  let at = findHeadEnd(bytes, from);
   for (let offset = 0; offset < at - from; offset += 1)
     if (bytes[from + offset] !== kept.charCodeAt(keptAt + offset)) return different;
   match.keptAt += at - from;
-  const values = valuesIn(bytes, from);
+  const values = countChildValues(bytes, from);
   if (values > 0 && isMapLead(bytes[from] ?? 0)) return matchEntries(match, at, values / 2);
   for (let left = values; left > 0 && at !== different; left -= 1) at = matchValue(match, at);
   return at;
@@ -46,7 +46,7 @@ function matchEntries(match: Match, from: number, count: number): number {
   for (let left = count; left > 0; left -= 1) {
     const valueAt = matchKey(match, at);
     if (valueAt === different) passed.push(at);
-    at = valueAt === different ? endOfEntry(match.bytes, at) : matchValue(match, valueAt);
+    at = valueAt === different ? findEntryEnd(match.bytes, at) : matchValue(match, valueAt);
     if (at === different || passed.length > passedEntriesMax) return different;
     if (valueAt !== different && !matchPassed(match, passed)) return different;
   }
@@ -70,28 +70,28 @@ function matchPassed(match: Match, passed: number[]): boolean {
 
 /** A map or a list never matches as a key, because a failed attempt must not move on in `kept`. */
 const matchKey = (match: Match, at: number): number =>
-  valuesIn(match.bytes, at) === 0 ? matchValue(match, at) : different;
+  countChildValues(match.bytes, at) === 0 ? matchValue(match, at) : different;
 
-function endOfEntry(bytes: Uint8Array, from: number): number {
+function findEntryEnd(bytes: Uint8Array, from: number): number {
   let at = from;
-  for (let left = 2; left > 0; at = endOfHead(bytes, at)) left += valuesIn(bytes, at) - 1;
+  for (let left = 2; left > 0; at = findHeadEnd(bytes, at)) left += countChildValues(bytes, at) - 1;
   return at;
 }
 
 /** The end of a value, or where the contents of a map or list begin. */
-function endOfHead(bytes: Uint8Array, at: number): number {
+function findHeadEnd(bytes: Uint8Array, at: number): number {
   const lead = bytes[at] ?? 0;
   const lengthBytes = lengthBytesByLead[lead] ?? 0;
   if (lengthBytes === 0) return at + 1 + (payloadBytesByLead[lead] ?? 0);
-  return at + 1 + lengthBytes + payloadBytesOf(lead, readLength(bytes, at + 1, lengthBytes));
+  return at + 1 + lengthBytes + countPayloadBytes(lead, readLength(bytes, at + 1, lengthBytes));
 }
 
-function valuesIn(bytes: Uint8Array, at: number): number {
+function countChildValues(bytes: Uint8Array, at: number): number {
   const lead = bytes[at] ?? 0;
   const lengthBytes = lengthBytesByLead[lead] ?? 0;
   return lengthBytes === 0
     ? (valuesByLead[lead] ?? 0)
-    : valuesOf(lead, readLength(bytes, at + 1, lengthBytes));
+    : countContainedValues(lead, readLength(bytes, at + 1, lengthBytes));
 }
 
 const isMapLead = (lead: number): boolean => (lead >= 0x80 && lead <= 0x8f) || lead === 0xde || lead === 0xdf;

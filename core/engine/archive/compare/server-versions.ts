@@ -1,6 +1,6 @@
 import { compareNames } from "#core/kernel/compare-names.ts";
 import type { SnapshotMeta } from "../contract.ts";
-import { fieldsOf, textOf } from "../records/identity.ts";
+import { getMapField, getTextField } from "../records/identity.ts";
 import type { OtherRecord } from "../records/visitor.ts";
 
 /** A cluster has three to seven servers, and only their versions are needed. */
@@ -11,22 +11,24 @@ export function createServerVersions() {
   const versions = new Map<string, string>();
   return {
     add(record: OtherRecord): void {
-      const version = versionIn(record);
+      const version = findNodeVersion(record);
       if (version !== "" && versions.size < nodesMax) {
-        versions.set(textOf(record.fields, "ID"), version);
+        versions.set(getTextField(record.fields, "ID"), version);
       }
     },
     /** The latest version among the servers of the raft configuration, or null if the catalog doesn't contain it. */
     of(meta: SnapshotMeta | null): string | null {
-      const found = (meta?.servers ?? []).flatMap(({ id }) => versions.get(id) ?? []);
-      return found.sort(compareNames).at(-1) ?? null;
+      const serverVersions = (meta?.servers ?? []).flatMap(({ id }) => versions.get(id) ?? []);
+      return serverVersions.sort(compareNames).at(-1) ?? null;
     },
   };
 }
 
 /** The Consul version of a record's node, or an empty string if the record doesn't name it. */
-export function versionIn({ kind, fields }: OtherRecord): string {
-  if (kind === "node") return textOf(fieldsOf(fields, "NodeMeta"), "consul-version");
-  const service = kind === "service" ? fieldsOf(fields, "Service") : null;
-  return textOf(service, "Service") === "consul" ? textOf(fieldsOf(service, "Meta"), "version") : "";
+export function findNodeVersion({ kind, fields }: OtherRecord): string {
+  if (kind === "node") return getTextField(getMapField(fields, "NodeMeta"), "consul-version");
+  const service = kind === "service" ? getMapField(fields, "Service") : null;
+  return getTextField(service, "Service") === "consul"
+    ? getTextField(getMapField(service, "Meta"), "version")
+    : "";
 }

@@ -31,7 +31,7 @@ const none: DifferenceCounts = {
 export function createTally(): Tally {
   const rows = new Map<RecordKind, Map<number, Row>>();
   let last: Row | null = null;
-  const row = (kind: RecordKind, type: number, typeName: string): Row => {
+  const getOrCreateRow = (kind: RecordKind, type: number, typeName: string): Row => {
     let types = rows.get(kind);
     if (types === undefined) {
       types = new Map();
@@ -49,7 +49,7 @@ export function createTally(): Tally {
       const type = (difference.after ?? difference.before)?.type ?? 0;
       const typeName = difference.kind === "kv" ? kvTypeName : difference.typeName;
       const { change, churn } = difference;
-      const counts = row(difference.kind, type, typeName);
+      const counts = getOrCreateRow(difference.kind, type, typeName);
       counts[churn || change === "touched" ? "churn" : change] += 1;
       if (difference.kind !== "kv" && difference.byConsul !== undefined) {
         counts[difference.byConsul.act] += 1;
@@ -58,7 +58,7 @@ export function createTally(): Tally {
     addIdentical: (kind, type, typeName) => {
       // Keeps the last row, because millions of keys follow each other.
       if (last === null || last.kind !== kind || last.type !== type) {
-        last = row(kind, type, typeName);
+        last = getOrCreateRow(kind, type, typeName);
       }
       last.identical += 1;
     },

@@ -1,7 +1,7 @@
 // Compares two texts line by line and word by word. Browser-safe.
 import { toPrettyJson } from "./json-text.ts";
 import { type LinePair, matchLines } from "./line-matches.ts";
-import { markWords, type TextPart, wholeLine } from "./word-differences.ts";
+import { markChangedTokens, type TextPart, toWholeLineParts } from "./word-differences.ts";
 
 /** `before` and `after` are line numbers from 1; null on the side where the line is not. */
 export type DiffLine = {
@@ -54,7 +54,7 @@ const editsMax = 4_000;
 /** Compares two texts. This takes up to 1.5 s, so compare large values in a worker thread. */
 export function diffTexts(before: string, after: string, options: DiffTextOptions = {}): TextDiff {
   const { contextLines, charactersMax, linesMax } = { ...defaults, ...options };
-  const [a, b, pretty] = inShape(before, after, options.pretty === true);
+  const [a, b, pretty] = prettifyIfJson(before, after, options.pretty === true);
   if (a === b) {
     return { kind: "lines", pretty, hunks: [], removed: 0, added: 0 };
   }
@@ -81,7 +81,7 @@ export function diffTexts(before: string, after: string, options: DiffTextOption
   };
 }
 
-function inShape(before: string, after: string, pretty: boolean): [string, string, boolean] {
+function prettifyIfJson(before: string, after: string, pretty: boolean): [string, string, boolean] {
   const isSmall = Math.max(before.length, after.length) <= defaults.charactersMax;
   const a = pretty && isSmall ? toPrettyJson(before) : null;
   const b = a === null ? null : toPrettyJson(after);
@@ -105,16 +105,16 @@ function toDiffLines(
   for (const [endA, endB] of [...pairs, [linesA.length, linesB.length] as const]) {
     const removed = linesA.slice(a, endA);
     const added = linesB.slice(b, endB);
-    const marked = markWords(removed, added, budget);
+    const marked = markChangedTokens(removed, added, budget);
     for (const [at, text] of removed.entries()) {
-      lines.push(diffLine("removed", a + at + 1, null, text, marked.removed[at]));
+      lines.push(createDiffLine("removed", a + at + 1, null, text, marked.removed[at]));
     }
     for (const [at, text] of added.entries()) {
-      lines.push(diffLine("added", null, b + at + 1, text, marked.added[at]));
+      lines.push(createDiffLine("added", null, b + at + 1, text, marked.added[at]));
     }
     const same = linesA[endA];
     if (same !== undefined) {
-      lines.push(diffLine("same", endA + 1, endB + 1, same, wholeLine(same, false)));
+      lines.push(createDiffLine("same", endA + 1, endB + 1, same, toWholeLineParts(same, false)));
     }
     a = endA + 1;
     b = endB + 1;
@@ -122,7 +122,7 @@ function toDiffLines(
   return lines;
 }
 
-function diffLine(
+function createDiffLine(
   kind: DiffLine["kind"],
   before: number | null,
   after: number | null,
@@ -155,14 +155,14 @@ function toHunks(lines: readonly DiffLine[], contextLines: number): DiffHunk[] {
   return hunks;
 }
 
-function toHunk(all: readonly DiffLine[], from: number, to: number): DiffHunk {
-  const lines = all.slice(from, to);
+function toHunk(allLines: readonly DiffLine[], from: number, to: number): DiffHunk {
+  const lines = allLines.slice(from, to);
   const start = (side: "before" | "after"): number => {
     const first = lines.find((line) => line[side] !== null);
     if (first !== undefined) {
       return first[side] ?? 0;
     }
-    const previous = all.slice(0, from).findLast((line) => line[side] !== null);
+    const previous = allLines.slice(0, from).findLast((line) => line[side] !== null);
     return (previous?.[side] ?? 0) + 1;
   };
   return {

@@ -16,7 +16,7 @@ const lineTimeMsMax = 20;
 const commonShareMin = 0.3;
 
 /** A line as a single part, without its line feed. */
-export function wholeLine(line: string, changed: boolean): TextPart[] {
+export function toWholeLineParts(line: string, changed: boolean): TextPart[] {
   const text = withoutEnd(line);
   return text === "" ? [] : [{ text, changed }];
 }
@@ -31,7 +31,7 @@ function withoutEnd(line: string): string {
  *
  * @param budget the remaining number of changed words for the whole text; this function reduces it
  */
-export function markWords(
+export function markChangedTokens(
   removed: readonly string[],
   added: readonly string[],
   budget: { edits: number },
@@ -39,7 +39,7 @@ export function markWords(
   const pairs = removed.map((line, at) => markPair(line, added[at], budget));
   return {
     removed: pairs.map(({ before }) => before),
-    added: added.map((line, at) => pairs[at]?.after ?? wholeLine(line, false)),
+    added: added.map((line, at) => pairs[at]?.after ?? toWholeLineParts(line, false)),
   };
 }
 
@@ -48,7 +48,7 @@ type MarkedPair = { readonly before: TextPart[]; readonly after: TextPart[] };
 function markPair(lineBefore: string, lineAfter: string | undefined, budget: { edits: number }): MarkedPair {
   const before = withoutEnd(lineBefore);
   const after = withoutEnd(lineAfter ?? "");
-  const unmarked = { before: wholeLine(before, false), after: wholeLine(after, false) };
+  const unmarked = { before: toWholeLineParts(before, false), after: toWholeLineParts(after, false) };
   if (lineAfter === undefined) {
     return unmarked;
   }

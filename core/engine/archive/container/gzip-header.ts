@@ -24,44 +24,44 @@ const quotedBytesMax = 200;
  * @throws ArchiveFormatError GZIP_HEADER
  */
 export function parseGzipHeader(bytes: Buffer): number | null {
-  if (!beginsLikeGzip(bytes)) {
+  if (!hasGzipStart(bytes)) {
     if (bytes.length < quotedBytesMax) {
       return null;
     }
-    throw invalidHeader(quoteText(bytes));
+    throw createInvalidHeaderError(quoteText(bytes));
   }
   if (bytes.length < fixedBytes) {
     return null;
   }
   const flags = bytes.readUInt8(3);
   if (flags & flagsReserved) {
-    throw invalidHeader(" It has unknown gzip flags.");
+    throw createInvalidHeaderError(" It has unknown gzip flags.");
   }
   const end = findHeaderEnd(bytes, flags);
   if (end === null && bytes.length > gzipHeaderBytesMax) {
-    throw invalidHeader(` It has more than ${gzipHeaderBytesMax} bytes.`);
+    throw createInvalidHeaderError(` It has more than ${gzipHeaderBytesMax} bytes.`);
   }
   return end;
 }
 
 /** Explains an archive that ended within its header: it is empty, truncated, or something else. */
-export function concludeGzipHeader(bytes: Buffer): ArchiveFormatError {
+export function createShortHeaderError(bytes: Buffer): ArchiveFormatError {
   if (bytes.length === 0) {
     return new ArchiveFormatError("EMPTY", "failed to decompress snapshot: EOF. The archive is empty.", {
       offset: 0,
     });
   }
   const words = "failed to decompress snapshot: unexpected EOF.";
-  if (beginsLikeGzip(bytes)) {
+  if (hasGzipStart(bytes)) {
     return new ArchiveFormatError("GZIP_TRUNCATED", words, { offset: bytes.length });
   }
   // Go reads ten bytes before it checks them.
   return bytes.length < fixedBytes
     ? new ArchiveFormatError("GZIP_HEADER", words + quoteText(bytes), { offset: 0 })
-    : invalidHeader(quoteText(bytes));
+    : createInvalidHeaderError(quoteText(bytes));
 }
 
-function beginsLikeGzip(bytes: Buffer): boolean {
+function hasGzipStart(bytes: Buffer): boolean {
   return bytes.subarray(0, start.length).equals(start.subarray(0, bytes.length));
 }
 
@@ -87,7 +87,7 @@ function findHeaderEnd(bytes: Buffer, flags: number): number | null {
       return null;
     }
     if (bytes.readUInt16LE(end) !== (crc32(bytes.subarray(0, end)) & 0xffff)) {
-      throw invalidHeader(" Its checksum is wrong.");
+      throw createInvalidHeaderError(" Its checksum is wrong.");
     }
     end += 2;
   }
@@ -100,7 +100,7 @@ function quoteText(bytes: Buffer): string {
   return text.length < Math.min(bytes.length, 16) ? "" : ` It begins with text: "${text.trim()}"`;
 }
 
-function invalidHeader(reason: string): ArchiveFormatError {
+function createInvalidHeaderError(reason: string): ArchiveFormatError {
   return new ArchiveFormatError(
     "GZIP_HEADER",
     `failed to decompress snapshot: gzip: invalid header.${reason}`,

@@ -1,7 +1,7 @@
 import { crc32 } from "node:zlib";
 import { ArchiveFormatError } from "../format-error.ts";
 import { type ByteQueue, createByteQueue } from "./byte-queue.ts";
-import { concludeGzipHeader, parseGzipHeader } from "./gzip-header.ts";
+import { createShortHeaderError, parseGzipHeader } from "./gzip-header.ts";
 import { createGzipTail, type GzipTail } from "./gzip-tail.ts";
 import { createInflater, type Inflater } from "./inflater.ts";
 
@@ -155,7 +155,7 @@ class SingleMemberReader implements GzipReader {
     const location = { offset: this.#receivedBytes };
     switch (this.#phase) {
       case "header":
-        return concludeGzipHeader(this.#header);
+        return createShortHeaderError(this.#header);
       case "deflate":
         return new ArchiveFormatError("GZIP_TRUNCATED", "unexpected EOF", location);
       case "tail":

@@ -12,12 +12,12 @@ export type GzipTail = {
 
 /** Everything after the deflate data: the CRC-32, the length, and the bytes that must not be there. */
 export function createGzipTail(): GzipTail {
-  const kept = Buffer.alloc(trailerBytes + keptBytesMax);
+  const tailBuffer = Buffer.alloc(trailerBytes + keptBytesMax);
   let totalBytes = 0;
   return {
     write: (chunk) => {
-      if (totalBytes < kept.length) {
-        kept.set(chunk.subarray(0, kept.length - totalBytes), totalBytes);
+      if (totalBytes < tailBuffer.length) {
+        tailBuffer.set(chunk.subarray(0, tailBuffer.length - totalBytes), totalBytes);
       }
       totalBytes += chunk.length;
     },
@@ -28,9 +28,9 @@ export function createGzipTail(): GzipTail {
         });
       }
       return (
-        judgeTrailer(kept, crc, outputBytes, tailOffset) ??
+        judgeTrailer(tailBuffer, crc, outputBytes, tailOffset) ??
         judgeRest(
-          kept.subarray(trailerBytes, totalBytes),
+          tailBuffer.subarray(trailerBytes, totalBytes),
           totalBytes - trailerBytes,
           tailOffset + trailerBytes,
         )
@@ -68,7 +68,7 @@ function judgeRest(rest: Buffer, restBytes: number, offset: number): ArchiveForm
   }
   const text = rest.toString("latin1");
   if (isText(text)) {
-    return new ArchiveFormatError("APPENDED_TEXT", appendedTextSentence(text), { offset });
+    return new ArchiveFormatError("APPENDED_TEXT", describeAppendedText(text), { offset });
   }
   if (rest[0] === 0x1f && rest[1] === 0x8b) {
     const sentence = `A second gzip member follows the archive, ${restBytes} bytes from byte ${offset} on.`;
@@ -90,7 +90,7 @@ function isText(text: string): boolean {
   return text.trim().length >= textBytesMin && /^[\t\n\r\x20-\x7e]*$/.test(text);
 }
 
-function appendedTextSentence(text: string): string {
+function describeAppendedText(text: string): string {
   const quoted = text.trim().slice(0, quotedCharactersMax);
   return `Consul appended an error message to the archive: "${quoted}"`;
 }
@@ -104,7 +104,7 @@ export function findAppendedText(lastBytes: Buffer, archiveBytes: number): Archi
   if (text.trim().length < textAfterCutBytesMin) {
     return null;
   }
-  return new ArchiveFormatError("APPENDED_TEXT", appendedTextSentence(text), {
+  return new ArchiveFormatError("APPENDED_TEXT", describeAppendedText(text), {
     offset: archiveBytes - text.length,
   });
 }

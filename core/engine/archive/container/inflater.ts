@@ -30,12 +30,12 @@ export type Inflater = {
  */
 export function createInflater(events: InflaterEvents): Inflater {
   const stream = createInflateRaw({ chunkSize: outputChunkBytes });
-  const unlessClosed = (act: () => void) => () => {
+  const guardAgainstClosed = (act: () => void) => () => {
     if (!stream.destroyed) {
       act();
     }
   };
-  stream.on("data", (output: Buffer) => queueMicrotask(unlessClosed(() => events.onOutput(output))));
+  stream.on("data", (output: Buffer) => queueMicrotask(guardAgainstClosed(() => events.onOutput(output))));
   stream.on("error", (error) => events.onInvalid(error.message));
 
   return {

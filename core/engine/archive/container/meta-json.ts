@@ -13,24 +13,24 @@ import { listJsonMembers } from "./json-members.ts";
 export function parseSnapshotMeta(text: string): SnapshotMeta {
   const meta = parseObject(text);
   checkSpelling(text);
-  const version = integer(meta, "Version");
+  const version = requireInteger(meta, "Version");
   if (version !== 0 && version !== 1) {
-    throw invalid(`Version is ${version}; raft restores versions 0 to 1.`);
+    throw createInvalidMetaError(`Version is ${version}; raft restores versions 0 to 1.`);
   }
-  const configuration = optional(meta, "Configuration");
+  const configuration = getOptional(meta, "Configuration");
   if (configuration !== null && !isObject(configuration)) {
-    throw invalid("Configuration isn't an object.");
+    throw createInvalidMetaError("Configuration isn't an object.");
   }
   return {
     version,
-    id: string(meta, "ID"),
-    index: integer(meta, "Index"),
-    term: integer(meta, "Term"),
-    peersBase64: peers(meta),
-    servers: configuration === null ? [] : servers(configuration),
+    id: requireString(meta, "ID"),
+    index: requireInteger(meta, "Index"),
+    term: requireInteger(meta, "Term"),
+    peersBase64: parsePeers(meta),
+    servers: configuration === null ? [] : parseServers(configuration),
     configurationIndex:
-      optional(meta, "ConfigurationIndex") === null ? 0 : integer(meta, "ConfigurationIndex"),
-    sizeBytes: integer(meta, "Size"),
+      getOptional(meta, "ConfigurationIndex") === null ? 0 : requireInteger(meta, "ConfigurationIndex"),
+    sizeBytes: requireInteger(meta, "Size"),
   };
 }
 
@@ -54,10 +54,10 @@ function parseObject(text: string): JsonObject {
   try {
     value = JSON.parse(text);
   } catch (error) {
-    throw invalid(error instanceof Error ? `${error.message}.` : "It isn't valid JSON.");
+    throw createInvalidMetaError(error instanceof Error ? `${error.message}.` : "It isn't valid JSON.");
   }
   if (!isObject(value)) {
-    throw invalid("It isn't a JSON object.");
+    throw createInvalidMetaError("It isn't a JSON object.");
   }
   return value;
 }
@@ -70,69 +70,69 @@ function checkSpelling(text: string): void {
   const { scalars, repeatedKeys } = listJsonMembers(text);
   const repeated = repeatedKeys.find((key) => foldedKeys.has(key.toLowerCase()));
   if (repeated !== undefined) {
-    throw invalid(`The key ${JSON.stringify(repeated)} appears twice.`);
+    throw createInvalidMetaError(`The key ${JSON.stringify(repeated)} appears twice.`);
   }
   for (const { key, literal } of scalars) {
     if (integerKeys.has(key) && /^-?\d/.test(literal) && !/^\d+$/.test(literal)) {
-      throw invalid(`${key} is ${literal}, which isn't a whole number.`);
+      throw createInvalidMetaError(`${key} is ${literal}, which isn't a whole number.`);
     }
   }
 }
 
-function optional(object: JsonObject, key: string): unknown {
+function getOptional(object: JsonObject, key: string): unknown {
   return Object.hasOwn(object, key) ? (object[key] ?? null) : null;
 }
 
-function integer(object: JsonObject, key: string): number {
-  const value = optional(object, key);
+function requireInteger(object: JsonObject, key: string): number {
+  const value = getOptional(object, key);
   if (typeof value !== "number") {
-    throw invalid(value === null ? `${key} is missing.` : `${key} isn't a number.`);
+    throw createInvalidMetaError(value === null ? `${key} is missing.` : `${key} isn't a number.`);
   }
   if (!Number.isSafeInteger(value) || value < 0) {
-    throw invalid(`${key} has an invalid value: ${value}.`);
+    throw createInvalidMetaError(`${key} has an invalid value: ${value}.`);
   }
   return value;
 }
 
-function string(object: JsonObject, key: string): string {
-  const value = optional(object, key);
+function requireString(object: JsonObject, key: string): string {
+  const value = getOptional(object, key);
   if (typeof value !== "string") {
-    throw invalid(value === null ? `${key} is missing.` : `${key} isn't a string.`);
+    throw createInvalidMetaError(value === null ? `${key} is missing.` : `${key} isn't a string.`);
   }
   return value;
 }
 
-function peers(meta: JsonObject): string | null {
-  if (optional(meta, "Peers") === null) {
+function parsePeers(meta: JsonObject): string | null {
+  if (getOptional(meta, "Peers") === null) {
     return null;
   }
-  const text = string(meta, "Peers");
+  const text = requireString(meta, "Peers");
   if (!/^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/.test(text)) {
-    throw invalid("Peers is not base64.");
+    throw createInvalidMetaError("Peers is not base64.");
   }
   return text;
 }
 
 const suffrages = ["voter", "nonvoter", "staging"] as const;
 
-function servers(configuration: JsonObject): SnapshotServer[] {
-  const list = optional(configuration, "Servers") ?? [];
+function parseServers(configuration: JsonObject): SnapshotServer[] {
+  const list = getOptional(configuration, "Servers") ?? [];
   if (!Array.isArray(list)) {
-    throw invalid("Configuration.Servers isn't an array.");
+    throw createInvalidMetaError("Configuration.Servers isn't an array.");
   }
   return list.map((server: unknown) => {
     if (!isObject(server)) {
-      throw invalid("A server in the configuration isn't an object.");
+      throw createInvalidMetaError("A server in the configuration isn't an object.");
     }
-    const suffrage = suffrages[integer(server, "Suffrage")];
+    const suffrage = suffrages[requireInteger(server, "Suffrage")];
     if (suffrage === undefined) {
-      throw invalid("A server's Suffrage is not 0, 1 or 2.");
+      throw createInvalidMetaError("A server's Suffrage is not 0, 1 or 2.");
     }
-    return { suffrage, id: string(server, "ID"), address: string(server, "Address") };
+    return { suffrage, id: requireString(server, "ID"), address: requireString(server, "Address") };
   });
 }
 
-function invalid(reason: string): ArchiveFormatError {
+function createInvalidMetaError(reason: string): ArchiveFormatError {
   const text = `failed to decode snapshot metadata: ${reason}`;
   return new ArchiveFormatError("META_INVALID", text, { member: "meta.json" });
 }

@@ -13,7 +13,7 @@ export async function readStateRange(
   source: AsyncIterable<Uint8Array>,
   range: { readonly offset: number; readonly bytes: number },
 ): Promise<Buffer> {
-  const found = Buffer.alloc(range.bytes);
+  const rangeBuffer = Buffer.alloc(range.bytes);
   let stateOffset = 0;
   let foundBytes = 0;
   let fault: unknown = null;
@@ -21,7 +21,7 @@ export async function readStateRange(
     write: (chunk) => {
       const from = Math.max(range.offset + foundBytes - stateOffset, 0);
       if (foundBytes < range.bytes && from < chunk.length) {
-        foundBytes += chunk.copy(found, foundBytes, from, from + range.bytes - foundBytes);
+        foundBytes += chunk.copy(rangeBuffer, foundBytes, from, from + range.bytes - foundBytes);
       }
       stateOffset += chunk.length;
     },
@@ -49,7 +49,7 @@ export async function readStateRange(
   }
   const gzipFault = isDone() ? null : await gzip.end();
   gzip.fail(new ArchiveFormatError("GZIP_TRUNCATED", "The rest is not needed."));
-  if (foundBytes === range.bytes) return found;
+  if (foundBytes === range.bytes) return rangeBuffer;
   throw (
     fault ?? gzipFault ?? new ArchiveFormatError("RECORD_TRUNCATED", "state.bin ends before this record.")
   );

@@ -18,7 +18,7 @@ export function checkSums(text: string, digests: MemberDigests): ArchiveFormatEr
     const digest = digests.get(name);
     seen.add(name);
     if (digest === undefined) {
-      faults.push(invalid(`list missing hash for ${JSON.stringify(name)}`, offset));
+      faults.push(createInvalidSumsError(`list missing hash for ${JSON.stringify(name)}`, offset));
     } else if (digest !== null && digest !== sha256) {
       mismatched.add(name);
     }
@@ -53,7 +53,10 @@ function parseSums(text: string): { lines: SumLine[]; badLine: ArchiveFormatErro
     const [, sha256, name] = /^[ \t]*([0-9a-fA-F]{64})[ \t]+(\S+)\r?$/.exec(line) ?? [];
     if (sha256 === undefined || name === undefined) {
       const quoted = JSON.stringify(line.slice(0, 80));
-      return { lines, badLine: invalid(`A line of SHA256SUMS is not a sum and a name: ${quoted}`, offset) };
+      return {
+        lines,
+        badLine: createInvalidSumsError(`A line of SHA256SUMS is not a sum and a name: ${quoted}`, offset),
+      };
     }
     lines.push({ sha256: sha256.toLowerCase(), name, offset });
     offset += line.length + 1;
@@ -61,6 +64,6 @@ function parseSums(text: string): { lines: SumLine[]; badLine: ArchiveFormatErro
   return { lines, badLine: null };
 }
 
-function invalid(text: string, offset: number): ArchiveFormatError {
+function createInvalidSumsError(text: string, offset: number): ArchiveFormatError {
   return new ArchiveFormatError("SUMS_INVALID", text, { member: "SHA256SUMS", offset });
 }

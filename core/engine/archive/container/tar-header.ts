@@ -20,22 +20,22 @@ type TarKind = "file" | "pax" | "pax-global" | "link" | "special" | "directory" 
  */
 export function decodeTarHeader(block: Buffer, offset: number): TarHeader {
   if (parseNumber(block, 148, 8) !== sumBytes(block)) {
-    throw invalidHeader(offset, "Its checksum is wrong.");
+    throw createInvalidHeaderError(offset, "Its checksum is wrong.");
   }
   const magic = block.toString("latin1", 257, 265);
   if (magic !== "ustar\x0000" && magic !== "ustar  \0") {
-    throw invalidHeader(offset, "It is not of the ustar format that Consul writes.");
+    throw createInvalidHeaderError(offset, "It is not of the ustar format that Consul writes.");
   }
   for (const [at, length] of [...ownerFields, ...(magic === "ustar\x0000" ? deviceFields : [])]) {
     if (parseNumber(block, at, length) === null) {
-      throw invalidHeader(offset, `The number at byte ${at} of the header is not octal.`);
+      throw createInvalidHeaderError(offset, `The number at byte ${at} of the header is not octal.`);
     }
   }
   const sizeBytes = parseNumber(block, 124, 12);
   if (sizeBytes === null) {
-    throw invalidHeader(offset, "Its size is not a number.");
+    throw createInvalidHeaderError(offset, "Its size is not a number.");
   }
-  const kind = tarKind(block.readUInt8(156));
+  const kind = toTarKind(block.readUInt8(156));
   const prefix = magic === "ustar\x0000" ? parseText(block, 345, 155) : "";
   const name = parseText(block, 0, 100);
   const hasContent = kind === "file" || kind === "pax" || kind === "pax-global" || kind === "unknown";
@@ -54,7 +54,7 @@ const deviceFields = [
   [337, 8],
 ] as const;
 
-function tarKind(flag: number): TarKind {
+function toTarKind(flag: number): TarKind {
   switch (String.fromCharCode(flag)) {
     case "0":
     case "\0":
@@ -109,7 +109,7 @@ function parseText(block: Buffer, at: number, length: number): string {
   return field.toString("utf8", 0, zero === -1 ? length : zero);
 }
 
-function invalidHeader(offset: number, reason: string): ArchiveFormatError {
+function createInvalidHeaderError(offset: number, reason: string): ArchiveFormatError {
   const text = `failed reading snapshot: archive/tar: invalid tar header. ${reason}`;
   return new ArchiveFormatError("TAR_HEADER", text, { offset });
 }

@@ -5,25 +5,25 @@ export type BlockCache<Block> = {
 };
 
 export function createBlockCache<Block>(bytesMax: number): BlockCache<Block> {
-  const held = new Map<number, { block: Block; weightBytes: number }>();
+  const cachedBlocks = new Map<number, { block: Block; weightBytes: number }>();
   let bytes = 0;
   return {
     get: (position) => {
-      const found = held.get(position);
-      if (found === undefined) return undefined;
+      const entry = cachedBlocks.get(position);
+      if (entry === undefined) return undefined;
       // A Map keeps the order of insertion, so a block that is inserted again counts as the most recent.
-      held.delete(position);
-      held.set(position, found);
-      return found.block;
+      cachedBlocks.delete(position);
+      cachedBlocks.set(position, entry);
+      return entry.block;
     },
     set: (position, block, weightBytes) => {
-      bytes += weightBytes - (held.get(position)?.weightBytes ?? 0);
-      held.delete(position);
-      held.set(position, { block, weightBytes });
-      for (const [oldest, { weightBytes: freed }] of held) {
+      bytes += weightBytes - (cachedBlocks.get(position)?.weightBytes ?? 0);
+      cachedBlocks.delete(position);
+      cachedBlocks.set(position, { block, weightBytes });
+      for (const [oldest, { weightBytes: freed }] of cachedBlocks) {
         // The most recent block is in use. It stays even if it exceeds the limit alone.
         if (bytes <= bytesMax || oldest === position) return;
-        held.delete(oldest);
+        cachedBlocks.delete(oldest);
         bytes -= freed;
       }
     },

@@ -2,7 +2,7 @@ import { crc32, deflateRawSync, inflateRawSync } from "node:zlib";
 import { freeBuffer } from "#core/kernel/free-buffer.ts";
 import type { ByteReader } from "./byte-reader.ts";
 import type { ByteWriter } from "./byte-writer.ts";
-import { ContentsIndexError, damaged } from "./errors.ts";
+import { ContentsIndexError, createDamagedIndexError } from "./errors.ts";
 import { blockRawBytesMax } from "./limits.ts";
 
 /** The position of a compressed block in the index, and its checksum. */
@@ -65,7 +65,8 @@ export async function readExactly(source: IndexSource, offset: number, length: n
 /** @throws ContentsIndexError DAMAGED, CUT */
 export async function readBlock(source: IndexSource, range: BlockRange): Promise<Buffer> {
   const stored = await readExactly(source, range.position, range.storedBytes);
-  if (crc32(stored) !== range.crc) throw damaged(`the checksum of the block at ${range.position} is wrong`);
+  if (crc32(stored) !== range.crc)
+    throw createDamagedIndexError(`the checksum of the block at ${range.position} is wrong`);
   return inflateExactly(stored, range.rawBytes, blockWindowBits);
 }
 
@@ -77,9 +78,10 @@ export function inflateExactly(stored: Uint8Array, rawBytes: number, windowBits 
   try {
     raw = inflateRawSync(stored, { maxOutputLength: Math.max(rawBytes, 1), chunkSize, windowBits });
   } catch (error) {
-    throw damaged("compressed bytes can't be read", error);
+    throw createDamagedIndexError("compressed bytes can't be read", error);
   }
-  if (raw.length !== rawBytes) throw damaged(`${raw.length} bytes came out where ${rawBytes} were announced`);
+  if (raw.length !== rawBytes)
+    throw createDamagedIndexError(`${raw.length} bytes came out where ${rawBytes} were announced`);
   return moveOutOfChunk(raw, chunkSize);
 }
 
@@ -109,6 +111,7 @@ export function readBlockRange(from: ByteReader, expectedPosition: number, end: 
   const position = expectedPosition + from.signed();
   const storedBytes = from.upTo(end, "the length of a block");
   const rawBytes = from.upTo(blockRawBytesMax, "the inflated length of a block");
-  if (position < 0 || position + storedBytes > end) throw damaged("a block lies outside of the index");
+  if (position < 0 || position + storedBytes > end)
+    throw createDamagedIndexError("a block lies outside of the index");
   return { position, storedBytes, rawBytes, crc: from.u32() };
 }

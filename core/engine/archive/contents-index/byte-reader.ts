@@ -1,4 +1,4 @@
-import { damaged } from "./errors.ts";
+import { createDamagedIndexError } from "./errors.ts";
 
 /** Reads the output of a ByteWriter. Invalid data raises ContentsIndexError DAMAGED. */
 export class ByteReader {
@@ -25,20 +25,20 @@ export class ByteReader {
     let value = 0;
     let factor = 1;
     for (let count = 0; count < 10; count += 1) {
-      if (this.at >= this.end) throw damaged("a number is cut");
+      if (this.at >= this.end) throw createDamagedIndexError("a number is cut");
       const byte = this.bytes[this.at++] as number;
       if (byte < 128) return value + byte * factor;
       value += (byte & 127) * factor;
       factor *= 128;
     }
-    throw damaged("a number has no end");
+    throw createDamagedIndexError("a number has no end");
   }
 
   /** Reads a varint of at most `max`. All lengths and counts must be read with it. */
   upTo(max: number, what: string): number {
     const value = this.varint();
     if (value <= max) return value;
-    throw damaged(`${what} is ${value}, and at most ${max} can be`);
+    throw createDamagedIndexError(`${what} is ${value}, and at most ${max} can be`);
   }
 
   signed(): number {
@@ -78,7 +78,7 @@ export class ByteReader {
   }
 
   private skip(count: number): number {
-    if (count > this.end - this.at) throw damaged("something is cut");
+    if (count > this.end - this.at) throw createDamagedIndexError("something is cut");
     this.at += count;
     return this.at - count;
   }

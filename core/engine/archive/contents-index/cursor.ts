@@ -8,7 +8,7 @@ import { keyBytesMax, pageItemsMax } from "./limits.ts";
 /** @param question everything that the answer depends on, but for the page */
 export function encodeCursor(question: string, resume: Uint8Array): string {
   const sum = Buffer.alloc(4);
-  sum.writeUInt32BE(checksum(question, resume));
+  sum.writeUInt32BE(computeChecksum(question, resume));
   return Buffer.concat([sum, resume]).toString("base64url");
 }
 
@@ -18,11 +18,11 @@ export function decodeCursor(question: string, cursor: string): Buffer {
   const resume = bytes.subarray(4);
   const isWhole =
     bytes.length >= 4 && bytes.length <= keyBytesMax + 8 && bytes.toString("base64url") === cursor;
-  if (isWhole && bytes.readUInt32BE(0) === checksum(question, resume)) return resume;
+  if (isWhole && bytes.readUInt32BE(0) === computeChecksum(question, resume)) return resume;
   throw new ContentsQueryError("after", "This cursor belongs to another query.");
 }
 
-function checksum(question: string, resume: Uint8Array): number {
+function computeChecksum(question: string, resume: Uint8Array): number {
   return crc32(resume, crc32(question));
 }
 

@@ -1,20 +1,20 @@
 import { describe, expect, it } from "vitest";
 import { ContentsIndexError } from "./errors.ts";
-import { kvRecord, makeIndex, otherRecord, sourceOf } from "./index-for-tests.ts";
+import { createTestIndexSource, createTestKvRecord, createTestRecord, makeIndex } from "./index-for-tests.ts";
 import { openContentsIndex } from "./open.ts";
 
 const small = makeIndex([
-  ...Array.from({ length: 30 }, (_, i) => kvRecord(`app/${i % 3}/${String(i).padStart(2, "0")}`)).sort(
-    (a, b) => Buffer.compare(a.key, b.key),
-  ),
-  kvRecord("app/0/00"),
-  otherRecord("session", "s1", { Name: "lock", LockDelay: 2n ** 60n }),
-  otherRecord("acl-token", "t1", { AccessorID: "t1", SecretID: "very secret" }),
+  ...Array.from({ length: 30 }, (_, i) =>
+    createTestKvRecord(`app/${i % 3}/${String(i).padStart(2, "0")}`),
+  ).sort((a, b) => Buffer.compare(a.key, b.key)),
+  createTestKvRecord("app/0/00"),
+  createTestRecord("session", "s1", { Name: "lock", LockDelay: 2n ** 60n }),
+  createTestRecord("acl-token", "t1", { AccessorID: "t1", SecretID: "very secret" }),
 ]);
 
 /** All answers of an index as one text. */
 async function answers(bytes: Uint8Array): Promise<string> {
-  const index = await openContentsIndex(sourceOf(bytes));
+  const index = await openContentsIndex(createTestIndexSource(bytes));
   const scanned: unknown[] = [];
   for await (const entries of index.kv.scan()) scanned.push(...entries);
   const all = [
@@ -76,7 +76,7 @@ describe("a damaged index", () => {
   });
 
   it("has different errors for a file that is no index and for a short read", async () => {
-    const foreign = sourceOf(new Uint8Array(1000).fill(7));
+    const foreign = createTestIndexSource(new Uint8Array(1000).fill(7));
     await expect(openContentsIndex(foreign)).rejects.toMatchObject({ code: "NOT_AN_INDEX" });
     const short = { bytes: small.length, read: async () => new Uint8Array(3) };
     await expect(openContentsIndex(short)).rejects.toMatchObject({ code: "CUT" });

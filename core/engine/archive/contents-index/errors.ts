@@ -25,7 +25,7 @@ export class ContentsIndexError extends Error {
 }
 
 /** For `catch`, where work can go on without an index. Other errors are thrown again. */
-export function nullIfDamaged(error: unknown): null {
+export function ignoreDamagedIndex(error: unknown): null {
   if (error instanceof ContentsIndexError) return null;
   throw error;
 }
@@ -41,6 +41,6 @@ export class ContentsQueryError extends Error {
   }
 }
 
-export function damaged(what: string, cause?: unknown): ContentsIndexError {
+export function createDamagedIndexError(what: string, cause?: unknown): ContentsIndexError {
   return new ContentsIndexError("DAMAGED", `The contents index is damaged: ${what}.`, cause);
 }

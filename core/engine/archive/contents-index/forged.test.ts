@@ -2,7 +2,7 @@ import { deflateRawSync } from "node:zlib";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ContentsIndexError } from "./errors.ts";
-import { kvRecord, makeIndex, otherRecord, sourceOf } from "./index-for-tests.ts";
+import { createTestIndexSource, createTestKvRecord, createTestRecord, makeIndex } from "./index-for-tests.ts";
 import { decodeKvBlock } from "./kv-block.ts";
 import { KvBlockEncoder } from "./kv-block-encoder.ts";
 import { encodeFooter, readTail } from "./layout.ts";
@@ -13,10 +13,10 @@ import { openContentsIndex } from "./open.ts";
 
 const whole = makeIndex([
   ...Array.from({ length: 600 }, (_, i) =>
-    kvRecord(`k/${String(i).padStart(4, "0")}`, { flags: BigInt(i % 3) }),
+    createTestKvRecord(`k/${String(i).padStart(4, "0")}`, { flags: BigInt(i % 3) }),
   ),
-  kvRecord("early", { session: "s", lockIndex: 4, createIndex: 2 ** 60 }),
-  otherRecord("session", "s", { ID: "s" }),
+  createTestKvRecord("early", { session: "s", lockIndex: 4, createIndex: 2 ** 60 }),
+  createTestRecord("session", "s", { ID: "s" }),
 ]);
 
 const changes = fc.array(
@@ -33,7 +33,7 @@ function change(bytes: Uint8Array, list: readonly { at: number; to: number }[]):
 /** Must throw only ContentsIndexError. */
 async function askEverything(bytes: Uint8Array): Promise<void> {
   try {
-    const index = await openContentsIndex(sourceOf(bytes));
+    const index = await openContentsIndex(createTestIndexSource(bytes));
     for await (const entries of index.kv.scan()) expect(entries.length).toBeLessThanOrEqual(256);
     let after: string | undefined;
     for (let pages = 0; pages < 5; pages += 1) {
@@ -51,7 +51,7 @@ async function askEverything(bytes: Uint8Array): Promise<void> {
 
 describe("a forged index", () => {
   it("with a changed directory gives an answer or a typed error", async () => {
-    const { raw, position } = await readTail(sourceOf(whole));
+    const { raw, position } = await readTail(createTestIndexSource(whole));
     await fc.assert(
       fc.asyncProperty(changes, async (list) => {
         const tail = change(raw, list);
@@ -67,7 +67,7 @@ describe("a forged index", () => {
     const encoder = new KvBlockEncoder();
     for (let i = 0; i < 200; i += 1) {
       const more = { flags: BigInt(i), session: i % 9 === 0 ? "sé" : "", offset: i * 3 };
-      encoder.add(kvRecord(`k/${String(i).padStart(4, "0")}`, more), i % 10 === 0 ? 4 : 5);
+      encoder.add(createTestKvRecord(`k/${String(i).padStart(4, "0")}`, more), i % 10 === 0 ? 4 : 5);
     }
     const raw = Buffer.from(encoder.take());
     fc.assert(
@@ -85,11 +85,13 @@ describe("a forged index", () => {
   });
 
   it("that inflates to more than it says is refused", async () => {
-    const { position } = await readTail(sourceOf(whole));
+    const { position } = await readTail(createTestIndexSource(whole));
     const bomb = deflateRawSync(Buffer.alloc(64 * 1024 * 1024));
     for (const says of [100, 2 ** 40]) {
       const bytes = Buffer.concat([whole.subarray(0, position), bomb, encodeFooter(position, bomb, says)]);
-      await expect(openContentsIndex(sourceOf(bytes))).rejects.toBeInstanceOf(ContentsIndexError);
+      await expect(openContentsIndex(createTestIndexSource(bytes))).rejects.toBeInstanceOf(
+        ContentsIndexError,
+      );
     }
   });
 });

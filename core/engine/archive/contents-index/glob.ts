@@ -74,7 +74,7 @@ function matchRest(codes: Uint16Array, bytes: Uint8Array, start: number, end: nu
       starAt = at;
       code += 1;
     } else if (wanted === oneCharacter) {
-      at = afterCharacter(bytes, at, end);
+      at = skipCharacter(bytes, at, end);
       code += 1;
     } else if (wanted === bytes[at]) {
       at += 1;
@@ -92,7 +92,7 @@ function matchRest(codes: Uint16Array, bytes: Uint8Array, start: number, end: nu
 }
 
 /** Skips one byte and its continuation bytes in UTF-8. */
-function afterCharacter(bytes: Uint8Array, at: number, end: number): number {
+function skipCharacter(bytes: Uint8Array, at: number, end: number): number {
   let next = at + 1;
   while (next < end && ((bytes[next] ?? 0) & 0xc0) === 0x80) next += 1;
   return next;

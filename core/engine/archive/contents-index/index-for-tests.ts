@@ -7,10 +7,10 @@ import { createContentsIndexWriter } from "./writer.ts";
 
 export const testFacts: ContentsFacts = { stateSha256: "ab".repeat(32), lastIndex: 42, servers: ["a", "b"] };
 
-export const testFingerprinter = (bytes: Uint8Array) =>
+export const fingerprintForTests = (bytes: Uint8Array) =>
   createHmac("sha256", "k").update(bytes).digest("hex").slice(0, 12);
 
-export function kvRecord(key: string | Uint8Array, more: Partial<KvRecord> = {}): KvRecord {
+export function createTestKvRecord(key: string | Uint8Array, more: Partial<KvRecord> = {}): KvRecord {
   const bytes = typeof key === "string" ? Buffer.from(key) : key;
   const valueBytes = more.valueBytes ?? 5;
   return {
@@ -31,7 +31,7 @@ export function kvRecord(key: string | Uint8Array, more: Partial<KvRecord> = {})
   };
 }
 
-export function otherRecord(
+export function createTestRecord(
   kind: RecordKind,
   identity: string,
   fields: RecordFields,
@@ -48,7 +48,7 @@ export function makeIndex(
   const chunks: Uint8Array[] = [];
   const writer = createContentsIndexWriter({
     onBytes: (chunk) => chunks.push(chunk),
-    fingerprintOf: testFingerprinter,
+    fingerprintOf: fingerprintForTests,
     ...options,
   });
   let offset = 12;
@@ -64,7 +64,7 @@ export function makeIndex(
   return bytes;
 }
 
-export function sourceOf(bytes: Uint8Array): IndexSource & { readonly reads: () => number } {
+export function createTestIndexSource(bytes: Uint8Array): IndexSource & { readonly reads: () => number } {
   let reads = 0;
   return {
     bytes: bytes.length,

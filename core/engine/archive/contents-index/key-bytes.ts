@@ -2,7 +2,7 @@ import { isUtf8 } from "node:buffer";
 import type { KeyName } from "./contract.ts";
 import { ContentsQueryError } from "./errors.ts";
 import { keyBytesMax } from "./limits.ts";
-import { shortKey } from "./short-key.ts";
+import { shortenLongKey } from "./short-key.ts";
 
 /** A key in a query. A string means its UTF-8. */
 export type KeyInput = string | Uint8Array;
@@ -14,7 +14,7 @@ export function toKeyBytes(key: KeyInput): Buffer {
 }
 
 /** The bytes of a `keyId`. @throws ContentsQueryError if it is invalid */
-export function keyBytesOfId(keyId: string): Buffer {
+export function decodeKeyId(keyId: string): Buffer {
   const bytes = Buffer.from(keyId, "base64url");
   if (bytes.length <= keyBytesMax && bytes.toString("base64url") === keyId) return bytes;
   throw new ContentsQueryError("key", "Invalid key ID.");
@@ -26,12 +26,12 @@ export function toKeyName(key: Uint8Array): KeyName {
 }
 
 /** The smallest key after `key`: no other key fits between them. */
-export function afterKey(key: Uint8Array): Buffer {
+export function toKeySuccessor(key: Uint8Array): Buffer {
   return Buffer.concat([key, Buffer.alloc(1)]);
 }
 
 /** The smallest key after all keys with `prefix`, or null if there is none. */
-export function afterPrefix(prefix: Uint8Array): Buffer | null {
+export function toPrefixEnd(prefix: Uint8Array): Buffer | null {
   let last = prefix.length - 1;
   while (last >= 0 && prefix[last] === 0xff) last -= 1;
   if (last < 0) return null;
@@ -40,7 +40,7 @@ export function afterPrefix(prefix: Uint8Array): Buffer | null {
   return after;
 }
 
-export function startsWith(key: Uint8Array, prefix: Uint8Array): boolean {
+export function hasKeyPrefix(key: Uint8Array, prefix: Uint8Array): boolean {
   if (key.length < prefix.length) return false;
   // Compares from the end, because keys below one prefix mostly differ there.
   for (let i = prefix.length - 1; i >= 0; i -= 1) if (key[i] !== prefix[i]) return false;
@@ -48,11 +48,12 @@ export function startsWith(key: Uint8Array, prefix: Uint8Array): boolean {
 }
 
 /** The innermost folder that contains both names, with its "/". Empty for the root. */
-export function sharedFolder(a: Buffer, b: Buffer): Buffer {
+export function findSharedFolder(a: Buffer, b: Buffer): Buffer {
   let shared = 0;
   while (shared < a.length && a[shared] === b[shared]) shared += 1;
   return a.subarray(0, a.subarray(0, shared).lastIndexOf("/") + 1);
 }
 
 /** The name of a key from an archive as pages show it, and as its index lists it. */
-export const toShortName = (keyId: string): KeyName => toKeyName(shortKey(Buffer.from(keyId, "base64url")));
+export const toShortName = (keyId: string): KeyName =>
+  toKeyName(shortenLongKey(Buffer.from(keyId, "base64url")));

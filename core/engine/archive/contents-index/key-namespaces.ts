@@ -1,33 +1,33 @@
 // In Enterprise, several partitions and namespaces can have the same key, with a different value in each.
 import type { KvEntry } from "./contract.ts";
 import { ContentsQueryError } from "./errors.ts";
-import { keyBytesOfId } from "./key-bytes.ts";
+import { decodeKeyId } from "./key-bytes.ts";
 
 type Namespace = Pick<KvEntry, "partition" | "namespace">;
 
-const nameOf = (ns: string): string => (ns === "" ? "default" : ns);
+const toNameOrDefault = (ns: string): string => (ns === "" ? "default" : ns);
 /** Neither name can hold a slash. */
-const namespaceOf = ({ partition, namespace }: Namespace): string =>
-  `${nameOf(partition)}/${nameOf(namespace)}`;
+const formatNamespace = ({ partition, namespace }: Namespace): string =>
+  `${toNameOrDefault(partition)}/${toNameOrDefault(namespace)}`;
 
 /**
  * Returns the last record of a key for each partition and namespace, which is what a restore leaves. If there are
  * several, the `keyId` of each entry includes its partition and namespace.
  */
 export function byNamespace(records: readonly KvEntry[]): KvEntry[] {
-  const entries = [...new Map(records.map((record) => [namespaceOf(record), record])).values()];
+  const entries = [...new Map(records.map((record) => [formatNamespace(record), record])).values()];
   if (entries.length < 2) return entries;
   return entries.map((entry) => ({
     ...entry,
-    keyId: keyIdIn(entry.keyId, entry),
-    partition: nameOf(entry.partition),
-    namespace: nameOf(entry.namespace),
+    keyId: toNamespacedKeyId(entry.keyId, entry),
+    partition: toNameOrDefault(entry.partition),
+    namespace: toNameOrDefault(entry.namespace),
   }));
 }
 
 /** The ID of a key in one of several partitions and namespaces. */
-export const keyIdIn = (keyId: string, ns: Namespace): string =>
-  `${keyId}.${Buffer.from(namespaceOf(ns)).toString("base64url")}`;
+export const toNamespacedKeyId = (keyId: string, ns: Namespace): string =>
+  `${keyId}.${Buffer.from(formatNamespace(ns)).toString("base64url")}`;
 
 /** `ns` is null unless the ID contains one. */
 export type WantedKey = { key: Buffer; ns: Namespace | null };
@@ -35,7 +35,7 @@ export type WantedKey = { key: Buffer; ns: Namespace | null };
 /** Parses a `keyId`. @throws ContentsQueryError if it is invalid */
 export function parseKeyId(keyId: string): WantedKey {
   const [id = "", namespaceId, ...more] = keyId.split(".");
-  const key = keyBytesOfId(id);
+  const key = decodeKeyId(id);
   if (namespaceId === undefined) return { key, ns: null };
   const [partition, namespace, ...rest] = Buffer.from(namespaceId, "base64url").toString("utf8").split("/");
   if (more.length + rest.length > 0 || partition === undefined || namespace === undefined)
@@ -43,4 +43,5 @@ export function parseKeyId(keyId: string): WantedKey {
   return { key, ns: { partition, namespace } };
 }
 
-export const isSameNamespace = (a: Namespace, b: Namespace): boolean => namespaceOf(a) === namespaceOf(b);
+export const isSameNamespace = (a: Namespace, b: Namespace): boolean =>
+  formatNamespace(a) === formatNamespace(b);

@@ -42,10 +42,10 @@ export class KvBlockEncoder {
   /** @param shared how many leading bytes the key shares with the previous one; ignored for the first key */
   add(record: KvRecord, shared: number): void {
     const key = record.key;
-    const kept = this.count === 0 ? 0 : shared;
-    this.keys.varint(kept);
-    this.keys.varint(key.length - kept);
-    this.keys.raw(key, kept);
+    const prefixLength = this.count === 0 ? 0 : shared;
+    this.keys.varint(prefixLength);
+    this.keys.varint(key.length - prefixLength);
+    this.keys.raw(key, prefixLength);
     this.values.varint(record.valueBytes);
     this.addNumbers(record);
     this.count += 1;

@@ -1,6 +1,6 @@
 import { ByteReader } from "./byte-reader.ts";
 import type { KvNumbers } from "./contract.ts";
-import { damaged } from "./errors.ts";
+import { createDamagedIndexError } from "./errors.ts";
 import { entryBit } from "./kv-block-encoder.ts";
 import { decodeMarks, type KvMarks } from "./kv-marks.ts";
 import { blockKeyBytesFull, blockKeysMax, blockRawBytesMax, keyBytesMax } from "./limits.ts";
@@ -44,9 +44,9 @@ export function decodeKvBlock(raw: Uint8Array): KvBlock {
     key: (index) => keys.subarray(ends[index], ends[index + 1]),
     numbers: (index) => {
       numbers ??= decodeNumbers(new ByteReader(numberColumn), ends, before);
-      const found = numbers[index];
-      if (found === undefined) throw new RangeError(`the block has ${count} keys and no ${index}`);
-      return found;
+      const keyNumbers = numbers[index];
+      if (keyNumbers === undefined) throw new RangeError(`the block has ${count} keys and no ${index}`);
+      return keyNumbers;
     },
     marks: () => decodeMarks(new ByteReader(numberColumn), count),
     rank: (wanted) => {
@@ -75,14 +75,16 @@ function decodeKeys(from: ByteReader, count: number, keyBytes: number) {
     const suffixBytes = from.upTo(from.left, "the length of a key");
     const previous = start;
     start = at;
-    if (start + shared + suffixBytes > keyBytes) throw damaged("the keys of a block are too long");
+    if (start + shared + suffixBytes > keyBytes)
+      throw createDamagedIndexError("the keys of a block are too long");
     keys.copyWithin(at, previous, previous + shared);
     at += shared;
     from.copyTo(keys, at, suffixBytes);
     at += suffixBytes;
     ends[i + 1] = at;
   }
-  if (at !== keyBytes || from.left !== 0) throw damaged("the keys of a block don't have their length");
+  if (at !== keyBytes || from.left !== 0)
+    throw createDamagedIndexError("the keys of a block don't have their length");
   return { keys, ends };
 }
 
@@ -94,12 +96,12 @@ function decodeValues(from: ByteReader, count: number): Float64Array {
     sum += from.varint();
     before[i] = sum;
   }
-  if (from.left !== 0) throw damaged("a block has lengths left over");
+  if (from.left !== 0) throw createDamagedIndexError("a block has lengths left over");
   return before;
 }
 
 function decodeNumbers(from: ByteReader, ends: Uint32Array, before: Float64Array): KvNumbers[] {
-  const all: KvNumbers[] = [];
+  const decodedNumbers: KvNumbers[] = [];
   let nextOffset = 0;
   let created = 0;
   for (let i = 0; i + 1 < ends.length; i += 1) {
@@ -123,9 +125,9 @@ function decodeNumbers(from: ByteReader, ends: Uint32Array, before: Float64Array
     const valueIsNil = (mask & entryBit.nil) !== 0;
     const indexes = { lockIndex, createIndex, modifyIndex };
     const scope = { session, namespace, partition };
-    all.push({ valueBytes, valueIsNil, flags, ...indexes, ...scope, offset, bytes });
+    decodedNumbers.push({ valueBytes, valueIsNil, flags, ...indexes, ...scope, offset, bytes });
     nextOffset = offset + bytes;
   }
-  if (from.left !== 0) throw damaged("a block has bytes left over");
-  return all;
+  if (from.left !== 0) throw createDamagedIndexError("a block has bytes left over");
+  return decodedNumbers;
 }

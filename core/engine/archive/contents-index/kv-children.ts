@@ -1,7 +1,14 @@
 import type { KvChild, KvChildrenPage, KvEntry } from "./contract.ts";
 import { checkLimit, decodeCursor, encodeCursor } from "./cursor.ts";
-import { ContentsQueryError, damaged } from "./errors.ts";
-import { afterKey, afterPrefix, type KeyInput, startsWith, toKeyBytes, toKeyName } from "./key-bytes.ts";
+import { ContentsQueryError, createDamagedIndexError } from "./errors.ts";
+import {
+  hasKeyPrefix,
+  type KeyInput,
+  toKeyBytes,
+  toKeyName,
+  toKeySuccessor,
+  toPrefixEnd,
+} from "./key-bytes.ts";
 import type { KvCursor, KvSequence } from "./kv-sequence.ts";
 import { pageKeyBytesFull } from "./limits.ts";
 
@@ -35,7 +42,7 @@ export async function listChildren(
   }
   const question = `children ${prefix.toString("hex")} ${separator.toString("hex")}`;
   const start = await keys.locate(prefix);
-  const end = await keys.locate(afterPrefix(prefix));
+  const end = await keys.locate(toPrefixEnd(prefix));
   let at = start;
   if (query.after !== undefined) {
     at = await keys.locate(decodeCursor(question, query.after));
@@ -46,12 +53,13 @@ export async function listChildren(
   let resume: Uint8Array | null = null;
   let nameBytes = 0;
   while (items.length < limit && nameBytes < pageKeyBytesFull && at.keysBefore < end.keysBefore) {
-    const key = await keys.keyAt(at);
-    if (key === undefined || !startsWith(key, prefix)) throw damaged("its keys are out of order");
+    const key = await keys.peekKey(at);
+    if (key === undefined || !hasKeyPrefix(key, prefix))
+      throw createDamagedIndexError("its keys are out of order");
     const { path, isFolder } = toChild(key, prefix, separator);
-    resume = isFolder ? afterPrefix(path) : afterKey(path);
+    resume = isFolder ? toPrefixEnd(path) : toKeySuccessor(path);
     const to: KvCursor = await keys.locate(resume);
-    if (to.keysBefore <= at.keysBefore) throw damaged("its keys are out of order");
+    if (to.keysBefore <= at.keysBefore) throw createDamagedIndexError("its keys are out of order");
     const name = toKeyName(path.subarray(prefix.length)).text;
     const entries = isFolder ? [] : await entriesIn(at, to);
     if (entries.length > 1) items.push(...entries.map((entry) => toItem(name, entry)));
@@ -87,7 +95,7 @@ function toItem(name: string, entry: KvEntry): KvChild {
 /** The folder up to and including the first separator after the prefix, or the whole key if there is none. */
 function toChild(key: Uint8Array, prefix: Uint8Array, separator: Uint8Array) {
   const bytes = Buffer.from(key);
-  const found = bytes.indexOf(separator, prefix.length);
-  if (found < 0) return { path: bytes, isFolder: false };
-  return { path: bytes.subarray(0, found + separator.length), isFolder: true };
+  const separatorIndex = bytes.indexOf(separator, prefix.length);
+  if (separatorIndex < 0) return { path: bytes, isFolder: false };
+  return { path: bytes.subarray(0, separatorIndex + separator.length), isFolder: true };
 }

@@ -1,5 +1,5 @@
 import type { KvEntry, KvNumbers } from "./contract.ts";
-import { damaged } from "./errors.ts";
+import { createDamagedIndexError } from "./errors.ts";
 import { toKeyName } from "./key-bytes.ts";
 import { byNamespace } from "./key-namespaces.ts";
 import type { KvCursor, KvSequence } from "./kv-sequence.ts";
@@ -27,7 +27,7 @@ export function toKvEntry(key: Uint8Array, numbers: KvNumbers): KvEntry {
 }
 
 /** The last of several records with the same key, which is what a restore leaves. */
-export async function lastEntryIn(keys: KvSequence, from: KvCursor, to: KvCursor): Promise<KvEntry> {
+export async function readLastKvEntry(keys: KvSequence, from: KvCursor, to: KvCursor): Promise<KvEntry> {
   let left = to.keysBefore - from.keysBefore;
   for await (const { block, start, end } of keys.slices(from)) {
     const count = end - start;
@@ -37,17 +37,21 @@ export async function lastEntryIn(keys: KvSequence, from: KvCursor, to: KvCursor
     }
     left -= count;
   }
-  throw damaged("it ends before its last key");
+  throw createDamagedIndexError("it ends before its last key");
 }
 
 /** A key, once for each partition and namespace that has it. */
-export async function entryPerNamespace(keys: KvSequence, from: KvCursor, to: KvCursor): Promise<KvEntry[]> {
-  const entries = byNamespace(await entriesIn(keys, from, to));
-  return entries.length > 1 ? entries : [await lastEntryIn(keys, from, to)];
+export async function readEntryPerNamespace(
+  keys: KvSequence,
+  from: KvCursor,
+  to: KvCursor,
+): Promise<KvEntry[]> {
+  const entries = byNamespace(await readEntriesBetween(keys, from, to));
+  return entries.length > 1 ? entries : [await readLastKvEntry(keys, from, to)];
 }
 
 /** The records between two positions, at most 1,000. */
-async function entriesIn(keys: KvSequence, from: KvCursor, to: KvCursor): Promise<KvEntry[]> {
+async function readEntriesBetween(keys: KvSequence, from: KvCursor, to: KvCursor): Promise<KvEntry[]> {
   const entries: KvEntry[] = [];
   const count = Math.min(to.keysBefore - from.keysBefore, pageItemsMax);
   for await (const { block, start, end } of keys.slices(from)) {

@@ -1,5 +1,5 @@
 import type { ByteReader } from "./byte-reader.ts";
-import { damaged } from "./errors.ts";
+import { createDamagedIndexError } from "./errors.ts";
 import { entryBit } from "./kv-block-encoder.ts";
 
 /**
@@ -47,6 +47,6 @@ export function decodeMarks(from: ByteReader, count: number): KvMarks {
     }
     locks[i] = lockIndex > 0 || mask & entryBit.session ? 1 : 0;
   }
-  if (from.left !== 0) throw damaged("a block has bytes left over");
+  if (from.left !== 0) throw createDamagedIndexError("a block has bytes left over");
   return { createIndexes, modifyIndexes, locks, namespaces };
 }

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { KvRecord } from "../records/visitor.ts";
 import type { KvChild } from "./contract.ts";
-import { kvRecord, makeIndex, sourceOf } from "./index-for-tests.ts";
+import { createTestIndexSource, createTestKvRecord, makeIndex } from "./index-for-tests.ts";
 import { type ContentsIndex, openContentsIndex } from "./open.ts";
 
 // Few different bytes, so that prefixes, separators, empty segments and common beginnings are frequent.
@@ -40,7 +40,7 @@ function toModel(keys: readonly Uint8Array[], fill: number): Model {
 
 /** In byte order, or in an order that no Consul server writes. */
 function recordsOf(model: Model, isShuffled: boolean): KvRecord[] {
-  const records = model.map(({ key: bytes, valueBytes }) => kvRecord(bytes, { valueBytes }));
+  const records = model.map(({ key: bytes, valueBytes }) => createTestKvRecord(bytes, { valueBytes }));
   return isShuffled ? records.map((_, i) => records[(i * 7919) % records.length] as KvRecord) : records;
 }
 
@@ -78,7 +78,9 @@ async function allChildren(index: ContentsIndex, prefix: Uint8Array, limit: numb
 
 async function openModel(model: Model, isShuffled: boolean): Promise<ContentsIndex> {
   const coprime = model.length % 7919 === 0 ? model.slice(1) : model;
-  return openContentsIndex(sourceOf(makeIndex(recordsOf(coprime, isShuffled), { lateBytesFull: 3000 })));
+  return openContentsIndex(
+    createTestIndexSource(makeIndex(recordsOf(coprime, isShuffled), { lateBytesFull: 3000 })),
+  );
 }
 
 describe("the keys of an index, against a naive model", () => {

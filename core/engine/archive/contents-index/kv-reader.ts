@@ -1,17 +1,17 @@
 import { createBlockCache } from "./block-cache.ts";
 import type { IndexSource } from "./blocks.ts";
 import type { KvChildrenPage, KvEntry, KvScanEntry, KvSearchPage, KvTotals } from "./contract.ts";
-import { afterKey, afterPrefix, type KeyInput, toKeyBytes } from "./key-bytes.ts";
+import { type KeyInput, toKeyBytes, toKeySuccessor, toPrefixEnd } from "./key-bytes.ts";
 import type { KvBlock } from "./kv-block.ts";
 import { type ChildrenQuery, listChildren } from "./kv-children.ts";
-import { entryPerNamespace, lastEntryIn } from "./kv-entry.ts";
+import { readEntryPerNamespace, readLastKvEntry } from "./kv-entry.ts";
 import { createKvRunReader } from "./kv-run-reader.ts";
 import { type SearchQuery, searchKeys } from "./kv-search.ts";
 import { createKvSequence, type KvSlice } from "./kv-sequence.ts";
 import type { RunDirectory } from "./tail-reader.ts";
 
 /**
- * The keys of an archive in byte order. A `KeyInput` is text (its UTF-8) or bytes (`keyBytesOfId` of a key's ID). Every
+ * The keys of an archive in byte order. A `KeyInput` is text (its UTF-8) or bytes (`decodeKeyId` of a key's ID). Every
  * method can raise ContentsIndexError, ContentsQueryError and errors of the source's `read`.
  */
 export type KvReader = {
@@ -38,9 +38,9 @@ export type KvReader = {
 export type KeyRange = { readonly from: Uint8Array; readonly to: Uint8Array | null };
 export const allKeys: KeyRange = { from: new Uint8Array(), to: null };
 /** All keys with a prefix, such as a folder's. */
-export const keysBelow = (prefix: Uint8Array): KeyRange => ({ from: prefix, to: afterPrefix(prefix) });
+export const toPrefixRange = (prefix: Uint8Array): KeyRange => ({ from: prefix, to: toPrefixEnd(prefix) });
 /** A single key in all partitions and namespaces. */
-export const keyAlone = (key: Uint8Array): KeyRange => ({ from: key, to: afterKey(key) });
+export const toSingleKeyRange = (key: Uint8Array): KeyRange => ({ from: key, to: toKeySuccessor(key) });
 
 export function createKvReader(
   source: IndexSource,
@@ -49,27 +49,27 @@ export function createKvReader(
 ): KvReader {
   const cache = createBlockCache<KvBlock>(cacheBytes);
   const keys = createKvSequence(directories.map((run) => createKvRunReader(source, run, cache)));
-  const between = async (from: Uint8Array, to: Uint8Array | null) => {
+  const locateRange = async (from: Uint8Array, to: Uint8Array | null) => {
     const [start, end] = [await keys.locate(from), await keys.locate(to)];
     return { start, end, count: end.keysBefore - start.keysBefore };
   };
   return {
     children: (prefix, query) =>
-      listChildren(keys, (from, to) => entryPerNamespace(keys, from, to), prefix, query),
+      listChildren(keys, (from, to) => readEntryPerNamespace(keys, from, to), prefix, query),
     stats: async (prefixInput) => {
       const prefix = toKeyBytes(prefixInput);
-      const { start, end, count } = await between(prefix, afterPrefix(prefix));
+      const { start, end, count } = await locateRange(prefix, toPrefixEnd(prefix));
       return { keys: count, valueBytes: end.valueBytesBefore - start.valueBytesBefore };
     },
     find: async (keyInput) => {
       const key = toKeyBytes(keyInput);
-      const { start, end, count } = await between(key, afterKey(key));
-      return count > 0 ? lastEntryIn(keys, start, end) : null;
+      const { start, end, count } = await locateRange(key, toKeySuccessor(key));
+      return count > 0 ? readLastKvEntry(keys, start, end) : null;
     },
     findAll: async (keyInput) => {
       const key = toKeyBytes(keyInput);
-      const { start, end, count } = await between(key, afterKey(key));
-      return count > 0 ? entryPerNamespace(keys, start, end) : [];
+      const { start, end, count } = await locateRange(key, toKeySuccessor(key));
+      return count > 0 ? readEntryPerNamespace(keys, start, end) : [];
     },
     search: (query) => searchKeys(keys, query),
     scan: async function* (from = "") {
@@ -80,7 +80,7 @@ export function createKvReader(
       }
     },
     slices: async function* ({ from, to } = allKeys) {
-      const { start: cursor, count } = await between(from, to);
+      const { start: cursor, count } = await locateRange(from, to);
       let left = count;
       if (left === 0) return;
       for await (const { block, start, end } of keys.slices(cursor)) {

@@ -1,6 +1,6 @@
 import type { BlockCache } from "./block-cache.ts";
 import { type IndexSource, readBlock } from "./blocks.ts";
-import { damaged } from "./errors.ts";
+import { createDamagedIndexError } from "./errors.ts";
 import { decodeKvBlock, type KvBlock } from "./kv-block.ts";
 import type { RunDirectory } from "./tail-reader.ts";
 
@@ -29,37 +29,37 @@ export function createKvRunReader(
   const load = async (number: number): Promise<KvBlock | undefined> => {
     const range = run.ranges[number];
     if (range === undefined) return undefined;
-    const held = cache.get(range.position);
-    if (held !== undefined) return held;
+    const cachedBlock = cache.get(range.position);
+    if (cachedBlock !== undefined) return cachedBlock;
     const block = decodeKvBlock(await readBlock(source, range));
-    if (block.count !== sizeAt(run.keysBefore, number))
-      throw damaged("a block has other keys than announced");
-    if (block.valueBytesBefore(block.count) !== sizeAt(run.valueBytesBefore, number)) {
-      throw damaged("the values of a block have other lengths than announced");
+    if (block.count !== getSizeFromTotals(run.keysBefore, number))
+      throw createDamagedIndexError("a block has other keys than announced");
+    if (block.valueBytesBefore(block.count) !== getSizeFromTotals(run.valueBytesBefore, number)) {
+      throw createDamagedIndexError("the values of a block have other lengths than announced");
     }
     cache.set(range.position, block, block.weightBytes);
     return block;
   };
-  const cursorAt = (block: number, index: number, valueBytes: number): RunCursor => ({
+  const createCursor = (block: number, index: number, valueBytes: number): RunCursor => ({
     block,
     index,
     keysBefore: (run.keysBefore[block] ?? 0) + index,
     valueBytesBefore: (run.valueBytesBefore[block] ?? 0) + valueBytes,
   });
   const locate = async (key: Uint8Array | null): Promise<RunCursor> => {
-    if (key === null || blocks === 0) return cursorAt(blocks, 0, 0);
-    const number = lastBlockBefore(run, key);
+    if (key === null || blocks === 0) return createCursor(blocks, 0, 0);
+    const number = findLastBlockBefore(run, key);
     const block = await load(number);
     const index = block?.rank(key) ?? 0;
     // Past the last key of a block is before the first of the next.
-    if (block === undefined || index === block.count) return cursorAt(number + 1, 0, 0);
-    return cursorAt(number, index, block.valueBytesBefore(index));
+    if (block === undefined || index === block.count) return createCursor(number + 1, 0, 0);
+    return createCursor(number, index, block.valueBytesBefore(index));
   };
   return { locate, block: load };
 }
 
 /** The last block whose separator comes before `key`, or the first block. Only there can the key's position begin. */
-function lastBlockBefore(run: RunDirectory, key: Uint8Array): number {
+function findLastBlockBefore(run: RunDirectory, key: Uint8Array): number {
   let low = 0;
   let high = run.ranges.length - 1;
   while (low < high) {
@@ -72,6 +72,6 @@ function lastBlockBefore(run: RunDirectory, key: Uint8Array): number {
   return low;
 }
 
-function sizeAt(before: readonly number[], index: number): number {
+function getSizeFromTotals(before: readonly number[], index: number): number {
   return (before[index + 1] ?? 0) - (before[index] ?? 0);
 }

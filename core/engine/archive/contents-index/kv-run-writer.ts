@@ -43,7 +43,7 @@ class Run {
     const shared = this.sharedWithPrevious(key);
     if (shared < 0) return false;
     if (this.encoder.full) this.endBlock();
-    if (this.encoder.count === 0 && this.previousBytes >= 0) this.separator = copyOf(key, shared + 1);
+    if (this.encoder.count === 0 && this.previousBytes >= 0) this.separator = copyFirstBytes(key, shared + 1);
     this.encoder.add(record, shared);
     if (key.length > this.previous.length) this.previous = new Uint8Array(key.length * 2);
     // The shared bytes are already there.
@@ -90,6 +90,6 @@ class Run {
 }
 
 /** Copies the first `count` bytes. A Buffer's own `slice` would still point into the reader's memory. */
-function copyOf(bytes: Uint8Array, count: number): Uint8Array {
+function copyFirstBytes(bytes: Uint8Array, count: number): Uint8Array {
   return Uint8Array.from(bytes.subarray(0, count));
 }

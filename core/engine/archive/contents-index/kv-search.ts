@@ -2,10 +2,10 @@ import { setImmediate } from "node:timers/promises";
 import type { KvEntry, KvSearchPage } from "./contract.ts";
 import { checkBudget, checkLimit, decodeCursor, encodeCursor } from "./cursor.ts";
 import { type Glob, parseGlob } from "./glob.ts";
-import { afterKey, afterPrefix, type KeyInput, startsWith, toKeyBytes } from "./key-bytes.ts";
+import { hasKeyPrefix, type KeyInput, toKeyBytes, toKeySuccessor, toPrefixEnd } from "./key-bytes.ts";
 import { byNamespace } from "./key-namespaces.ts";
 import type { KvBlock } from "./kv-block.ts";
-import { entryPerNamespace, toKvEntry } from "./kv-entry.ts";
+import { readEntryPerNamespace, toKvEntry } from "./kv-entry.ts";
 import type { KvSequence } from "./kv-sequence.ts";
 import { pageKeyBytesFull } from "./limits.ts";
 
@@ -38,11 +38,11 @@ export async function searchKeys(keys: KvSequence, query: SearchQuery): Promise<
   const question = `search ${prefix.toString("hex")} ${query.pattern ?? ""}`;
   const common = prefix.length > glob.head.length ? prefix : glob.head;
   const after = query.after === undefined ? (query.from ?? null) : decodeCursor(question, query.after);
-  if (!startsWith(common, prefix) || !startsWith(common, glob.head)) {
+  if (!hasKeyPrefix(common, prefix) || !hasKeyPrefix(common, glob.head)) {
     return { items: [], next: null, ended: "end", scanned: 0 };
   }
   const from = await keys.locate(after !== null && Buffer.compare(after, common) > 0 ? after : common);
-  const end = await keys.locate(afterPrefix(common));
+  const end = await keys.locate(toPrefixEnd(common));
   const page = new Page(glob, limit, end.keysBefore - from.keysBefore);
   let slices = 0;
   for await (const { block, start, end: sliceEnd } of keys.slices(from)) {
@@ -128,8 +128,8 @@ class Page {
   /** A page that ends here must show all records of its last key. */
   async settleLast(keys: KvSequence): Promise<void> {
     if (!this.lastMatched) return;
-    const [from, to] = [await keys.locate(this.lastKey), await keys.locate(afterKey(this.lastKey))];
-    if (to.keysBefore - from.keysBefore > 1) this.putLast(await entryPerNamespace(keys, from, to));
+    const [from, to] = [await keys.locate(this.lastKey), await keys.locate(toKeySuccessor(this.lastKey))];
+    if (to.keysBefore - from.keysBefore > 1) this.putLast(await readEntryPerNamespace(keys, from, to));
     this.lastFrom = this.items.length;
   }
 
@@ -140,7 +140,7 @@ class Page {
     const isOver = reallyEnded === "end";
     return {
       items,
-      next: isOver ? null : encodeCursor(question, afterKey(this.lastKey)),
+      next: isOver ? null : encodeCursor(question, toKeySuccessor(this.lastKey)),
       ended: reallyEnded,
       scanned,
     };

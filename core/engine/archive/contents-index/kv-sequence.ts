@@ -1,5 +1,5 @@
 import type { KvNumbers } from "./contract.ts";
-import { damaged } from "./errors.ts";
+import { createDamagedIndexError } from "./errors.ts";
 import type { KvBlock } from "./kv-block.ts";
 import type { KvRunReader, RunCursor } from "./kv-run-reader.ts";
 
@@ -17,7 +17,7 @@ export type KvSlice = { readonly block: KvBlock; readonly start: number; readonl
 export type KvSequence = {
   readonly locate: (key: Uint8Array | null) => Promise<KvCursor>;
   /** The key at a position, or undefined at the end. It is a view into the cache: copy it to keep it. */
-  readonly keyAt: (cursor: KvCursor) => Promise<Uint8Array | undefined>;
+  readonly peekKey: (cursor: KvCursor) => Promise<Uint8Array | undefined>;
   /** All keys from a position on, in order. Stopping early costs nothing. */
   readonly slices: (from: KvCursor) => AsyncGenerator<KvSlice, void, undefined>;
 };
@@ -36,22 +36,22 @@ export function createKvSequence(runs: readonly KvRunReader[]): KvSequence {
     }
     return { runs: runCursors, keysBefore, valueBytesBefore };
   };
-  const heads = async (cursor: KvCursor): Promise<Head[]> => {
-    const all: Head[] = [];
+  const readHeads = async (cursor: KvCursor): Promise<Head[]> => {
+    const runHeads: Head[] = [];
     for (const [number, run] of runs.entries()) {
       const head = await toHead(run, cursor.runs[number]);
-      if (head !== undefined) all.push(head);
+      if (head !== undefined) runHeads.push(head);
     }
-    return all;
+    return runHeads;
   };
-  const keyAt = async (cursor: KvCursor) => {
-    const head = first(await heads(cursor));
+  const peekKey = async (cursor: KvCursor) => {
+    const head = findSmallestHead(await readHeads(cursor));
     return head?.block.key(head.index);
   };
   const slices = async function* (from: KvCursor) {
-    const open = await heads(from);
+    const open = await readHeads(from);
     while (open.length > 1) {
-      const head = first(open);
+      const head = findSmallestHead(open);
       if (head === undefined) return;
       yield { block: head.block, start: head.index, end: head.index + 1 };
       if (!(await advance(head, 1))) open.splice(open.indexOf(head), 1);
@@ -62,7 +62,7 @@ export function createKvSequence(runs: readonly KvRunReader[]): KvSequence {
       if (!(await advance(last, last.block.count - last.index))) return;
     }
   };
-  return { locate, keyAt, slices };
+  return { locate, peekKey, slices };
 }
 
 /** The reading position in one run. */
@@ -72,7 +72,7 @@ async function toHead(run: KvRunReader, runCursor: RunCursor | undefined): Promi
   if (runCursor === undefined) return undefined;
   const block = await run.block(runCursor.block);
   if (block === undefined) return undefined;
-  if (runCursor.index >= block.count) throw damaged("a block is empty");
+  if (runCursor.index >= block.count) throw createDamagedIndexError("a block is empty");
   return { run, number: runCursor.block, block, index: runCursor.index };
 }
 
@@ -82,14 +82,14 @@ async function advance(head: Head, by: number): Promise<boolean> {
   if (head.index < head.block.count) return true;
   const next = await head.run.block(head.number + 1);
   if (next === undefined) return false;
-  if (next.count === 0) throw damaged("a block is empty");
+  if (next.count === 0) throw createDamagedIndexError("a block is empty");
   head.number += 1;
   head.block = next;
   head.index = 0;
   return true;
 }
 
-function first(heads: readonly Head[]): Head | undefined {
+function findSmallestHead(heads: readonly Head[]): Head | undefined {
   let least = heads[0];
   if (least === undefined || heads.length === 1) return least;
   for (const head of heads) if (isBefore(head, least)) least = head;
@@ -98,9 +98,9 @@ function first(heads: readonly Head[]): Head | undefined {
 
 function isBefore(a: Head, b: Head): boolean {
   const order = Buffer.compare(a.block.key(a.index), b.block.key(b.index));
-  return order === 0 ? numbersOf(a).offset < numbersOf(b).offset : order < 0;
+  return order === 0 ? getHeadNumbers(a).offset < getHeadNumbers(b).offset : order < 0;
 }
 
-function numbersOf(head: Head): KvNumbers {
+function getHeadNumbers(head: Head): KvNumbers {
   return head.block.numbers(head.index);
 }

@@ -1,17 +1,23 @@
 import { describe, expect, it } from "vitest";
 import { ContentsQueryError } from "./errors.ts";
-import { kvRecord, makeIndex, sourceOf, testFacts, testFingerprinter } from "./index-for-tests.ts";
-import { keyBytesOfId } from "./key-bytes.ts";
+import {
+  createTestIndexSource,
+  createTestKvRecord,
+  fingerprintForTests,
+  makeIndex,
+  testFacts,
+} from "./index-for-tests.ts";
+import { decodeKeyId } from "./key-bytes.ts";
 import { parseKeyId } from "./key-namespaces.ts";
 import { openContentsIndex } from "./open.ts";
 import { createContentsIndexWriter } from "./writer.ts";
 
 const openKeys = (keys: readonly (string | Uint8Array)[]) =>
-  openContentsIndex(sourceOf(makeIndex(keys.map((key) => kvRecord(key)))));
+  openContentsIndex(createTestIndexSource(makeIndex(keys.map((key) => createTestKvRecord(key)))));
 
 describe("an index of keys", () => {
   it("opens with two reads and returns the indexed keys", async () => {
-    const source = sourceOf(makeIndex([kvRecord("a")]));
+    const source = createTestIndexSource(makeIndex([createTestKvRecord("a")]));
     const index = await openContentsIndex(source);
     expect(source.reads()).toBe(2);
     expect(index.facts).toEqual(testFacts);
@@ -19,7 +25,7 @@ describe("an index of keys", () => {
   });
 
   it("is refused beside another archive", async () => {
-    const source = sourceOf(makeIndex([kvRecord("a")]));
+    const source = createTestIndexSource(makeIndex([createTestKvRecord("a")]));
     const other = openContentsIndex(source, { stateSha256: "cd".repeat(32) });
     await expect(other).rejects.toMatchObject({ code: "FOREIGN" });
     expect(await openContentsIndex(source, { stateSha256: testFacts.stateSha256 })).toBeDefined();
@@ -30,15 +36,15 @@ describe("an index of keys", () => {
     const chunks: Uint8Array[] = [];
     const writer = createContentsIndexWriter({
       onBytes: (chunk) => chunks.push(chunk),
-      fingerprintOf: testFingerprinter,
+      fingerprintOf: fingerprintForTests,
     });
     const names = Array.from({ length: 1000 }, (_, i) => `k${(i * 7) % 1000}`.padEnd(6, "x"));
     for (const name of names) {
       memory.write(name);
-      writer.kv(kvRecord(memory.subarray(0, name.length)));
+      writer.kv(createTestKvRecord(memory.subarray(0, name.length)));
     }
     writer.finish(testFacts);
-    const index = await openContentsIndex(sourceOf(Buffer.concat(chunks)));
+    const index = await openContentsIndex(createTestIndexSource(Buffer.concat(chunks)));
     for (const name of names) expect((await index.kv.find(name))?.text).toBe(name);
   });
 
@@ -84,8 +90,8 @@ describe("an index of keys", () => {
     const index = await openKeys([key]);
     const { items } = await index.kv.children("", { limit: 1 });
     expect(items[0]?.path).toEqual({ keyId: "Yf8A", text: "a\ufffd\u0000", isUtf8: false });
-    expect(await index.kv.find(keyBytesOfId("Yf8A"))).not.toBeNull();
-    expect(() => keyBytesOfId("Yf8A=")).toThrow(ContentsQueryError);
+    expect(await index.kv.find(decodeKeyId("Yf8A"))).not.toBeNull();
+    expect(() => decodeKeyId("Yf8A=")).toThrow(ContentsQueryError);
   });
 
   it("keeps every number, those beyond 2^53 among them", async () => {
@@ -102,7 +108,14 @@ describe("an index of keys", () => {
     const wide = { createIndex: 2 ** 63, modifyIndex: 2 ** 63 + 4096, lockIndex: 2 ** 60 };
     const empty = { valueBytes: 0, value: new Uint8Array() };
     const index = await openContentsIndex(
-      sourceOf(makeIndex([kvRecord("a", odd), kvRecord("b", wide), kvRecord("c", empty), kvRecord("d")])),
+      createTestIndexSource(
+        makeIndex([
+          createTestKvRecord("a", odd),
+          createTestKvRecord("b", wide),
+          createTestKvRecord("c", empty),
+          createTestKvRecord("d"),
+        ]),
+      ),
     );
     expect(await index.kv.find("a")).toMatchObject({ ...odd, valueIsNil: true });
     expect(await index.kv.find("b")).toMatchObject({ ...wide, valueIsNil: false });
@@ -186,7 +199,9 @@ describe("keys out of order", () => {
   it("keeps the same key in several namespaces apart", async () => {
     const namespaces = [{ namespace: "a" }, { namespace: "b", partition: "p" }, {}];
     const index = await openContentsIndex(
-      sourceOf(makeIndex(namespaces.map((ns, i) => kvRecord("key", { ...ns, valueBytes: i })))),
+      createTestIndexSource(
+        makeIndex(namespaces.map((ns, i) => createTestKvRecord("key", { ...ns, valueBytes: i }))),
+      ),
     );
     const found = await index.kv.findAll("key");
     expect(found.map((entry) => [entry.namespace, entry.partition, entry.valueBytes])).toEqual([
@@ -206,9 +221,11 @@ describe("keys out of order", () => {
   });
 
   it("returns a repeated key once, with its last record", async () => {
-    const records = ["b", "a", "b", "c", "b", "a"].map((key, i) => kvRecord(key, { valueBytes: i }));
+    const records = ["b", "a", "b", "c", "b", "a"].map((key, i) =>
+      createTestKvRecord(key, { valueBytes: i }),
+    );
     for (const lateBytesFull of [1, 700, 1e6]) {
-      const index = await openContentsIndex(sourceOf(makeIndex(records, { lateBytesFull })));
+      const index = await openContentsIndex(createTestIndexSource(makeIndex(records, { lateBytesFull })));
       const { items, totals } = await index.kv.children("", { limit: 10 });
       expect(items.map((item) => [item.name, item.keys, item.entry?.valueBytes])).toEqual([
         ["a", 2, 5],

@@ -34,7 +34,7 @@ export function createLateKeys(sink: BlockSink, directory: ByteWriter, bytesFull
   };
   return {
     add: (record) => {
-      records.push({ ...record, key: Uint8Array.from(record.key), value: nilMark(record) });
+      records.push({ ...record, key: Uint8Array.from(record.key), value: toNilOrEmpty(record) });
       bytes += record.key.length + entryBytes;
       if (bytes >= bytesFull) flush();
     },
@@ -46,6 +46,6 @@ export function createLateKeys(sink: BlockSink, directory: ByteWriter, bytesFull
 const empty = new Uint8Array();
 
 /** Keeps nil distinct from an empty value after the value itself is dropped. */
-function nilMark(record: KvRecord): Uint8Array | null {
+function toNilOrEmpty(record: KvRecord): Uint8Array | null {
   return record.value === null ? null : empty;
 }

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { crc32 } from "node:zlib";
 import { type IndexSource, inflateExactly, readExactly } from "./blocks.ts";
-import { ContentsIndexError, damaged } from "./errors.ts";
+import { ContentsIndexError, createDamagedIndexError } from "./errors.ts";
 import { tailRawBytesMax } from "./limits.ts";
 
 /** As in PNG: a byte that isn't text, and line ends that a transfer as text would change. */
@@ -48,7 +48,8 @@ export async function readTail(source: IndexSource): Promise<Tail> {
   if (!footer.subarray(at.magic).equals(indexMagic)) {
     throw new ContentsIndexError("NOT_AN_INDEX", "These bytes are no contents index, or its end is missing.");
   }
-  if (footer.readUInt32BE(at.crc) !== crc32(footer.subarray(0, at.crc))) throw damaged("its footer is");
+  if (footer.readUInt32BE(at.crc) !== crc32(footer.subarray(0, at.crc)))
+    throw createDamagedIndexError("its footer is");
   const version = footer.readUInt32BE(at.version);
   if (version !== indexVersion) {
     throw new ContentsIndexError(
@@ -60,11 +61,12 @@ export async function readTail(source: IndexSource): Promise<Tail> {
   const storedBytes = Number(footer.readBigUInt64BE(at.stored));
   const rawBytes = Number(footer.readBigUInt64BE(at.raw));
   if (position < indexMagic.length || position + storedBytes !== footerPosition) {
-    throw damaged("it is longer or shorter than its footer says");
+    throw createDamagedIndexError("it is longer or shorter than its footer says");
   }
   if (rawBytes > tailRawBytesMax) throw new ContentsIndexError("TOO_LARGE", "The directory is too large.");
   const stored = await readExactly(source, position, storedBytes);
   const digest = createHash("sha256").update(stored).digest();
-  if (!digest.equals(footer.subarray(at.sha256, at.crc))) throw damaged("the checksum of its tail is wrong");
+  if (!digest.equals(footer.subarray(at.sha256, at.crc)))
+    throw createDamagedIndexError("the checksum of its tail is wrong");
   return { raw: inflateExactly(stored, rawBytes), position };
 }

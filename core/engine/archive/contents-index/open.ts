@@ -51,9 +51,9 @@ export async function openContentsIndex(
     kv: createKvReader(ahead, directory.runs, cacheBytes),
     records: createRecordsReader(ahead, directory.kinds, cacheBytes),
     lines: async function* (wanted) {
-      const found = directory.kinds.find(({ kind }) => kind === wanted);
-      for (let at = 0; at < (found?.ranges.length ?? 0); at += 1)
-        if (found !== undefined) yield await readLines(ahead, found, at);
+      const kindDirectory = directory.kinds.find(({ kind }) => kind === wanted);
+      for (let at = 0; at < (kindDirectory?.ranges.length ?? 0); at += 1)
+        if (kindDirectory !== undefined) yield await readLines(ahead, kindDirectory, at);
     },
   };
 }

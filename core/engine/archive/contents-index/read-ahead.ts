@@ -14,10 +14,11 @@ export function createReadAhead(source: IndexSource): IndexSource {
   return {
     bytes: source.bytes,
     read: async (offset, length) => {
-      const held = windows.find(
+      const cachedWindow = windows.find(
         ({ start, bytes }) => offset >= start && offset + length <= start + bytes.length,
       );
-      if (held !== undefined) return held.bytes.subarray(offset - held.start, offset - held.start + length);
+      if (cachedWindow !== undefined)
+        return cachedWindow.bytes.subarray(offset - cachedWindow.start, offset - cachedWindow.start + length);
       const wanted = Math.max(length, Math.min(windowBytes, source.bytes - offset));
       const bytes = await readExactly(source, offset, wanted);
       if (wanted <= windowBytes && windows.unshift({ start: offset, bytes }) > windowsMax) windows.pop();

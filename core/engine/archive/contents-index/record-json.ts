@@ -1,6 +1,6 @@
 import { newFields } from "../records/new-fields.ts";
 import type { FieldValue, RecordFields } from "../records/visitor.ts";
-import { damaged } from "./errors.ts";
+import { createDamagedIndexError } from "./errors.ts";
 import { depthMax, fieldBytesMax, recordCharsMax } from "./limits.ts";
 
 /** Replaces a value that is too large for the index. */
@@ -44,7 +44,7 @@ function isPlainJson(value: FieldValue | undefined, depth: number): boolean {
   if (typeof value === "number") return Number.isFinite(value) && !Object.is(value, -0);
   if (typeof value === "boolean" || value === null) return true;
   if (typeof value !== "object" || value instanceof Uint8Array || depth >= depthMax) return false;
-  if (isList(value)) return value.every((one) => isPlainJson(one, depth + 1));
+  if (isList(value)) return value.every((item) => isPlainJson(item, depth + 1));
   for (const name in value) if (name === "$" || !isPlainJson(value[name], depth + 1)) return false;
   return true;
 }
@@ -76,12 +76,12 @@ function encodeObject(value: Exclude<FieldValue & object, null>, depth: number):
   if (depth >= depthMax) return encodeCut(0);
   if (isList(value)) {
     let list = "";
-    for (const one of value) list += `${list === "" ? "" : ","}${encodeValue(one, depth + 1)}`;
+    for (const item of value) list += `${list === "" ? "" : ","}${encodeValue(item, depth + 1)}`;
     return `[${list}]`;
   }
   if ("$" in value) {
     const list = Object.entries(value).map(
-      ([name, one]) => `[${JSON.stringify(name)},${encodeValue(one, depth + 1)}]`,
+      ([name, fieldValue]) => `[${JSON.stringify(name)},${encodeValue(fieldValue, depth + 1)}]`,
     );
     return `{"$":"object","v":[${list.join(",")}]}`;
   }
@@ -104,18 +104,18 @@ function encodeCut(bytes: number): string {
 export function decodeFields(json: unknown): RecordFields {
   const value = decodeValue(json, 0);
   if (typeof value !== "object" || value === null || value instanceof Uint8Array || isList(value)) {
-    throw damaged("the fields of a record are no object");
+    throw createDamagedIndexError("the fields of a record are no object");
   }
   return value;
 }
 
 function decodeValue(json: unknown, depth: number): FieldValue {
-  if (depth > depthMax + 2) throw damaged("a record is nested too deeply");
+  if (depth > depthMax + 2) throw createDamagedIndexError("a record is nested too deeply");
   if (json === null || typeof json === "boolean" || typeof json === "number" || typeof json === "string") {
     return json;
   }
-  if (Array.isArray(json)) return json.map((one) => decodeValue(one, depth + 1));
-  if (typeof json !== "object") throw damaged("a record holds what JSON has not");
+  if (Array.isArray(json)) return json.map((item) => decodeValue(item, depth + 1));
+  if (typeof json !== "object") throw createDamagedIndexError("a record holds what JSON has not");
   const object = json as Record<string, unknown>;
   if ("$" in object) return decodeMarked(object.$, object.v, depth);
   const fields = newFields();
@@ -125,17 +125,17 @@ function decodeValue(json: unknown, depth: number): FieldValue {
 
 function decodeMarked(mark: unknown, content: unknown, depth: number): FieldValue {
   if (mark === "object" && Array.isArray(content)) return toObject(content, depth);
-  if (typeof content !== "string") throw damaged("a marked value has no content");
+  if (typeof content !== "string") throw createDamagedIndexError("a marked value has no content");
   if (mark === "bytes") return Uint8Array.from(Buffer.from(content, "base64"));
   if (mark === "float") return Number(content);
   if (mark === "int" && /^-?\d{1,400}$/.test(content)) return BigInt(content);
-  throw damaged("a record has an unknown mark");
+  throw createDamagedIndexError("a record has an unknown mark");
 }
 
 function toObject(pairs: readonly unknown[], depth: number): RecordFields {
   const fields: Record<string, FieldValue> = Object.create(null);
   for (const pair of pairs) {
-    if (!Array.isArray(pair)) throw damaged("a record has a field that is no pair");
+    if (!Array.isArray(pair)) throw createDamagedIndexError("a record has a field that is no pair");
     fields[String(pair[0])] = decodeValue(pair[1], depth + 1);
   }
   return fields;

@@ -1,7 +1,7 @@
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import type { FieldValue, RecordKind } from "../records/visitor.ts";
 import type { IndexedRecord } from "./contract.ts";
-import { ContentsQueryError, damaged } from "./errors.ts";
+import { ContentsQueryError, createDamagedIndexError } from "./errors.ts";
 import { decodeFields } from "./record-json.ts";
 
 /** @throws ContentsIndexError DAMAGED */
@@ -10,9 +10,10 @@ export function decodeRecord(kind: RecordKind, line: string): IndexedRecord {
   try {
     parts = JSON.parse(line);
   } catch (error) {
-    throw damaged("a record is no JSON", error);
+    throw createDamagedIndexError("a record is no JSON", error);
   }
-  if (!Array.isArray(parts) || parts.length !== 6) throw damaged("a record has not its parts");
+  if (!Array.isArray(parts) || parts.length !== 6)
+    throw createDamagedIndexError("a record has not its parts");
   const [identity, type, typeName, offset, bytes, fields]: unknown[] = parts;
   const isSound =
     typeof identity === "string" &&
@@ -20,24 +21,25 @@ export function decodeRecord(kind: RecordKind, line: string): IndexedRecord {
     typeof typeName === "string" &&
     typeof offset === "number" &&
     typeof bytes === "number";
-  if (!isSound) throw damaged("a record has parts of the wrong kind");
+  if (!isSound) throw createDamagedIndexError("a record has parts of the wrong kind");
   return { kind, identity, type, typeName, offset, bytes, fields: decodeFields(fields) };
 }
 
 /** `[identity,type,typeName,offset,bytes,fields]`. */
 const lineHead = /^\[("[^"\\]*(?:\\.[^"\\]*)*"),\d+,"[^"\\]*(?:\\.[^"\\]*)*",\d+,\d+,/;
 
-function headOf(line: string): RegExpExecArray {
-  const found = lineHead.exec(line);
-  if (found === null) throw damaged("a record lacks its parts");
-  return found;
+function matchLineHead(line: string): RegExpExecArray {
+  const match = lineHead.exec(line);
+  if (match === null) throw createDamagedIndexError("a record lacks its parts");
+  return match;
 }
 
 /** Reads the identity without decoding the fields. @throws ContentsIndexError DAMAGED */
-export const identityIn = (line: string): string => parseTransientJson<string>(headOf(line)[1] ?? "");
+export const parseLineIdentity = (line: string): string =>
+  parseTransientJson<string>(matchLineHead(line)[1] ?? "");
 
 /** The fields as undecoded text. @throws ContentsIndexError DAMAGED */
-export const fieldsIn = (line: string): string => line.slice(headOf(line)[0].length);
+export const extractFieldsText = (line: string): string => line.slice(matchLineHead(line)[0].length);
 
 /** A text to search for. */
 export type Needle = {
@@ -72,5 +74,5 @@ function holds(value: FieldValue, text: string): boolean {
   if (typeof value === "number" || typeof value === "bigint") return String(value).includes(text);
   if (typeof value !== "object" || value === null || value instanceof Uint8Array) return false;
   // Also searches the fingerprints of secrets, so that users can find other places with the same secret.
-  return Object.values(value).some((one) => holds(one, text));
+  return Object.values(value).some((child) => holds(child, text));
 }

@@ -4,7 +4,7 @@ import { createBlockCache } from "./block-cache.ts";
 import { type IndexSource, readBlock } from "./blocks.ts";
 import type { IndexedRecord, RecordsPage } from "./contract.ts";
 import { checkBudget, checkLimit, decodeCursor, encodeCursor } from "./cursor.ts";
-import { ContentsQueryError, damaged } from "./errors.ts";
+import { ContentsQueryError, createDamagedIndexError } from "./errors.ts";
 import { pageRecordCharsFull } from "./limits.ts";
 import { decodeRecord, matchesText, toNeedle } from "./record-lines.ts";
 import type { KindDirectory } from "./tail-reader.ts";
@@ -34,8 +34,8 @@ export function createRecordsReader(
   const load = async (directory: KindDirectory, block: number): Promise<readonly string[]> => {
     const range = directory.ranges[block];
     if (range === undefined) return [];
-    const held = cache.get(range.position);
-    if (held !== undefined) return held;
+    const cachedLines = cache.get(range.position);
+    if (cachedLines !== undefined) return cachedLines;
     const lines = await readLines(source, directory, block);
     cache.set(range.position, lines, range.rawBytes * 2 + 200);
     return lines;
@@ -46,20 +46,20 @@ export function createRecordsReader(
     const needle = toNeedle(query.filter ?? "");
     const question = `records ${kind} ${needle.text}`;
     const first = query.after === undefined ? 0 : decodeOrdinal(decodeCursor(question, query.after));
-    const directory = kinds.find((one) => one.kind === kind);
+    const directory = kinds.find((candidate) => candidate.kind === kind);
     if (directory === undefined) return emptyPage;
     const items: IndexedRecord[] = [];
     let at = first;
     let chars = 0;
-    const answer = (ended: RecordsPage["ended"]): RecordsPage => {
+    const buildPage = (ended: RecordsPage["ended"]): RecordsPage => {
       const next = ended === "end" ? null : encodeCursor(question, Buffer.from(String(at)));
       return { items, next, ended, scanned: at - first };
     };
-    for (let block = blockOf(directory, first); block < directory.ranges.length; block += 1) {
+    for (let block = findRecordBlock(directory, first); block < directory.ranges.length; block += 1) {
       const lines = await load(directory, block);
       const start = directory.countBefore[block] ?? 0;
       for (const line of lines.slice(at - start)) {
-        if (items.length >= limit || chars >= pageRecordCharsFull) return answer("limit");
+        if (items.length >= limit || chars >= pageRecordCharsFull) return buildPage("limit");
         at += 1;
         if (needle.text !== "" && !matchesText(line, needle)) continue;
         const stored = decodeRecord(kind, line);
@@ -69,10 +69,10 @@ export function createRecordsReader(
         items.push(record);
         chars += line.length;
       }
-      if (at < directory.count && performance.now() >= endsAtMs) return answer("budget");
+      if (at < directory.count && performance.now() >= endsAtMs) return buildPage("budget");
       await setImmediate();
     }
-    return answer("end");
+    return buildPage("end");
   };
 }
 
@@ -86,7 +86,7 @@ export async function readLines(
   if (range === undefined) return [];
   const lines = (await readBlock(source, range)).toString("utf8").split("\n");
   const count = (directory.countBefore[block + 1] ?? 0) - (directory.countBefore[block] ?? 0);
-  if (lines.length !== count) throw damaged("a block has other records than announced");
+  if (lines.length !== count) throw createDamagedIndexError("a block has other records than announced");
   return lines;
 }
 
@@ -96,7 +96,7 @@ function decodeOrdinal(bytes: Buffer): number {
   throw new ContentsQueryError("after", "This cursor belongs to another query.");
 }
 
-function blockOf(directory: KindDirectory, ordinal: number): number {
+function findRecordBlock(directory: KindDirectory, ordinal: number): number {
   const next = directory.countBefore.findIndex((before) => before > ordinal);
   return next < 0 ? directory.ranges.length : next - 1;
 }

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { FieldValue } from "../records/visitor.ts";
 import { ContentsQueryError } from "./errors.ts";
-import { makeIndex, otherRecord, sourceOf } from "./index-for-tests.ts";
+import { createTestIndexSource, createTestRecord, makeIndex } from "./index-for-tests.ts";
 import { openContentsIndex } from "./open.ts";
 import { decodeFields, encodeFields } from "./record-json.ts";
 
@@ -64,7 +64,7 @@ describe("fields in an index", () => {
 });
 
 const sessions = Array.from({ length: 1300 }, (_, i) =>
-  otherRecord(
+  createTestRecord(
     "session",
     `s${i}`,
     { ID: `s${i}`, Node: i % 100 === 0 ? "Berlin" : "elsewhere" },
@@ -74,8 +74,8 @@ const sessions = Array.from({ length: 1300 }, (_, i) =>
 
 describe("records in an index", () => {
   it("come in pages, each exactly once, in the order of state.bin, and counted by kind", async () => {
-    const node = otherRecord("node", "n", { Node: "n" });
-    const index = await openContentsIndex(sourceOf(makeIndex([node, ...sessions])));
+    const node = createTestRecord("node", "n", { Node: "n" });
+    const index = await openContentsIndex(createTestIndexSource(makeIndex([node, ...sessions])));
     expect(index.kinds()).toEqual([
       { kind: "session", count: 1300, bytes: 65_000 },
       { kind: "node", count: 1, bytes: 50 },
@@ -92,7 +92,7 @@ describe("records in an index", () => {
   });
 
   it("are found by text in any case, also when the budget ends every page", async () => {
-    const index = await openContentsIndex(sourceOf(makeIndex(sessions)));
+    const index = await openContentsIndex(createTestIndexSource(makeIndex(sessions)));
     for (const budgetMs of [0, 1000]) {
       const seen: string[] = [];
       let after: string | undefined;
@@ -106,7 +106,7 @@ describe("records in an index", () => {
   });
 
   it("are not found by the internal format of the index", async () => {
-    const index = await openContentsIndex(sourceOf(makeIndex(sessions)));
+    const index = await openContentsIndex(createTestIndexSource(makeIndex(sessions)));
     for (const filter of ['"', "Node", "[", ":"]) {
       expect((await index.records("session", { limit: 5, filter })).items).toEqual([]);
     }
@@ -115,10 +115,10 @@ describe("records in an index", () => {
   it("never contain unencrypted secrets, neither in fields nor in identities", async () => {
     const secret = "b1gs08-its-a-secret-value";
     const bytes = makeIndex([
-      otherRecord("acl-token", "accessor", { AccessorID: "accessor", SecretID: secret }),
-      otherRecord("acl-legacy", secret, { ID: secret, Name: "old" }),
+      createTestRecord("acl-token", "accessor", { AccessorID: "accessor", SecretID: secret }),
+      createTestRecord("acl-legacy", secret, { ID: secret, Name: "old" }),
     ]);
-    const index = await openContentsIndex(sourceOf(bytes));
+    const index = await openContentsIndex(createTestIndexSource(bytes));
     const token = (await index.records("acl-token", { limit: 1 })).items[0];
     const legacy = (await index.records("acl-legacy", { limit: 1 })).items[0];
     expect(JSON.stringify([token, legacy])).not.toContain(secret);
@@ -129,7 +129,7 @@ describe("records in an index", () => {
   });
 
   it("refuse another query's cursor", async () => {
-    const index = await openContentsIndex(sourceOf(makeIndex(sessions)));
+    const index = await openContentsIndex(createTestIndexSource(makeIndex(sessions)));
     const { next } = await index.records("session", { limit: 5 });
     const other = index.records("session", { limit: 5, after: next ?? "", filter: "x" });
     await expect(other).rejects.toBeInstanceOf(ContentsQueryError);

@@ -3,7 +3,7 @@ import { type BlockRange, readBlockRange } from "./blocks.ts";
 import { ByteReader } from "./byte-reader.ts";
 import { ByteWriter } from "./byte-writer.ts";
 import type { ContentsFacts } from "./contract.ts";
-import { damaged } from "./errors.ts";
+import { createDamagedIndexError } from "./errors.ts";
 import type { Tail } from "./layout.ts";
 import { blockKeysMax, recordBlockRecordsMax, separatorBytesMax, tailRawBytesMax } from "./limits.ts";
 
@@ -40,10 +40,12 @@ export function decodeTail(tail: Tail): IndexDirectory {
   const facts = decodeFacts(from.text(tailRawBytesMax));
   const keys = from.varint();
   const keyRecordBytes = from.varint();
-  const runs = times(from.upTo(from.left, "the number of runs"), () => decodeRun(from, tail.position));
-  const kinds = times(from.upTo(from.left, "the number of kinds"), () => decodeKind(from, tail.position));
+  const runs = buildArray(from.upTo(from.left, "the number of runs"), () => decodeRun(from, tail.position));
+  const kinds = buildArray(from.upTo(from.left, "the number of kinds"), () =>
+    decodeKind(from, tail.position),
+  );
   const counted = runs.reduce((sum, run) => sum + (run.keysBefore.at(-1) ?? 0), 0);
-  if (from.left !== 0 || counted !== keys) throw damaged("the directory does not add up");
+  if (from.left !== 0 || counted !== keys) throw createDamagedIndexError("the directory does not add up");
   return { facts, keys, keyRecordBytes, runs, kinds };
 }
 
@@ -52,13 +54,13 @@ function decodeRun(from: ByteReader, end: number): RunDirectory {
   const [ranges, separatorEnds, keysBefore, valueBytesBefore]: [BlockRange[], number[], number[], number[]] =
     [[], [0], [0], [0]];
   let expected = 0;
-  times(from.upTo(from.left, "the number of blocks"), (block) => {
+  buildArray(from.upTo(from.left, "the number of blocks"), (block) => {
     const start = separatorEnds[block - 1] ?? 0;
     const shared = from.upTo(separators.length - start, "the shared part of a separator");
     const suffixBytes = from.upTo(from.left, "the length of a separator");
     separators.repeat(start, shared);
     separators.take(from, suffixBytes);
-    if (separators.length > separatorBytesMax) throw damaged("the separators are too long");
+    if (separators.length > separatorBytesMax) throw createDamagedIndexError("the separators are too long");
     separatorEnds.push(separators.length);
     const range = readBlockRange(from, expected, end);
     expected = range.position + range.storedBytes;
@@ -71,19 +73,19 @@ function decodeRun(from: ByteReader, end: number): RunDirectory {
 
 function decodeKind(from: ByteReader, end: number): KindDirectory {
   const name = from.text(64);
-  const kind = recordKinds.find((one) => one === name);
-  if (kind === undefined) throw damaged("it has an unknown kind of record");
+  const kind = recordKinds.find((candidate) => candidate === name);
+  if (kind === undefined) throw createDamagedIndexError("it has an unknown kind of record");
   const count = from.varint();
   const bytes = from.varint();
   const countBefore = [0];
   let expected = 0;
-  const ranges = times(from.upTo(from.left, "the number of blocks"), (block) => {
+  const ranges = buildArray(from.upTo(from.left, "the number of blocks"), (block) => {
     const range = readBlockRange(from, expected, end);
     expected = range.position + range.storedBytes;
     countBefore.push((countBefore[block] ?? 0) + from.upTo(recordBlockRecordsMax, "the records of a block"));
     return range;
   });
-  if (countBefore.at(-1) !== count) throw damaged("the records of a kind do not add up");
+  if (countBefore.at(-1) !== count) throw createDamagedIndexError("the records of a kind do not add up");
   return { kind, count, bytes, ranges, countBefore };
 }
 
@@ -92,9 +94,9 @@ function decodeFacts(text: string): ContentsFacts {
   try {
     facts = JSON.parse(text);
   } catch (error) {
-    throw damaged("its facts are no JSON", error);
+    throw createDamagedIndexError("its facts are no JSON", error);
   }
-  if (!isFacts(facts)) throw damaged("its facts lack what binds it to an archive");
+  if (!isFacts(facts)) throw createDamagedIndexError("its facts lack what binds it to an archive");
   return facts;
 }
 
@@ -103,8 +105,8 @@ function isFacts(value: unknown): value is ContentsFacts {
   return "stateSha256" in value && typeof value.stateSha256 === "string" && "lastIndex" in value;
 }
 
-function times<T>(count: number, make: (index: number) => T): T[] {
-  const all: T[] = [];
-  for (let i = 0; i < count; i += 1) all.push(make(i));
-  return all;
+function buildArray<T>(count: number, make: (index: number) => T): T[] {
+  const items: T[] = [];
+  for (let i = 0; i < count; i += 1) items.push(make(i));
+  return items;
 }

@@ -8,7 +8,7 @@ import { createLateKeys } from "./late-keys.ts";
 import { indexMagic } from "./layout.ts";
 import { lateBytesFull } from "./limits.ts";
 import { createKindWriter, type KindWriter } from "./record-writer.ts";
-import { isLongKey, shortKey } from "./short-key.ts";
+import { isLongKey, shortenLongKey } from "./short-key.ts";
 import { writeTail } from "./tail-writer.ts";
 
 export type ContentsIndexWriterOptions = {
@@ -53,7 +53,9 @@ export function createContentsIndexWriter(options: ContentsIndexWriterOptions): 
   const count = { keys: 0, keyRecordBytes: 0, lateKeys: 0 };
   const kv = (read: KvRecord) => {
     const record =
-      isLongKey(read.key.length) && !options.keepsLongKeys ? { ...read, key: shortKey(read.key) } : read;
+      isLongKey(read.key.length) && !options.keepsLongKeys
+        ? { ...read, key: shortenLongKey(read.key) }
+        : read;
     count.keys += 1;
     count.keyRecordBytes += record.bytes;
     if (mainRun.add(record)) return;

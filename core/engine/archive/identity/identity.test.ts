@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { kvsEntry, type MsgpackValue, type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
-import { compareIdentity, type IdentityReport, idOfRecord } from "./index.ts";
+import { compareIdentity, type IdentityReport, toKindAndIdentityKey } from "./index.ts";
 
 type Fields = { readonly [name: string]: MsgpackValue };
 const at = (index: number) => ({ CreateIndex: 1, ModifyIndex: index });
@@ -83,7 +83,7 @@ describe("a datacenter with the contents of the archive", () => {
   it("matches although sessions and their locks ended, and temporary records expired", async () => {
     const wanted = [session("s-1"), token("t-1", 7), key("lock", "x", 9, { Session: "s-1", LockIndex: 1 })];
     const found = [key("lock", "x", 9, { LockIndex: 1 })];
-    const ends = [idOfRecord("acl-token", "t-1")];
+    const ends = [toKindAndIdentityKey("acl-token", "t-1")];
     expect(counts(await compare(wanted, found, { endsByItself: ends }))).toMatchObject({
       matches: true,
       moved: 3,

@@ -4,7 +4,7 @@ import { compareArchives } from "../compare/compare-archives.ts";
 import {
   type CompareResult,
   type CompareSummary,
-  churnOfKind,
+  classifyKindChurn,
   type KindCounts,
   type Primary,
 } from "../compare/contract.ts";
@@ -13,7 +13,7 @@ import type { RecordKind } from "../records/visitor.ts";
 import { createDifferenceLines, type DifferenceLine, readInThread } from "../thread/index.ts";
 import { createDoneByConsul } from "./by-consul.ts";
 import type { IdentityReport, KindIdentity } from "./contract.ts";
-import { idOfRecord, nodeOfRecord } from "./restore-facts.ts";
+import { toKindAndIdentityKey, toNodeIdentity } from "./restore-facts.ts";
 
 export type IdentityOptions = {
   /** Reads the archive that should be there, from its beginning. */
@@ -72,10 +72,13 @@ export async function compareIdentity(options: IdentityOptions): Promise<Identit
     new Set(options.externalNodes),
   );
   const result = await (options.inProcess === true ? compareHere : compareInThread)(options, judge.take);
-  if (result.summary === null) throw notCompared(result.reports, result.outcome);
-  const [{ meta: wanted }, { meta: found }] = result.reports;
-  const hasOtherLeader = wanted !== null && wanted.servers.length > 1 && wanted.term !== found?.term;
-  return { ...judge.report(result.summary, found?.index ?? null), ...(hasOtherLeader && { hasOtherLeader }) };
+  if (result.summary === null) throw createNotComparedError(result.reports, result.outcome);
+  const [{ meta: wanted }, { meta: fetchedMeta }] = result.reports;
+  const hasOtherLeader = wanted !== null && wanted.servers.length > 1 && wanted.term !== fetchedMeta?.term;
+  return {
+    ...judge.report(result.summary, fetchedMeta?.index ?? null),
+    ...(hasOtherLeader && { hasOtherLeader }),
+  };
 }
 
 type Take = (line: DifferenceLine) => void;
@@ -125,22 +128,22 @@ function createJudge(
   const isSince = (index: number | null | undefined) =>
     sinceIndex !== null && index !== null && index !== undefined && index > sinceIndex;
 
-  function tallyOf(line: Pick<DifferenceLine, "kind" | "typeName">): Tally {
+  function getOrCreateTally(line: Pick<DifferenceLine, "kind" | "typeName">): Tally {
     const name = `${line.kind}\0${line.typeName}`;
-    const known = tallies.get(name);
-    if (known !== undefined) return known;
+    const existingTally = tallies.get(name);
+    if (existingTally !== undefined) return existingTally;
     const made = { moved: 0, writtenSince: 0, migrated: 0, lost: 0, replicated: 0, unexplained: 0, aside: 0 };
     tallies.set(name, made);
     return made;
   }
 
-  function unexplained(line: Pick<DifferenceLine, "kind" | "typeName" | "change">, label: string): void {
-    tallyOf(line).unexplained += 1;
+  function noteUnexplained(line: Pick<DifferenceLine, "kind" | "typeName" | "change">, label: string): void {
+    getOrCreateTally(line).unexplained += 1;
     if (examples.length < examplesMax) examples.push(`${words[line.change]} ${line.kind} ${label}`);
   }
 
   function settleKey(id: string): void {
-    unexplained({ kind: "kv", typeName: "KVS", change: "removed" }, keyText(id));
+    noteUnexplained({ kind: "kv", typeName: "KVS", change: "removed" }, decodeKeyText(id));
   }
 
   return {
@@ -149,10 +152,10 @@ function createJudge(
         // A key that was deleted after the restore leaves a newer tombstone.
         const key = Buffer.from(line.id).toString("base64url");
         if (line.change !== "removed" && isSince(line.after?.modifyIndex) && removedKeys.delete(key))
-          tallyOf({ kind: "kv", typeName: "KVS" }).writtenSince += 1;
+          getOrCreateTally({ kind: "kv", typeName: "KVS" }).writtenSince += 1;
         return;
       }
-      const tally = tallyOf(line);
+      const tally = getOrCreateTally(line);
       if (line.churn) {
         if (line.change === "added" || line.change === "removed") tally.aside += 1;
         return;
@@ -166,11 +169,12 @@ function createJudge(
         line.kind === "kv" &&
         line.parts.length > 0 &&
         line.parts.every((part) => part === "session" || part === "lockIndex");
-      const hasEnded = line.change === "removed" && endsByItself.has(idOfRecord(line.kind, line.id));
+      const hasEnded =
+        line.change === "removed" && endsByItself.has(toKindAndIdentityKey(line.kind, line.id));
       const isKept =
         line.change === "removed" &&
         catalogKinds.has(line.kind) &&
-        externalNodes.has(nodeOfRecord(line.kind, line.id));
+        externalNodes.has(toNodeIdentity(line.kind, line.id));
       if ((movingKinds.has(line.kind) && !isKept) || isLockOnly || hasEnded) tally.moved += 1;
       else if (isSince(line.after?.modifyIndex)) tally.writtenSince += 1;
       else if (
@@ -183,14 +187,14 @@ function createJudge(
         removedKeys.add(line.id);
       else {
         const ns = line.ns === "" ? "" : ` (${line.ns})`;
-        unexplained(line, line.kind === "kv" ? `${keyText(line.id)}${ns}` : line.id);
+        noteUnexplained(line, line.kind === "kv" ? `${decodeKeyText(line.id)}${ns}` : line.id);
       }
     },
 
     report(summary: CompareSummary, foundIndex: number | null): IdentityReport {
       for (const id of removedKeys) settleKey(id);
-      const kept = summary.kinds.filter(({ kind }) => churnOfKind(kind) !== "always");
-      const kinds = kept
+      const comparedKinds = summary.kinds.filter(({ kind }) => classifyKindChurn(kind) !== "always");
+      const kinds = comparedKinds
         .map((counts) => toKindIdentity(counts, tallies.get(`${counts.kind}\0${counts.typeName}`)))
         .filter(({ wanted, found }) => wanted + found > 0);
       const sum = (name: Exclude<keyof Tally, "aside"> | "wanted" | "found" | "equal") =>
@@ -219,7 +223,7 @@ function createJudge(
 
 const words = { added: "unknown", changed: "other", removed: "missing", touched: "touched" } as const;
 
-function keyText(id: string): string {
+function decodeKeyText(id: string): string {
   return Buffer.from(id, "base64url").toString("utf8");
 }
 
@@ -255,7 +259,7 @@ function createLineReader(take: (line: DifferenceLine) => void) {
   };
 }
 
-function notCompared(reports: readonly [VerifyReport, VerifyReport], outcome: string): AppError {
+function createNotComparedError(reports: readonly [VerifyReport, VerifyReport], outcome: string): AppError {
   const bad = reports.findIndex((report) => !report.ok);
   const isFetched = bad === 1;
   const why = reports[bad]?.findings[0]?.text ?? `the comparison ended with ${outcome}`;

@@ -24,7 +24,7 @@ export type RestoreFacts = {
   readonly hasAclTokens: boolean;
   /** The paths under which Vault stores its data. */
   readonly vaults: readonly string[];
-  /** Records that Consul removes automatically, with names from `idOfRecord`. */
+  /** Records that Consul removes automatically, with names from `toKindAndIdentityKey`. */
   readonly endsByItself: readonly string[];
   /** The same for the tokens of workloads, which only disappear from a datacenter that is in use, and not in a drill. */
   readonly issuedTokens: readonly string[];
@@ -49,13 +49,13 @@ const sampledValueBytesMax = 1024 * 1024;
 const endsMax = 200_000;
 const nodesMax = 200_000;
 
-export const idOfRecord = (kind: string, identity: string): string => `${kind} ${identity}`;
+export const toKindAndIdentityKey = (kind: string, identity: string): string => `${kind} ${identity}`;
 
 /**
  * The identity of the node that a catalog record belongs to. In compound names, the slashes of the node's name are
  * escaped.
  */
-export function nodeOfRecord(kind: string, identity: string): string {
+export function toNodeIdentity(kind: string, identity: string): string {
   if (kind === "node") return identity;
   const [first = ""] = identity.split("/");
   return first.replaceAll("%2F", "/").replaceAll("%25", "%");
@@ -79,9 +79,9 @@ export function createRestoreFacts(options: RestoreFactsOptions) {
       inspector.other?.(record);
       nodes.take(record);
       if (issued.length < endsMax && isIssuedToken(record))
-        issued.push(idOfRecord(record.kind, record.identity));
+        issued.push(toKindAndIdentityKey(record.kind, record.identity));
       if (ends.length < endsMax && mayEnd(record, options.endsBeforeMs))
-        ends.push(idOfRecord(record.kind, record.identity));
+        ends.push(toKindAndIdentityKey(record.kind, record.identity));
     },
   };
   return {
@@ -129,7 +129,7 @@ function createExternalNodes() {
       // Names of nodes in other partitions or from a peer start with brackets. They can disappear together with these.
       if (kind === "node" && !identity.startsWith("[") && nodes.size < nodesMax) nodes.add(identity);
       else if (kind === "check" && identity.endsWith("/serfHealth") && withAgent.size < nodesMax)
-        withAgent.add(nodeOfRecord(kind, identity));
+        withAgent.add(toNodeIdentity(kind, identity));
     },
     // Beyond the limit, it is unknown which agents have a check, so no node counts as external.
     result: (): string[] =>
@@ -141,7 +141,7 @@ function createExternalNodes() {
 function createSampler(wanted: number) {
   let stride = 1;
   let seen = 0;
-  let kept: SampledKey[] = [];
+  let samples: SampledKey[] = [];
   return {
     take(record: KvRecord): void {
       if (!isReadable(record)) return;
@@ -149,19 +149,19 @@ function createSampler(wanted: number) {
       seen += 1;
       if (!isNext) return;
       const value = record.value ?? new Uint8Array();
-      kept.push({
+      samples.push({
         key: Buffer.from(record.key).toString("utf8"),
         valueSha256: createHash("sha256").update(value).digest("hex"),
         flags: String(record.flags),
       });
-      if (kept.length < wanted * 2) return;
-      kept = kept.filter((_, at) => at % 2 === 0);
+      if (samples.length < wanted * 2) return;
+      samples = samples.filter((_, at) => at % 2 === 0);
       stride *= 2;
     },
     result(): SampledKey[] {
-      const step = kept.length / wanted;
-      if (step <= 1) return kept;
-      return Array.from({ length: wanted }, (_, at) => kept[Math.floor(at * step)]).filter(
+      const step = samples.length / wanted;
+      if (step <= 1) return samples;
+      return Array.from({ length: wanted }, (_, at) => samples[Math.floor(at * step)]).filter(
         (key) => key !== undefined,
       );
     },

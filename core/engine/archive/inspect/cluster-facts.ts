@@ -1,5 +1,5 @@
 import type { SnapshotMeta } from "../contract.ts";
-import { fieldsOf, textOf } from "../records/identity.ts";
+import { getMapField, getTextField } from "../records/identity.ts";
 import type { KvRecord, OtherRecord, RecordFields } from "../records/visitor.ts";
 import { BoundedCounts } from "./bounded-counts.ts";
 import type { InspectedServer, Inspection } from "./contract.ts";
@@ -32,12 +32,12 @@ export class ClusterFacts {
       this.#isEnterprise = true;
     }
     // Records imported from a peer don't describe this cluster.
-    if (kind === "node" && textOf(fields, "PeerName") === "") {
+    if (kind === "node" && getTextField(fields, "PeerName") === "") {
       this.#addNode(fields);
-    } else if (kind === "service" && textOf(fields, "PeerName") === "") {
+    } else if (kind === "service" && getTextField(fields, "PeerName") === "") {
       this.#addService(fields);
     } else if (kind === "ca-config") {
-      this.#clusterId = textOf(fields, "ClusterID") || this.#clusterId;
+      this.#clusterId = getTextField(fields, "ClusterID") || this.#clusterId;
     }
   }
 
@@ -54,27 +54,30 @@ export class ClusterFacts {
       datacenters: this.#datacenters.list(),
       clusterId: this.#clusterId,
       servers: (meta?.servers ?? []).map((server) => this.#describe(server)),
-      createdAt: meta === null ? null : parseCreatedAt(meta),
+      createdAt: meta === null ? null : parseCreationTime(meta),
     };
   }
 
   #addNode(fields: RecordFields): void {
-    this.#datacenters.add(textOf(fields, "Datacenter"));
-    this.#addVersion(textOf(fieldsOf(fields, "NodeMeta"), "consul-version"));
+    this.#datacenters.add(getTextField(fields, "Datacenter"));
+    this.#addVersion(getTextField(getMapField(fields, "NodeMeta"), "consul-version"));
   }
 
   #addService(fields: RecordFields): void {
-    const service = fieldsOf(fields, "Service");
-    if (textOf(service, "Service") !== "consul") {
+    const service = getMapField(fields, "Service");
+    if (getTextField(service, "Service") !== "consul") {
       return;
     }
-    const version = textOf(fieldsOf(service, "Meta"), "version");
+    const version = getTextField(getMapField(service, "Meta"), "version");
     this.#addVersion(version);
     if (version !== "") {
       this.#serverVersions.add(version);
     }
     if (this.#servers.size < serversMax) {
-      this.#servers.set(textOf(fields, "ID"), { node: textOf(fields, "Node"), version: version || null });
+      this.#servers.set(getTextField(fields, "ID"), {
+        node: getTextField(fields, "Node"),
+        version: version || null,
+      });
     }
   }
 
@@ -91,13 +94,13 @@ export class ClusterFacts {
 }
 
 function hasTenancy(fields: RecordFields): boolean {
-  return [fields, fieldsOf(fields, "Service"), fieldsOf(fields, "Entry")].some(
-    (ns) => textOf(ns, "Namespace") !== "" || textOf(ns, "Partition") !== "",
+  return [fields, getMapField(fields, "Service"), getMapField(fields, "Entry")].some(
+    (ns) => getTextField(ns, "Namespace") !== "" || getTextField(ns, "Partition") !== "",
   );
 }
 
 /** Raft names a snapshot `<term>-<index>-<unix ms>`. */
-function parseCreatedAt({ id, term, index }: SnapshotMeta): string | null {
+function parseCreationTime({ id, term, index }: SnapshotMeta): string | null {
   const start = `${term}-${index}-`;
   const milliseconds = id.startsWith(start) ? id.slice(start.length) : "";
   return /^[1-9]\d{0,14}$/.test(milliseconds) ? new Date(Number(milliseconds)).toISOString() : null;

@@ -4,11 +4,11 @@ import type { InspectedReport } from "./inspector.ts";
 
 type Line = { readonly name: string; readonly count: number; readonly bytes: number };
 
-function keyLines({ kv }: Inspection): Line[] {
+function toPrefixLines({ kv }: Inspection): Line[] {
   return kv.prefixes.map(({ prefix, count, bytes }) => ({ name: prefix, count, bytes }));
 }
 
-function keyBytes({ kv }: Inspection): number {
+function sumKeyBytes({ kv }: Inspection): number {
   return kv.prefixes.reduce((sum, { bytes }) => sum + bytes, kv.unlisted.bytes);
 }
 
@@ -19,15 +19,15 @@ function keyBytes({ kv }: Inspection): number {
  * @throws Error if there is no meta.json
  */
 export function toConsulInspectJson(report: InspectedReport, inspection: Inspection): string {
-  const { id, sizeBytes, index, term, version } = metaOf(report);
+  const { id, sizeBytes, index, term, version } = requireMeta(report);
   const toStats = ({ name, bytes, count }: Line) => ({ Name: name, Sum: bytes, Count: count });
-  const keys = keyLines(inspection).map(toStats);
+  const keys = toPrefixLines(inspection).map(toStats);
   const output = {
     Meta: { ID: id, Size: sizeBytes, Index: index, Term: term, Version: version },
     Stats: inspection.types.map(toStats),
     StatsKV: keys.length === 0 ? null : keys,
     TotalSize: inspection.stateBytes,
-    TotalSizeKV: keyBytes(inspection),
+    TotalSizeKV: sumKeyBytes(inspection),
   };
   return escapeAsGo(JSON.stringify(output, null, 3));
 }
@@ -36,7 +36,7 @@ export function toConsulInspectJson(report: InspectedReport, inspection: Inspect
 function escapeAsGo(json: string): string {
   return json.replace(
     /[<>&\u2028\u2029]/g,
-    (found) => `\\u${found.charCodeAt(0).toString(16).padStart(4, "0")}`,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`,
   );
 }
 
@@ -46,7 +46,7 @@ export function toConsulInspectTable(
   inspection: Inspection,
   { kvDetails = true }: { readonly kvDetails?: boolean } = {},
 ): string {
-  const { id, sizeBytes, index, term, version } = metaOf(report);
+  const { id, sizeBytes, index, term, version } = requireMeta(report);
   const about = [
     ["ID", id],
     ["Size", String(sizeBytes)],
@@ -54,16 +54,16 @@ export function toConsulInspectTable(
     ["Term", String(term)],
     ["Version", String(version)],
   ];
-  const types = tableRows("Type", inspection.types, inspection.stateBytes);
-  const keys = keyLines(inspection);
+  const types = buildTableRows("Type", inspection.types, inspection.stateBytes);
+  const keys = toPrefixLines(inspection);
   const blocks = [about, types];
   if (kvDetails && keys.length > 0) {
-    blocks.push(tableRows("Key Name", keys, keyBytes(inspection)));
+    blocks.push(buildTableRows("Key Name", keys, sumKeyBytes(inspection)));
   }
   return blocks.map(alignColumns).join("\n");
 }
 
-function tableRows(heading: string, lines: readonly Line[], totalBytes: number): string[][] {
+function buildTableRows(heading: string, lines: readonly Line[], totalBytes: number): string[][] {
   return [
     [heading, "Count", "Size"],
     ["----", "----", "----"],
@@ -83,7 +83,7 @@ const cellGap = 6;
 function alignColumns(rows: readonly string[][]): string {
   const indented = rows.map(([first = "", ...rest]) => [` ${first}`, ...rest]);
   const widths = [0, 1].map((column) =>
-    Math.max(cellWidthMin, ...indented.map((row) => widthOf(row, column))),
+    Math.max(cellWidthMin, ...indented.map((row) => measureCellWidth(row, column))),
   );
   const toLine = (row: readonly string[]) =>
     row.map((cell, at) => (at === row.length - 1 ? cell : pad(cell, widths[at] ?? 0))).join("");
@@ -91,15 +91,15 @@ function alignColumns(rows: readonly string[][]): string {
 }
 
 /** The last cell of a line is in no column. */
-function widthOf(row: readonly string[], column: number): number {
-  return column < row.length - 1 ? characters(row[column] ?? "") + cellGap : 0;
+function measureCellWidth(row: readonly string[], column: number): number {
+  return column < row.length - 1 ? countCharacters(row[column] ?? "") + cellGap : 0;
 }
 
 function pad(cell: string, width: number): string {
-  return cell + " ".repeat(Math.max(0, width - characters(cell)));
+  return cell + " ".repeat(Math.max(0, width - countCharacters(cell)));
 }
 
-function characters(text: string): number {
+function countCharacters(text: string): number {
   return [...text].length;
 }
 
@@ -125,7 +125,7 @@ function roundHalfToEven(value: number): number {
   return rounded - value === 0.5 && rounded % 2 === 1 ? rounded - 1 : rounded;
 }
 
-function metaOf(report: InspectedReport): NonNullable<InspectedReport["meta"]> {
+function requireMeta(report: InspectedReport): NonNullable<InspectedReport["meta"]> {
   if (report.meta === null) {
     throw new Error("A snapshot without its meta.json has no such output.");
   }

@@ -3,7 +3,7 @@ import { type ArchiveLimits, defaultArchiveLimits, type VerifyReport } from "../
 import { ArchiveFormatError } from "../format-error.ts";
 import { unwrapVisitorError } from "../records/visitor-error.ts";
 import { toFindings } from "../verify/findings.ts";
-import { metaSink, stateSink } from "../verify/member-readers.ts";
+import { createMetaSink, createStateSink } from "../verify/member-readers.ts";
 import type { Inspection } from "./contract.ts";
 import { createInspector, type InspectorOptions } from "./inspector.ts";
 
@@ -35,7 +35,7 @@ export async function inspectState(
   const meta = readMeta(metaJson, allLimits.metaBytesMax, faults);
   const inspector = createInspector({ kvDepth, kvFilter });
   const stateBytes = meta?.sizeBytes ?? Number.POSITIVE_INFINITY;
-  const { sink, progress } = stateSink(stateBytes, allLimits, { visitor: inspector }, (fault) =>
+  const { sink, progress } = createStateSink(stateBytes, allLimits, { visitor: inspector }, (fault) =>
     faults.push(fault),
   );
   try {
@@ -71,7 +71,7 @@ function readMeta(
   faults: ArchiveFormatError[],
 ): VerifyReport["meta"] {
   let meta: VerifyReport["meta"] = null;
-  const sink = metaSink(
+  const sink = createMetaSink(
     bytesMax,
     (fault) => faults.push(fault),
     (result) => {

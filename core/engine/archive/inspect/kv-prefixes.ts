@@ -37,7 +37,7 @@ export class KvPrefixes {
     this.#valueBytes += record.valueBytes;
     this.#largestValueBytes = Math.max(this.#largestValueBytes, record.valueBytes);
     this.#locked += record.session === "" ? 0 : 1;
-    if (!beginsWith(record.key, this.#filter)) {
+    if (!hasPrefix(record.key, this.#filter)) {
       return;
     }
     const tally = this.#tallyOf(record.key);
@@ -65,8 +65,8 @@ export class KvPrefixes {
   }
 
   #tallyOf(key: Uint8Array): Tally {
-    const length = prefixLength(key, this.#depth);
-    if (this.#last !== null && length === this.#lastPrefix.length && beginsWith(key, this.#lastPrefix)) {
+    const length = measurePrefix(key, this.#depth);
+    if (this.#last !== null && length === this.#lastPrefix.length && hasPrefix(key, this.#lastPrefix)) {
       return this.#last;
     }
     const prefix = Buffer.from(key.subarray(0, length));
@@ -87,7 +87,7 @@ export class KvPrefixes {
   }
 }
 
-function beginsWith(bytes: Uint8Array, start: Uint8Array): boolean {
+function hasPrefix(bytes: Uint8Array, start: Uint8Array): boolean {
   if (bytes.length < start.length) {
     return false;
   }
@@ -101,7 +101,7 @@ function beginsWith(bytes: Uint8Array, start: Uint8Array): boolean {
 }
 
 /** The length up to the slash after the `depth`th part, or of the whole key if it has fewer parts. */
-function prefixLength(key: Uint8Array, depth: number): number {
+function measurePrefix(key: Uint8Array, depth: number): number {
   let partsLeft = depth;
   for (let at = 0; at < key.length && partsLeft > 0; at++) {
     if (key[at] === slash) {

@@ -1,4 +1,4 @@
-import { fieldsOf, listIn, textOf } from "../records/identity.ts";
+import { getListField, getMapField, getTextField } from "../records/identity.ts";
 import type { OtherRecord, RecordFields, RecordKind } from "../records/visitor.ts";
 import { BoundedCounts } from "./bounded-counts.ts";
 import type { NamedCounts, ObjectCounts } from "./contract.ts";
@@ -18,40 +18,40 @@ export class ObjectTally {
   add({ kind, fields }: OtherRecord): void {
     this.#kinds.set(kind, (this.#kinds.get(kind) ?? 0) + 1);
     if (kind === "service") {
-      this.#serviceNames.add(textOf(fieldsOf(fields, "Service"), "Service"));
+      this.#serviceNames.add(getTextField(getMapField(fields, "Service"), "Service"));
     } else if (kind === "check") {
-      this.#statuses.add(textOf(fieldsOf(fields, "Check"), "Status"));
+      this.#statuses.add(getTextField(getMapField(fields, "Check"), "Status"));
     } else if (kind === "config-entry") {
       this.#addConfigEntry(fields);
     }
   }
 
   counts(): ObjectCounts {
-    const of = (kind: RecordKind): number => this.#kinds.get(kind) ?? 0;
+    const getKindCount = (kind: RecordKind): number => this.#kinds.get(kind) ?? 0;
     return {
-      nodes: of("node"),
-      services: of("service"),
+      nodes: getKindCount("node"),
+      services: getKindCount("service"),
       serviceNames: this.#serviceNames.size,
-      checks: of("check"),
-      sessions: of("session"),
-      coordinates: of("coordinate"),
-      tombstones: of("tombstone"),
-      aclTokens: of("acl-token"),
-      aclPolicies: of("acl-policy"),
-      aclRoles: of("acl-role"),
-      aclBindingRules: of("acl-binding-rule"),
-      aclAuthMethods: of("acl-auth-method"),
-      legacyAcls: of("acl-legacy"),
-      preparedQueries: of("prepared-query"),
-      intentions: of("intention") + this.#intentionSources,
-      configEntries: of("config-entry"),
-      caRoots: of("ca-root"),
-      peerings: of("peering"),
-      peeringTrustBundles: of("peering-trust-bundle"),
-      resources: of("resource"),
-      namespaces: of("namespace"),
-      partitions: of("partition"),
-      unknown: of("unknown"),
+      checks: getKindCount("check"),
+      sessions: getKindCount("session"),
+      coordinates: getKindCount("coordinate"),
+      tombstones: getKindCount("tombstone"),
+      aclTokens: getKindCount("acl-token"),
+      aclPolicies: getKindCount("acl-policy"),
+      aclRoles: getKindCount("acl-role"),
+      aclBindingRules: getKindCount("acl-binding-rule"),
+      aclAuthMethods: getKindCount("acl-auth-method"),
+      legacyAcls: getKindCount("acl-legacy"),
+      preparedQueries: getKindCount("prepared-query"),
+      intentions: getKindCount("intention") + this.#intentionSources,
+      configEntries: getKindCount("config-entry"),
+      caRoots: getKindCount("ca-root"),
+      peerings: getKindCount("peering"),
+      peeringTrustBundles: getKindCount("peering-trust-bundle"),
+      resources: getKindCount("resource"),
+      namespaces: getKindCount("namespace"),
+      partitions: getKindCount("partition"),
+      unknown: getKindCount("unknown"),
     };
   }
 
@@ -68,10 +68,10 @@ export class ObjectTally {
   }
 
   #addConfigEntry(fields: RecordFields): void {
-    const kind = textOf(fields, "Kind");
+    const kind = getTextField(fields, "Kind");
     this.#configKinds.add(kind);
     if (kind === "service-intentions") {
-      this.#intentionSources += listIn(fieldsOf(fields, "Entry"), "Sources").length;
+      this.#intentionSources += getListField(getMapField(fields, "Entry"), "Sources").length;
     }
   }
 }

@@ -1,4 +1,4 @@
-import { fieldsOf, textOf } from "../records/identity.ts";
+import { getMapField, getTextField } from "../records/identity.ts";
 import type { OtherRecord, RecordFields } from "../records/visitor.ts";
 import type { FaultList } from "./fault-list.ts";
 import { isServiceMetaTaken } from "./service-meta.ts";
@@ -24,14 +24,14 @@ export class CatalogCheck {
   }
 
   add({ fields }: OtherRecord): void {
-    const name = textOf(fields, "Node");
-    const key = nodeKey(fields, name);
+    const name = getTextField(fields, "Node");
+    const key = toNodeKey(fields, name);
     if (key !== this.#inHand.key) {
       this.#inHand = { key, services: new Set(), isWhole: !this.#nodes.has(key) };
     }
-    this.#addNode(key, name, textOf(fields, "ID"));
-    const service = fieldsOf(fields, "Service");
-    const check = fieldsOf(fields, "Check");
+    this.#addNode(key, name, getTextField(fields, "ID"));
+    const service = getMapField(fields, "Service");
+    const check = getMapField(fields, "Check");
     if (service !== null) {
       this.#addService(name, fields, service);
     }
@@ -41,76 +41,79 @@ export class CatalogCheck {
   }
 
   #addNode(key: string, name: string, id: string): void {
-    const known = this.#nodes.get(key);
-    if (known === undefined) {
+    const existingNode = this.#nodes.get(key);
+    if (existingNode === undefined) {
       if (this.#nodes.size < nodesMax) {
         this.#nodes.set(key, { name, id, isAlive: false });
       }
       return;
     }
     // A registration without an ID means the existing node, and a node without an ID can be taken over.
-    if (id !== "" && known.id !== "" && known.id !== id && known.isAlive) {
-      this.#faults.add("node-name-taken", `node ${known.name} / ${name}`);
+    if (id !== "" && existingNode.id !== "" && existingNode.id !== id && existingNode.isAlive) {
+      this.#faults.add("node-name-taken", `node ${existingNode.name} / ${name}`);
     } else {
-      known.id = id;
+      existingNode.id = id;
     }
   }
 
   #addService(node: string, fields: RecordFields, service: RecordFields): void {
-    const id = textOf(service, "ID");
-    this.#inHand.services.add(serviceKey(service, id));
+    const id = getTextField(service, "ID");
+    this.#inHand.services.add(toServiceKey(service, id));
     if (isOfOtherPeer(fields, service)) {
       this.#faults.add("other-peer", `service ${node}/${id}`);
     }
-    if (!isServiceMetaTaken(textOf(service, "Kind"), service.Meta)) {
+    if (!isServiceMetaTaken(getTextField(service, "Kind"), service.Meta)) {
       this.#faults.add("service-meta", `service ${node}/${id}`);
     }
   }
 
   #addCheck(node: string, fields: RecordFields, check: RecordFields): void {
-    const id = textOf(check, "CheckID");
-    const named = textOf(check, "Node");
-    if (!isSameName(named, node)) {
-      this.#faults.add("check-of-other-node", `check ${id} of node ${named || "without a name"} at ${node}`);
+    const id = getTextField(check, "CheckID");
+    const checkNodeName = getTextField(check, "Node");
+    if (!isSameName(checkNodeName, node)) {
+      this.#faults.add(
+        "check-of-other-node",
+        `check ${id} of node ${checkNodeName || "without a name"} at ${node}`,
+      );
       return;
     }
-    if (named !== node) {
-      this.#faults.add("check-node-case", `node ${named} / ${node}`);
+    if (checkNodeName !== node) {
+      this.#faults.add("check-node-case", `node ${checkNodeName} / ${node}`);
     }
     if (isOfOtherPeer(fields, check)) {
       this.#faults.add("other-peer", `check ${node}/${id}`);
     }
-    const serviceId = textOf(check, "ServiceID");
+    const serviceId = getTextField(check, "ServiceID");
     const { services, isWhole } = this.#inHand;
-    if (serviceId !== "" && isWhole && !services.has(serviceKey(check, serviceId))) {
+    if (serviceId !== "" && isWhole && !services.has(toServiceKey(check, serviceId))) {
       this.#faults.add("check-of-missing-service", `check ${node}/${id} of service ${serviceId}`);
     }
     const seen = this.#nodes.get(this.#inHand.key);
     if (seen !== undefined && id === "serfHealth") {
-      seen.isAlive = !["", "critical"].includes(textOf(check, "Status"));
+      seen.isAlive = !["", "critical"].includes(getTextField(check, "Status"));
     }
   }
 }
 
 /** Names are kept in lower case, per partition and peer. */
-function nodeKey(fields: RecordFields, name: string): string {
-  const partition = textOf(fields, "Partition") || "default";
-  return [textOf(fields, "PeerName"), partition, name].join("\0").toLowerCase();
+function toNodeKey(fields: RecordFields, name: string): string {
+  const partition = getTextField(fields, "Partition") || "default";
+  return [getTextField(fields, "PeerName"), partition, name].join("\0").toLowerCase();
 }
 
-function serviceKey(owner: RecordFields, id: string): string {
-  return `${textOf(owner, "Namespace") || "default"}\0${id}`.toLowerCase();
+function toServiceKey(owner: RecordFields, id: string): string {
+  return `${getTextField(owner, "Namespace") || "default"}\0${id}`.toLowerCase();
 }
 
 /**
  * Go compares letter by letter. Names that are equal here in either case are also equal in Go, so no name is wrongly
  * called different.
  */
-function isSameName(one: string, other: string): boolean {
-  return one.toLowerCase() === other.toLowerCase() || one.toUpperCase() === other.toUpperCase();
+function isSameName(first: string, other: string): boolean {
+  return first.toLowerCase() === other.toLowerCase() || first.toUpperCase() === other.toUpperCase();
 }
 
 function isOfOtherPeer(registration: RecordFields, part: RecordFields): boolean {
-  const peer = textOf(part, "PeerName");
-  return peer !== "" && !isSameName(peer, textOf(registration, "PeerName"));
+  const peer = getTextField(part, "PeerName");
+  return peer !== "" && !isSameName(peer, getTextField(registration, "PeerName"));
 }

@@ -3,11 +3,11 @@ export { findUnknownRecords } from "./unknown-records.ts";
 export { judgeLoad, judgeOwnLoad, needsEnterprise } from "./verdict.ts";
 export {
   downgradeMode,
+  findNewestConsulVersion,
   hasDowngradeMode,
   isEnterpriseKind,
   isEnterpriseType,
   keepsOneAuthMethod,
-  newestOf,
   oneAuthMethodText,
   tokenRulesGone,
 } from "./versions.ts";

@@ -1,4 +1,4 @@
-import { fieldsOf, listIn, textOf } from "../records/identity.ts";
+import { getListField, getMapField, getTextField } from "../records/identity.ts";
 import { isFields } from "../records/msgpack-reader.ts";
 import {
   type KvRecord,
@@ -27,7 +27,7 @@ export function createLoadCheck(): LoadCheck {
     kv: (record) => checkKey(record, faults),
     other: (record) => {
       for (const { rule, field } of findNeededValues(record)) {
-        faults.add(rule, `${nameOf(record)}: ${field}`);
+        faults.add(rule, `${describeRecord(record)}: ${field}`);
       }
       switch (record.kind) {
         case "node":
@@ -41,7 +41,7 @@ export function createLoadCheck(): LoadCheck {
           return checkToken(record, faults);
         case "prepared-query": {
           const fault = findTemplateFault(record.fields);
-          if (fault !== null) faults.add(fault, nameOf(record));
+          if (fault !== null) faults.add(fault, describeRecord(record));
           return;
         }
         case "config-entry":
@@ -65,44 +65,46 @@ function checkKey({ key, session, offset }: KvRecord, faults: FaultList): void {
 
 function checkSession(record: OtherRecord, faults: FaultList): void {
   const { fields } = record;
-  const id = textOf(fields, "ID");
+  const id = getTextField(fields, "ID");
   if (id !== "" && !isStoredUuid(id)) {
-    faults.add("session-id", nameOf(record));
+    faults.add("session-id", describeRecord(record));
   }
   const checks = [
-    ...listIn(fields, "Checks"),
-    ...listIn(fields, "NodeChecks"),
-    ...listIn(fields, "ServiceChecks").map((check) => (isFields(check) ? textOf(check, "ID") : check)),
+    ...getListField(fields, "Checks"),
+    ...getListField(fields, "NodeChecks"),
+    ...getListField(fields, "ServiceChecks").map((check) =>
+      isFields(check) ? getTextField(check, "ID") : check,
+    ),
   ];
   if (checks.includes("")) {
-    faults.add("session-check", nameOf(record));
+    faults.add("session-check", describeRecord(record));
   }
 }
 
 /** Tokens, and the links that roles have, too. */
 function checkToken(record: OtherRecord, faults: FaultList): void {
   const { kind, fields } = record;
-  if (kind === "acl-token" && textOf(fields, "AccessorID") === "") {
-    faults.add("token-without-accessor", nameOf(record));
+  if (kind === "acl-token" && getTextField(fields, "AccessorID") === "") {
+    faults.add("token-without-accessor", describeRecord(record));
   }
-  const expires = textOf(fields, "ExpirationTime");
+  const expires = getTextField(fields, "ExpirationTime");
   if (expires !== "" && expires !== zeroTime && Date.parse(expires) < 0) {
-    faults.add("token-expiry", nameOf(record));
+    faults.add("token-expiry", describeRecord(record));
   }
-  const links = [...listIn(fields, "Policies"), ...listIn(fields, "Roles")];
-  if (links.some((link) => isFields(link) && !isStoredUuid(textOf(link, "ID")))) {
-    faults.add("policy-link", nameOf(record));
+  const links = [...getListField(fields, "Policies"), ...getListField(fields, "Roles")];
+  if (links.some((link) => isFields(link) && !isStoredUuid(getTextField(link, "ID")))) {
+    faults.add("policy-link", describeRecord(record));
   }
 }
 
 function checkEntry({ fields }: OtherRecord, faults: FaultList): void {
-  const kind = textOf(fields, "Kind");
-  const entry = fieldsOf(fields, "Entry");
+  const kind = getTextField(fields, "Kind");
+  const entry = getMapField(fields, "Entry");
   if (kind === "sameness-group") {
-    faults.add("sameness-group", `${kind} ${textOf(entry, "Name")}`);
+    faults.add("sameness-group", `${kind} ${getTextField(entry, "Name")}`);
   }
-  if (kind === "proxy-defaults" && !isProtocolRead(fieldsOf(entry, "Config"))) {
-    faults.add("proxy-protocol", `${kind} ${textOf(entry, "Name")}`);
+  if (kind === "proxy-defaults" && !isProtocolRead(getMapField(entry, "Config"))) {
+    faults.add("proxy-protocol", `${kind} ${getTextField(entry, "Name")}`);
   }
 }
 
@@ -114,16 +116,16 @@ function isProtocolRead(config: RecordFields | null): boolean {
 }
 
 function checkVirtualIp({ fields, identity }: OtherRecord, faults: FaultList): void {
-  if (fieldsOf(fieldsOf(fields, "Service"), "ServiceName") === null) {
+  if (getMapField(getMapField(fields, "Service"), "ServiceName") === null) {
     faults.add("old-virtual-ip", `service ${identity}`);
   }
 }
 
 /** Its kind and name. For a token without an accessor, its description. */
-function nameOf({ kind, identity, fields }: OtherRecord): string {
+function describeRecord({ kind, identity, fields }: OtherRecord): string {
   const word = kind.replace("acl-", "ACL ").replaceAll("-", " ");
   if (identity !== "") return `${word} ${identity}`;
-  const description = textOf(fields, "Description");
+  const description = getTextField(fields, "Description");
   return description === ""
     ? `${word} made at index ${String(fields.CreateIndex ?? 0)}`
     : `${word} "${description}"`;

@@ -1,4 +1,4 @@
-import { fieldsOf, textOf } from "../records/identity.ts";
+import { getMapField, getTextField } from "../records/identity.ts";
 import type { OtherRecord, RecordKind } from "../records/visitor.ts";
 import { isStoredUuid } from "./uuid.ts";
 
@@ -8,10 +8,10 @@ import { isStoredUuid } from "./uuid.ts";
  */
 type Need = { readonly path: readonly string[]; readonly is: "text" | "uuid" | "uuid-if-set" };
 
-const text = (...path: string[]): Need => ({ path, is: "text" });
-const uuid = (...path: string[]): Need => ({ path, is: "uuid" });
-const uuidIfSet = (...path: string[]): Need => ({ path, is: "uuid-if-set" });
-const registration = [text("Node"), uuidIfSet("ID")];
+const needText = (...path: string[]): Need => ({ path, is: "text" });
+const needUuid = (...path: string[]): Need => ({ path, is: "uuid" });
+const needUuidIfSet = (...path: string[]): Need => ({ path, is: "uuid-if-set" });
+const registration = [needText("Node"), needUuidIfSet("ID")];
 
 /**
  * By kind, without fields that have their own rule. Some kinds are missing because Consul accepts them with all fields
@@ -20,29 +20,29 @@ const registration = [text("Node"), uuidIfSet("ID")];
 const needs: { readonly [Kind in RecordKind]?: readonly Need[] } = {
   node: registration,
   service: registration,
-  check: [...registration, text("Check", "CheckID")],
-  session: [text("ID"), text("Node")],
-  tombstone: [text("Key")],
-  "prepared-query": [uuid("ID"), uuidIfSet("Session")],
-  intention: [uuid("ID")],
-  "ca-root": [text("ID")],
-  "ca-provider-state": [text("ID")],
-  index: [text("Key")],
-  "acl-token": [text("SecretID"), uuidIfSet("AccessorID")],
-  "acl-policy": [uuid("ID"), text("Name")],
-  "acl-role": [uuid("ID"), text("Name")],
-  "acl-binding-rule": [uuid("ID"), text("AuthMethod")],
-  "acl-auth-method": [text("Name")],
-  "acl-legacy": [text("ID")],
-  "federation-state": [text("State", "Datacenter")],
-  "system-metadata": [text("Key")],
-  peering: [uuid("ID"), text("Name")],
-  "peering-trust-bundle": [text("PeerName")],
+  check: [...registration, needText("Check", "CheckID")],
+  session: [needText("ID"), needText("Node")],
+  tombstone: [needText("Key")],
+  "prepared-query": [needUuid("ID"), needUuidIfSet("Session")],
+  intention: [needUuid("ID")],
+  "ca-root": [needText("ID")],
+  "ca-provider-state": [needText("ID")],
+  index: [needText("Key")],
+  "acl-token": [needText("SecretID"), needUuidIfSet("AccessorID")],
+  "acl-policy": [needUuid("ID"), needText("Name")],
+  "acl-role": [needUuid("ID"), needText("Name")],
+  "acl-binding-rule": [needUuid("ID"), needText("AuthMethod")],
+  "acl-auth-method": [needText("Name")],
+  "acl-legacy": [needText("ID")],
+  "federation-state": [needText("State", "Datacenter")],
+  "system-metadata": [needText("Key")],
+  peering: [needUuid("ID"), needText("Name")],
+  "peering-trust-bundle": [needText("PeerName")],
   "peering-secret": [
-    uuid("PeerID"),
-    uuidIfSet("establishment", "SecretID"),
-    uuidIfSet("stream", "PendingSecretID"),
-    uuidIfSet("stream", "ActiveSecretID"),
+    needUuid("PeerID"),
+    needUuidIfSet("establishment", "SecretID"),
+    needUuidIfSet("stream", "PendingSecretID"),
+    needUuidIfSet("stream", "ActiveSecretID"),
   ],
 };
 
@@ -57,35 +57,35 @@ const namedEntries = new Set([
   "terminating-gateway",
   "service-intentions",
 ]);
-const entryNeeds = [text("Entry", "Name")];
+const entryNeeds = [needText("Entry", "Name")];
 
 /** Finds required values of a record that are missing or invalid. */
 export function findNeededValues(
   record: OtherRecord,
 ): { readonly rule: "no-value" | "no-uuid"; readonly field: string }[] {
-  const found: { rule: "no-value" | "no-uuid"; field: string }[] = [];
-  for (const { path, is } of needsOf(record)) {
-    const value = valueAt(record, path);
+  const violations: { rule: "no-value" | "no-uuid"; field: string }[] = [];
+  for (const { path, is } of selectNeeds(record)) {
+    const value = getNestedText(record, path);
     const field = path.join(".");
     if (value === "") {
-      if (is !== "uuid-if-set") found.push({ rule: "no-value", field });
+      if (is !== "uuid-if-set") violations.push({ rule: "no-value", field });
     } else if (is !== "text" && !isStoredUuid(value)) {
-      found.push({ rule: "no-uuid", field });
+      violations.push({ rule: "no-uuid", field });
     }
   }
-  return found;
+  return violations;
 }
 
-function needsOf({ kind, fields }: OtherRecord): readonly Need[] {
+function selectNeeds({ kind, fields }: OtherRecord): readonly Need[] {
   if (kind === "config-entry") {
-    return namedEntries.has(textOf(fields, "Kind")) ? entryNeeds : [];
+    return namedEntries.has(getTextField(fields, "Kind")) ? entryNeeds : [];
   }
   return needs[kind] ?? [];
 }
 
-function valueAt({ fields }: OtherRecord, path: readonly string[]): string {
+function getNestedText({ fields }: OtherRecord, path: readonly string[]): string {
   const owner = path
     .slice(0, -1)
-    .reduce<ReturnType<typeof fieldsOf>>((of, name) => fieldsOf(of, name), fields);
-  return textOf(owner, path.at(-1) ?? "");
+    .reduce<ReturnType<typeof getMapField>>((of, name) => getMapField(of, name), fields);
+  return getTextField(owner, path.at(-1) ?? "");
 }

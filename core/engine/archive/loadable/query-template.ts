@@ -1,4 +1,4 @@
-import { fieldsOf, textOf } from "../records/identity.ts";
+import { getMapField, getTextField } from "../records/identity.ts";
 import { isFields } from "../records/msgpack-reader.ts";
 import type { FieldValue, RecordFields } from "../records/visitor.ts";
 
@@ -19,8 +19,8 @@ const knownNames = new Set([
  * finds certain errors. Complete parsers for queries that no Consul would have stored aren't worth their size.
  */
 export function findTemplateFault(query: RecordFields): "query-template-type" | "query-template" | null {
-  const template = fieldsOf(query, "Template");
-  const type = textOf(template, "Type");
+  const template = getMapField(query, "Template");
+  const type = getTextField(template, "Type");
   if (type === "") {
     return null;
   }
@@ -28,18 +28,19 @@ export function findTemplateFault(query: RecordFields): "query-template-type" | 
     return "query-template-type";
   }
   const isGood =
-    isPlainExpression(textOf(template, "Regexp")) && textsIn(query.Service).every(isTemplateClosed);
+    isPlainExpression(getTextField(template, "Regexp")) &&
+    collectStrings(query.Service).every(isTemplateClosed);
   return isGood ? null : "query-template";
 }
 
-function textsIn(value: FieldValue | undefined): string[] {
+function collectStrings(value: FieldValue | undefined): string[] {
   if (typeof value === "string") {
     return [value];
   }
   if (Array.isArray(value)) {
-    return value.flatMap(textsIn);
+    return value.flatMap(collectStrings);
   }
-  return isFields(value) ? Object.values(value).flatMap(textsIn) : [];
+  return isFields(value) ? Object.values(value).flatMap(collectStrings) : [];
 }
 
 /** Go's expressions have no look-around, no atomic groups and no back references. */

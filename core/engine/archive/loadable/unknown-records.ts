@@ -6,12 +6,12 @@ import {
 } from "#core/kernel/consul-version.ts";
 import { formatCount } from "#core/kernel/words.ts";
 import {
+  canLoadConfigKind,
+  canLoadRecordType,
   isEnterpriseKind,
   isEnterpriseType,
   isReadHere,
   type Loads,
-  loadsConfigKind,
-  loadsType,
 } from "./versions.ts";
 
 export type RecordQuestion = {
@@ -42,7 +42,7 @@ export function findUnknownRecords(question: RecordQuestion): UnknownRecords {
     parseConsulVersion(question.snapshotVersion),
   ];
   if (target === null) return { refused: [], doubtful: [], isOwn: false };
-  const doubts = doubtsOf(question, target);
+  const doubts = findDoubtfulRecords(question, target);
   const isOwn = source !== null && !isOlder(target, source) && !isOlder(source, target);
   const refused = isOwn ? [] : doubts.filter(({ loads }) => loads === false || isRefused(target, source));
   const toWords = ({ words }: Doubt): string => words;
@@ -54,16 +54,19 @@ function isRefused(target: ConsulVersion, source: ConsulVersion | null): boolean
   return source === null ? isReadHere(target) : isOlder(target, source);
 }
 
-function doubtsOf({ types, configKinds, targetVersion }: RecordQuestion, target: ConsulVersion): Doubt[] {
+function findDoubtfulRecords(
+  { types, configKinds, targetVersion }: RecordQuestion,
+  target: ConsulVersion,
+): Doubt[] {
   const ofTypes = types
     .filter(({ type }) => !isEnterpriseType(type))
     .map(({ name, type, count: number }) => ({
       words: `${name} (type ${type}, ${formatCount(number)})`,
-      loads: loadsType(target, type),
+      loads: canLoadRecordType(target, type),
     }));
   const ofKinds = configKinds
     // For the community edition, the check of the edition covers them.
     .filter((kind) => isEnterprise(targetVersion) || !isEnterpriseKind(kind))
-    .map((kind) => ({ words: `config entries of the kind ${kind}`, loads: loadsConfigKind(target, kind) }));
+    .map((kind) => ({ words: `config entries of the kind ${kind}`, loads: canLoadConfigKind(target, kind) }));
   return [...ofTypes, ...ofKinds].filter(({ loads }) => loads !== true);
 }

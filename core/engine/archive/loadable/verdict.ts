@@ -10,10 +10,10 @@ export type LoadVerdict = {
   readonly mayStop: readonly LoadFault[];
 };
 
-export const ruleOf = ({ rule }: LoadFault): LoadRule => loadRules[rule];
+export const getLoadRule = ({ rule }: LoadFault): LoadRule => loadRules[rule];
 
 /** Whether the edition of a server decides if it can load these records. */
-export const needsEnterprise = (fault: LoadFault): boolean => ruleOf(fault).onlyCommunity === true;
+export const needsEnterprise = (fault: LoadFault): boolean => getLoadRule(fault).onlyCommunity === true;
 
 /** For the servers that wrote the records. Only Enterprise writes those that need Enterprise. */
 export const judgeOwnLoad = (faults: readonly LoadFault[], consulVersion: string | null): LoadVerdict =>
@@ -33,10 +33,10 @@ export function judgeLoad(
 ): LoadVerdict {
   const version = parseConsulVersion(consulVersion);
 
-  const met = faults.filter((fault) => canStop(ruleOf(fault), version, isEnterprise(build)));
+  const met = faults.filter((fault) => canStop(getLoadRule(fault), version, isEnterprise(build)));
   const isSure = (fault: LoadFault) => {
     if (build === null && needsEnterprise(fault)) return false;
-    const { fails, isGuess } = ruleOf(fault);
+    const { fails, isGuess } = getLoadRule(fault);
     return isGuess !== true && (version !== null || fails.some(isEvery));
   };
   return { stops: met.filter(isSure), mayStop: met.filter((fault) => !isSure(fault)) };

@@ -1,6 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { type ConsulVersion, parseConsulVersion } from "#core/kernel/consul-version.ts";
-import { hasDowngradeMode, keepsOneAuthMethod, loadsConfigKind, loadsType, newestOf } from "./versions.ts";
+import {
+  canLoadConfigKind,
+  canLoadRecordType,
+  findNewestConsulVersion,
+  hasDowngradeMode,
+  keepsOneAuthMethod,
+} from "./versions.ts";
 
 const at = (text: string): ConsulVersion => parseConsulVersion(text) ?? [0, 0, 0];
 
@@ -14,20 +20,20 @@ describe("records that a version of Consul can load", () => {
       [42, "1.15.18", "1.16.0"],
     ];
     for (const [type, before, since] of spans) {
-      expect([type, loadsType(at(before), type)]).toEqual([type, false]);
-      expect([type, loadsType(at(since), type)]).toEqual([type, true]);
+      expect([type, canLoadRecordType(at(before), type)]).toEqual([type, false]);
+      expect([type, canLoadRecordType(at(since), type)]).toEqual([type, true]);
     }
     for (const legacy of [4, 11]) {
-      expect(loadsType(at("1.14.11"), legacy)).toBe(true);
-      expect(loadsType(at("1.15.0"), legacy)).toBe(false);
+      expect(canLoadRecordType(at("1.14.11"), legacy)).toBe(true);
+      expect(canLoadRecordType(at("1.15.0"), legacy)).toBe(false);
     }
-    expect(loadsConfigKind(at("1.18.2"), "file-system-certificate")).toBe(false);
-    expect(loadsConfigKind(at("1.19.0"), "file-system-certificate")).toBe(true);
+    expect(canLoadConfigKind(at("1.18.2"), "file-system-certificate")).toBe(false);
+    expect(canLoadConfigKind(at("1.19.0"), "file-system-certificate")).toBe(true);
   });
 
   it("is unknown for unreleased versions", () => {
-    expect(loadsType(at("1.8.7"), 63)).toBeNull();
-    expect(loadsConfigKind(at("2.3.0"), "brand-new")).toBeNull();
+    expect(canLoadRecordType(at("1.8.7"), 63)).toBeNull();
+    expect(canLoadConfigKind(at("2.3.0"), "brand-new")).toBeNull();
   });
 
   it("depend on the downgrade mode of 1.18.2, and the fix for auth methods in 1.7.14, 1.8.10 and 1.9.5", () => {
@@ -44,7 +50,7 @@ describe("records that a version of Consul can load", () => {
   });
 
   it("depends on the server with the latest version, in any order of names", () => {
-    expect(newestOf(["1.10.0", "1.9.17", "garbage"])).toBe("1.10.0");
-    expect(newestOf([])).toBeNull();
+    expect(findNewestConsulVersion(["1.10.0", "1.9.17", "garbage"])).toBe("1.10.0");
+    expect(findNewestConsulVersion([])).toBeNull();
   });
 });

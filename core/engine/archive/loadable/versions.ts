@@ -3,7 +3,7 @@
 import { type ConsulVersion, isOlder, parseConsulVersion } from "#core/kernel/consul-version.ts";
 
 /** During an upgrade, the latest version may have written records that others can't read. */
-export function newestOf(versions: readonly string[]): string | null {
+export function findNewestConsulVersion(versions: readonly string[]): string | null {
   return versions.reduce<string | null>((newest, each) => {
     const [a, b] = [parseConsulVersion(newest), parseConsulVersion(each)];
     return b === null || (a !== null && !isOlder(a, b)) ? newest : each;
@@ -72,11 +72,11 @@ const enterpriseKinds: ReadonlyMap<string, Span> = new Map([
 /** Whether a server of this version loads it. null: unknown. */
 export type Loads = boolean | null;
 
-export function loadsType(version: ConsulVersion, type: number): Loads {
+export function canLoadRecordType(version: ConsulVersion, type: number): Loads {
   return isLoaded(version, types.get(type));
 }
 
-export function loadsConfigKind(version: ConsulVersion, kind: string): Loads {
+export function canLoadConfigKind(version: ConsulVersion, kind: string): Loads {
   return isLoaded(version, configKinds.get(kind) ?? enterpriseKinds.get(kind));
 }
 

@@ -1,5 +1,5 @@
 import type { LoadFault } from "./contract.ts";
-import { judgeOwnLoad, ruleOf } from "./verdict.ts";
+import { getLoadRule, judgeOwnLoad } from "./verdict.ts";
 
 export type LoadWords = {
   /** The problem with the names of the records, in complete sentences. */
@@ -9,7 +9,7 @@ export type LoadWords = {
 };
 
 export function describeLoadFaults(faults: readonly LoadFault[]): LoadWords {
-  const fixes = faults.flatMap((fault) => ruleOf(fault).fix ?? []);
+  const fixes = faults.flatMap((fault) => getLoadRule(fault).fix ?? []);
   return { detail: faults.map(toSentences).join(" "), fix: fixes.length === 0 ? null : fixes.join(" ") };
 }
 
@@ -33,9 +33,9 @@ export function describeOwnLoad(
 ): OwnLoadProblem | null {
   const { stops, mayStop } = judgeOwnLoad(faults, consulVersion);
   const isCertain = stops.length > 0;
-  const found = isCertain ? stops : mayStop;
-  if (found.length === 0) return null;
-  const { detail, fix } = describeLoadFaults(found);
+  const relevantFaults = isCertain ? stops : mayStop;
+  if (relevantFaults.length === 0) return null;
+  const { detail, fix } = describeLoadFaults(relevantFaults);
   const consul = consulVersion === null ? "Consul" : `Consul ${consulVersion}`;
   return {
     isCertain,
@@ -49,7 +49,7 @@ export function describeOwnLoad(
 }
 
 function toSentences(fault: LoadFault): string {
-  const { title, because } = ruleOf(fault);
+  const { title, because } = getLoadRule(fault);
   const more = fault.count - fault.records.length;
   const count = more > 0 ? `${fault.count.toLocaleString("en-US")} records, first: ` : "";
   return `${title} (${count}${fault.records.join(", ")}). ${because}`;

@@ -4,7 +4,7 @@ import { newFields } from "./new-fields.ts";
 import { decodeProto } from "./protobuf.ts";
 import { type RecordForm, recordForms } from "./record-forms.ts";
 import { configEntryShape } from "./record-shapes.ts";
-import { recordTypeName } from "./record-types.ts";
+import { formatRecordType } from "./record-types.ts";
 import { Undecodable } from "./undecodable.ts";
 import type { FieldValue, OtherRecord, RecordFields } from "./visitor.ts";
 
@@ -22,7 +22,7 @@ export function decodeOther(bytes: Buffer, offset: number, valuesMax: number): O
   try {
     const fields = readContent(bytes, form.content, { valuesLeft: valuesMax });
     const { kind, identity } = form.describe(fields);
-    return { type, offset, bytes: bytes.length, typeName: recordTypeName(type), kind, identity, fields };
+    return { type, offset, bytes: bytes.length, typeName: formatRecordType(type), kind, identity, fields };
   } catch (error) {
     if (form.isGuess && error instanceof Undecodable) {
       return decodeUnknown(bytes, offset, valuesMax);
@@ -35,7 +35,7 @@ export function decodeOther(bytes: Buffer, offset: number, valuesMax: number): O
 function decodeUnknown(bytes: Buffer, offset: number, valuesMax: number): OtherRecord {
   const hash = createHash("sha256").update(bytes).digest("hex").slice(0, 16);
   const type = bytes[0] ?? 0;
-  const typeName = recordTypeName(type);
+  const typeName = formatRecordType(type);
   return {
     type,
     offset,

@@ -2,7 +2,7 @@ import { isFields } from "./msgpack-reader.ts";
 import type { FieldValue, RecordFields } from "./visitor.ts";
 
 /** The text of a field: empty if it is missing, and in hex if it isn't UTF-8. */
-export function textOf(fields: RecordFields | null, name: string): string {
+export function getTextField(fields: RecordFields | null, name: string): string {
   const value = fields?.[name];
   if (typeof value === "string") {
     return value;
@@ -10,12 +10,12 @@ export function textOf(fields: RecordFields | null, name: string): string {
   return value instanceof Uint8Array ? `0x${Buffer.from(value).toString("hex")}` : "";
 }
 
-export function fieldsOf(fields: RecordFields | null, name: string): RecordFields | null {
+export function getMapField(fields: RecordFields | null, name: string): RecordFields | null {
   const value: FieldValue | undefined = fields?.[name];
   return isFields(value) ? value : null;
 }
 
-export function listIn(fields: RecordFields | null, name: string): readonly FieldValue[] {
+export function getListField(fields: RecordFields | null, name: string): readonly FieldValue[] {
   const value: FieldValue | undefined = fields?.[name];
   return Array.isArray(value) ? value : [];
 }
@@ -32,7 +32,7 @@ export function toIdentity(parts: readonly string[], ...sources: readonly (Recor
   }
   let qualifiers = "";
   for (const { key, field, common } of qualifierFields) {
-    const text = firstText(sources, field);
+    const text = findFirstText(sources, field);
     if (text !== "" && text !== common) {
       qualifiers += `${qualifiers === "" ? "" : " "}${key}=${percentEncode(text, /[% \]]/g)}`;
     }
@@ -49,9 +49,9 @@ const qualifierFields = [
   { key: "peer", field: "PeerName", common: "" },
 ];
 
-function firstText(namespaces: readonly (RecordFields | null)[], field: string): string {
+function findFirstText(namespaces: readonly (RecordFields | null)[], field: string): string {
   for (const ns of namespaces) {
-    const text = textOf(ns, field);
+    const text = getTextField(ns, field);
     if (text !== "") {
       return text;
     }
@@ -60,5 +60,5 @@ function firstText(namespaces: readonly (RecordFields | null)[], field: string):
 }
 
 function percentEncode(text: string, characters: RegExp): string {
-  return text.replace(characters, (found) => `%${found.charCodeAt(0).toString(16).toUpperCase()}`);
+  return text.replace(characters, (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`);
 }

@@ -1,11 +1,11 @@
 import {
+  countContainedValues,
+  countPayloadBytes,
   lengthBytesByLead,
   msgpackNeverUsed,
   payloadBytesByLead,
-  payloadBytesOf,
   readLength,
   valuesByLead,
-  valuesOf,
 } from "../state/msgpack-lead.ts";
 
 const names = [
@@ -266,10 +266,10 @@ export class KvReader {
       }
       const length = readLength(this.#bytes, next + 1, lengthBytes);
       next += 1 + lengthBytes;
-      valuesLeft += lengthBytes === 0 ? (valuesByLead[lead] ?? 0) : valuesOf(lead, length);
+      valuesLeft += lengthBytes === 0 ? (valuesByLead[lead] ?? 0) : countContainedValues(lead, length);
       valuesLeft -= 1;
       if (next !== this.#holeAt || length === 0) {
-        next += lengthBytes === 0 ? (payloadBytesByLead[lead] ?? 0) : payloadBytesOf(lead, length);
+        next += lengthBytes === 0 ? (payloadBytesByLead[lead] ?? 0) : countPayloadBytes(lead, length);
       }
       if (next > this.#end) {
         return notRead;

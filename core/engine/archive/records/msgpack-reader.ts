@@ -1,7 +1,7 @@
 import { isUtf8 } from "node:buffer";
 import { lengthBytesByLead, msgpackNeverUsed, payloadBytesByLead } from "../state/msgpack-lead.ts";
 import { parseTime } from "./go-time.ts";
-import { cachedName } from "./name-cache.ts";
+import { internFieldName } from "./name-cache.ts";
 import { newFields } from "./new-fields.ts";
 import type { Shape } from "./shape.ts";
 import { Undecodable } from "./undecodable.ts";
@@ -97,7 +97,7 @@ export class MsgpackReader {
     if (typeof shape === "object" && shape.kind === "packed") {
       return readOnly(bytes, shape.content, this.#budget, this.#depth + 1);
     }
-    throw mismatch("text", shape);
+    throw createMismatchError("text", shape);
   }
 
   #map(count: number, shape: Shape): FieldValue {
@@ -106,7 +106,7 @@ export class MsgpackReader {
       inner !== "any" &&
       !(typeof inner === "object" && (inner.kind === "struct" || inner.kind === "map"))
     ) {
-      throw mismatch("a map", shape);
+      throw createMismatchError("a map", shape);
     }
     this.#goDeeper();
     const entries = this.#entries(count, inner);
@@ -140,7 +140,7 @@ export class MsgpackReader {
     const lead = at < this.#end ? (this.#bytes[at] ?? 0) : 0;
     const length = lead - 0xa0;
     if (length > 0 && length < 32 && at + 1 + length <= this.#end) {
-      const name = cachedName(this.#bytes, at + 1, length);
+      const name = internFieldName(this.#bytes, at + 1, length);
       if (name !== null) {
         this.#at = at + 1 + length;
         this.#budget.valuesLeft -= 1;
@@ -152,7 +152,7 @@ export class MsgpackReader {
 
   #array(count: number, shape: Shape): FieldValue {
     if (shape !== "any" && !(typeof shape === "object" && shape.kind === "list")) {
-      throw mismatch("a list", shape);
+      throw createMismatchError("a list", shape);
     }
     const item = shape === "any" ? "any" : shape.item;
     this.#goDeeper();
@@ -173,7 +173,7 @@ export class MsgpackReader {
       return time;
     }
     if (shape !== "any") {
-      throw mismatch("an extension", shape);
+      throw createMismatchError("an extension", shape);
     }
     return Object.assign(newFields(), { Ext: type, Data: Uint8Array.from(bytes) });
   }
@@ -199,9 +199,9 @@ export class MsgpackReader {
       case 0xcb:
         return this.#bytes.readDoubleBE(at);
       case 0xcf:
-        return orNumber(this.#bytes.readBigUInt64BE(at));
+        return toNumberIfSafe(this.#bytes.readBigUInt64BE(at));
       case 0xd3:
-        return orNumber(this.#bytes.readBigInt64BE(at));
+        return toNumberIfSafe(this.#bytes.readBigInt64BE(at));
       default:
         return byte < 0xd0 ? this.#bytes.readUIntBE(at, bytes) : this.#bytes.readIntBE(at, bytes);
     }
@@ -246,7 +246,7 @@ function toText(bytes: Buffer, from: number, to: number): string | Uint8Array {
     : Uint8Array.from(bytes.subarray(from, to));
 }
 
-function orNumber(value: bigint): number | bigint {
+function toNumberIfSafe(value: bigint): number | bigint {
   const number = Number(value);
   return Number.isSafeInteger(number) ? number : value;
 }
@@ -255,14 +255,14 @@ function fitScalar(value: boolean | number | bigint, shape: Shape): FieldValue {
   if (shape === "any" || (shape === "index" && Number.isSafeInteger(value) && Number(value) >= 0)) {
     return value;
   }
-  throw mismatch(String(value), shape);
+  throw createMismatchError(String(value), shape);
 }
 
 const shapeWords = { text: "text", bytes: "bytes", time: "a time", index: "a raft index", any: "anything" };
 
-function mismatch(found: string, shape: Shape): Undecodable {
+function createMismatchError(actual: string, shape: Shape): Undecodable {
   const wanted = typeof shape === "string" ? shapeWords[shape] : `a ${shape.kind}`;
-  return new Undecodable(`${found} stands where ${wanted} should.`);
+  return new Undecodable(`${actual} stands where ${wanted} should.`);
 }
 
 export function isFields(value: unknown): value is RecordFields {

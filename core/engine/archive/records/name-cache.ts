@@ -10,16 +10,16 @@ const cache: (Slot | undefined)[] = new Array(slots);
  * Returns a field name in ASCII as a string, or null if it isn't one. The same few hundred names repeat: finding the
  * existing string is several times faster than creating one. Each slot keeps its last name, so the cache stays small.
  */
-export function cachedName(bytes: Buffer, from: number, length: number): string | null {
+export function internFieldName(bytes: Buffer, from: number, length: number): string | null {
   if (length === 0 || length > nameBytesMax) {
     return null;
   }
   const middle = bytes[from + (length >> 1)] ?? 0;
   const last = bytes[from + length - 1] ?? 0;
   const slot = (length * 31 + (bytes[from] ?? 0) * 7 + middle * 113 + last * 577) & (slots - 1);
-  const known = cache[slot];
-  if (known !== undefined && isSame(bytes, from, length, known.bytes)) {
-    return known.text;
+  const cachedEntry = cache[slot];
+  if (cachedEntry !== undefined && isSame(bytes, from, length, cachedEntry.bytes)) {
+    return cachedEntry.text;
   }
   for (let at = from; at < from + length; at++) {
     if ((bytes[at] ?? 0) >= 0x80) {
@@ -31,12 +31,12 @@ export function cachedName(bytes: Buffer, from: number, length: number): string 
   return text;
 }
 
-function isSame(bytes: Buffer, from: number, length: number, known: Uint8Array): boolean {
-  if (known.length !== length) {
+function isSame(bytes: Buffer, from: number, length: number, cachedBytes: Uint8Array): boolean {
+  if (cachedBytes.length !== length) {
     return false;
   }
   for (let at = 0; at < length; at++) {
-    if (bytes[from + at] !== known[at]) {
+    if (bytes[from + at] !== cachedBytes[at]) {
       return false;
     }
   }

@@ -1,6 +1,6 @@
 // Whose a record is, if it isn't a user's. Losses, the list of differences and plans all decide that here.
 import { isConsulsOwn } from "../names.ts";
-import { textOf } from "./identity.ts";
+import { getTextField } from "./identity.ts";
 import type { OtherRecord } from "./visitor.ts";
 
 /**
@@ -16,14 +16,18 @@ const issuedDescription = /^_nomad_si |^Vault .* \d{19}$/;
 
 export function isIssuedToken({ kind, fields }: Pick<OtherRecord, "kind" | "fields">): boolean {
   if (kind !== "acl-token") return false;
-  return textOf(fields, "AuthMethod") !== "" || issuedDescription.test(textOf(fields, "Description"));
+  return (
+    getTextField(fields, "AuthMethod") !== "" || issuedDescription.test(getTextField(fields, "Description"))
+  );
 }
 
 /** Returns null for the records of users. */
-export function ownerOf(record: Pick<OtherRecord, "kind" | "identity" | "fields">): RecordOwner | null {
+export function findRecordOwner(
+  record: Pick<OtherRecord, "kind" | "identity" | "fields">,
+): RecordOwner | null {
   const { kind, identity, fields } = record;
   if (identity.startsWith("[")) return "elsewhere";
   if (isConsulsOwn(kind, identity)) return "consul";
   if (isIssuedToken(record)) return "issuer";
-  return kind === "prepared-query" && textOf(fields, "Session") !== "" ? "session" : null;
+  return kind === "prepared-query" && getTextField(fields, "Session") !== "" ? "session" : null;
 }

@@ -3,19 +3,19 @@
 // test archive.
 import type { ProtoMessage, ProtoType } from "./protobuf.ts";
 
-function message(fields: Readonly<Record<number, readonly [string, ProtoType]>>): ProtoMessage {
+function defineMessage(fields: Readonly<Record<number, readonly [string, ProtoType]>>): ProtoMessage {
   return new Map(Object.entries(fields).map(([number, field]) => [Number(number), field]));
 }
 
 const texts: ProtoType = { list: "text" };
 
-const locality = message({ 1: ["Region", "text"], 2: ["Zone", "text"] });
-const remote = message({
+const locality = defineMessage({ 1: ["Region", "text"], 2: ["Zone", "text"] });
+const remote = defineMessage({
   1: ["Partition", "text"],
   2: ["Datacenter", "text"],
   3: ["Locality", { message: locality }],
 });
-const streamStatus = message({
+const streamStatus = defineMessage({
   1: ["ImportedServices", texts],
   2: ["ExportedServices", texts],
   3: ["LastHeartbeat", "timestamp"],
@@ -23,7 +23,7 @@ const streamStatus = message({
   5: ["LastSend", "timestamp"],
 });
 
-export const peeringMessage = message({
+export const peeringMessage = defineMessage({
   1: ["ID", "text"],
   2: ["Name", "text"],
   3: ["Partition", "text"],
@@ -41,7 +41,7 @@ export const peeringMessage = message({
   18: ["ManualServerAddresses", texts],
 });
 
-export const peeringTrustBundleMessage = message({
+export const peeringTrustBundleMessage = defineMessage({
   1: ["TrustDomain", "text"],
   2: ["PeerName", "text"],
   3: ["Partition", "text"],
@@ -51,57 +51,68 @@ export const peeringTrustBundleMessage = message({
   7: ["ModifyIndex", "integer"],
 });
 
-export const peeringSecretMessage = message({
+export const peeringSecretMessage = defineMessage({
   1: ["PeerID", "text"],
-  2: ["establishment", { message: message({ 1: ["SecretID", "text"] }) }],
-  3: ["stream", { message: message({ 1: ["ActiveSecretID", "text"], 2: ["PendingSecretID", "text"] }) }],
+  2: ["establishment", { message: defineMessage({ 1: ["SecretID", "text"] }) }],
+  3: [
+    "stream",
+    { message: defineMessage({ 1: ["ActiveSecretID", "text"], 2: ["PendingSecretID", "text"] }) },
+  ],
 });
 
-const resourceType = message({ 1: ["group", "text"], 2: ["group_version", "text"], 3: ["kind", "text"] });
-const tenancy = message({ 1: ["partition", "text"], 2: ["namespace", "text"], 3: ["peer_name", "text"] });
-const resourceId = message({
+const resourceType = defineMessage({
+  1: ["group", "text"],
+  2: ["group_version", "text"],
+  3: ["kind", "text"],
+});
+const tenancy = defineMessage({
+  1: ["partition", "text"],
+  2: ["namespace", "text"],
+  3: ["peer_name", "text"],
+});
+const resourceId = defineMessage({
   1: ["uid", "text"],
   2: ["name", "text"],
   3: ["type", { message: resourceType }],
   4: ["tenancy", { message: tenancy }],
 });
-const reference = message({
+const reference = defineMessage({
   1: ["type", { message: resourceType }],
   2: ["tenancy", { message: tenancy }],
   3: ["name", "text"],
   4: ["section", "text"],
 });
-const condition = message({
+const condition = defineMessage({
   1: ["type", "text"],
   2: ["state", "integer"],
   3: ["reason", "text"],
   4: ["message", "text"],
   5: ["resource", { message: reference }],
 });
-const status = message({
+const status = defineMessage({
   1: ["observed_generation", "text"],
   2: ["conditions", { list: { message: condition } }],
   3: ["updated_at", "timestamp"],
 });
 
-export const resourceMessage = message({
+export const resourceMessage = defineMessage({
   1: ["id", { message: resourceId }],
   2: ["owner", { message: resourceId }],
   3: ["version", "text"],
   4: ["generation", "text"],
   5: ["metadata", { entries: "text" }],
   6: ["status", { entries: { message: status } }],
-  7: ["data", { message: message({ 1: ["type_url", "text"], 2: ["value", "bytes"] }) }],
+  7: ["data", { message: defineMessage({ 1: ["type_url", "text"], 2: ["value", "bytes"] }) }],
 });
 
-export const namespaceMessage = message({
+export const namespaceMessage = defineMessage({
   1: ["Name", "text"],
   2: ["Description", "text"],
   6: ["CreateIndex", "integer"],
   7: ["ModifyIndex", "integer"],
 });
 
-export const partitionMessage = message({
+export const partitionMessage = defineMessage({
   1: ["Name", "text"],
   2: ["Description", "text"],
   4: ["CreateIndex", "integer"],

@@ -45,7 +45,7 @@ export function decodeProto(
     }
     const tag = wire.tag();
     const raw = wire.value(tag & 7);
-    const [name, type] = message.get(tag >>> 3) ?? unknownField(tag >>> 3, raw);
+    const [name, type] = message.get(tag >>> 3) ?? defineUnknownField(tag >>> 3, raw);
     fields[name] = merge(fields[name], raw, type, budget, depth);
   }
   return fields;
@@ -53,7 +53,7 @@ export function decodeProto(
 
 type Wire = bigint | Buffer;
 
-function unknownField(number: number, raw: Wire): readonly [string, ProtoType] {
+function defineUnknownField(number: number, raw: Wire): readonly [string, ProtoType] {
   return [`Field${number}`, { list: typeof raw === "bigint" ? "integer" : "bytes" }];
 }
 
@@ -70,7 +70,7 @@ function merge(
     return list;
   }
   if (typeof type === "object" && "entries" in type) {
-    const entry = decodeProto(asBytes(raw), entryOf(type.entries), budget, depth + 1);
+    const entry = decodeProto(asBytes(raw), defineMapEntry(type.entries), budget, depth + 1);
     const object = (isFields(before) ? before : newFields()) as { [key: string]: FieldValue };
     object[String(entry.key ?? "")] = entry.value ?? (type.entries === "text" ? "" : null);
     return object;
@@ -78,7 +78,7 @@ function merge(
   return toValue(raw, type, budget, depth);
 }
 
-function entryOf(type: ProtoType): ProtoMessage {
+function defineMapEntry(type: ProtoType): ProtoMessage {
   return new Map([
     [1, ["key", "text"]],
     [2, ["value", type]],

@@ -4,7 +4,7 @@ import type { RecordSink, WalkedRecord } from "../state/record-walker.ts";
 import { decodeOther } from "./decode-other.ts";
 import { KvReader } from "./kv-reader.ts";
 import { kvsType } from "./record-forms.ts";
-import { Undecodable, undecodableRecord } from "./undecodable.ts";
+import { createUndecodableRecordError, Undecodable } from "./undecodable.ts";
 import type { KvRecord, OtherRecord, RecordVisitor } from "./visitor.ts";
 import { callVisitor } from "./visitor-error.ts";
 
@@ -56,12 +56,12 @@ export function createRecordDecoder(
     take: (record) => {
       if (record.type === kvsType) {
         if (reader.read(record.source, record.from + 1, record.to, record.holeAt) !== record.to) {
-          throw undecodableRecord(kvsType, record.offset, new Undecodable(kvReason));
+          throw createUndecodableRecordError(kvsType, record.offset, new Undecodable(kvReason));
         }
         finishKv(record.source, record, record.holeAt >= 0);
         return;
       }
-      const raw = bytesOf(record);
+      const raw = toRecordBuffer(record);
       const isRecognized = recognizes !== undefined && callVisitor(recognizes, raw, record.offset);
       const other = isRecognized ? null : decode(raw, record, limits.recordValuesMax);
       counter.add(record.type, record.bytes);
@@ -103,7 +103,7 @@ function toText(source: Uint8Array, from: number, to: number): string {
   return from === to ? "" : Buffer.from(source.buffer, source.byteOffset + from, to - from).toString("utf8");
 }
 
-function bytesOf({ source, from, to }: WalkedRecord): Buffer {
+function toRecordBuffer({ source, from, to }: WalkedRecord): Buffer {
   return Buffer.from(source.buffer, source.byteOffset + from, to - from);
 }
 
@@ -111,7 +111,7 @@ function decode(bytes: Buffer, { type, offset }: RecordRange, valuesMax: number)
   try {
     return decodeOther(bytes, offset, valuesMax);
   } catch (error) {
-    throw error instanceof Undecodable ? undecodableRecord(type, offset, error) : error;
+    throw error instanceof Undecodable ? createUndecodableRecordError(type, offset, error) : error;
   }
 }
 
@@ -125,7 +125,7 @@ function decode(bytes: Buffer, { type, offset }: RecordRange, valuesMax: number)
 export function decodeRecord(bytes: Uint8Array, offset = 0): KvRecord | OtherRecord {
   const type = bytes[0];
   if (type === undefined) {
-    throw undecodableRecord(0, offset, new Undecodable("it is empty."));
+    throw createUndecodableRecordError(0, offset, new Undecodable("it is empty."));
   }
   const range = { type, offset, bytes: bytes.length };
   if (type !== kvsType) {
@@ -133,7 +133,7 @@ export function decodeRecord(bytes: Uint8Array, offset = 0): KvRecord | OtherRec
     return decode(whole, range, defaultArchiveLimits.recordValuesMax);
   }
   if (reader.read(bytes, 1, bytes.length, -1) !== bytes.length) {
-    throw undecodableRecord(type, offset, new Undecodable(kvReason));
+    throw createUndecodableRecordError(type, offset, new Undecodable(kvReason));
   }
   return toKvRecord(reader, bytes, range, true);
 }

@@ -1,5 +1,5 @@
-import { virtualAddress } from "../service-address.ts";
-import { fieldsOf, listIn, textOf, toIdentity } from "./identity.ts";
+import { decodeVirtualIp } from "../service-address.ts";
+import { getListField, getMapField, getTextField, toIdentity } from "./identity.ts";
 import { isFields } from "./msgpack-reader.ts";
 import { newFields } from "./new-fields.ts";
 import type { ProtoMessage } from "./protobuf.ts";
@@ -21,16 +21,16 @@ export type RecordForm = {
 export const registerType = 0;
 export const kvsType = 2;
 
-function named(kind: RecordKind, shape: Shape, ...names: readonly string[]): RecordForm {
+function defineNamedForm(kind: RecordKind, shape: Shape, ...names: readonly string[]): RecordForm {
   return { content: { shape }, describe: identifyBy(kind, names) };
 }
 
 /** A snapshot has only one record of this type. */
-function single(kind: RecordKind, shape: Shape): RecordForm {
+function defineSingletonForm(kind: RecordKind, shape: Shape): RecordForm {
   return { content: { shape }, describe: () => ({ kind, identity: kind }) };
 }
 
-function proto(kind: RecordKind, message: ProtoMessage, ...names: readonly string[]): RecordForm {
+function defineProtoForm(kind: RecordKind, message: ProtoMessage, ...names: readonly string[]): RecordForm {
   return { content: { proto: message }, describe: identifyBy(kind, names) };
 }
 
@@ -38,7 +38,7 @@ function identifyBy(kind: RecordKind, names: readonly string[]): RecordForm["des
   return (fields) => ({
     kind,
     identity: toIdentity(
-      names.map((name) => textOf(fields, name)),
+      names.map((name) => getTextField(fields, name)),
       fields,
     ),
   });
@@ -46,46 +46,46 @@ function identifyBy(kind: RecordKind, names: readonly string[]): RecordForm["des
 
 export const recordForms: ReadonlyMap<number, RecordForm> = new Map<number, RecordForm>([
   [registerType, { content: { shape: shapes.registerShape }, describe: describeRegistration }],
-  [3, named("session", shapes.sessionShape, "ID")],
+  [3, defineNamedForm("session", shapes.sessionShape, "ID")],
   [4, { content: { shape: shapes.legacyAclShape }, describe: describeLegacyAcl }],
-  [5, named("tombstone", shapes.tombstoneShape, "Key")],
+  [5, defineNamedForm("tombstone", shapes.tombstoneShape, "Key")],
   [6, { content: { shape: shapes.coordinatesShape }, describe: describeCoordinates }],
-  [7, named("prepared-query", shapes.preparedQueryShape, "ID")],
-  [9, single("autopilot", shapes.autopilotShape)],
-  [12, named("intention", shapes.intentionShape, "ID")],
-  [13, named("ca-root", shapes.caRootShape, "ID")],
-  [14, named("ca-provider-state", shapes.caProviderStateShape, "ID")],
-  [15, single("ca-config", shapes.caConfigShape)],
-  [16, named("index", shapes.indexShape, "Key")],
-  [17, named("acl-token", shapes.tokenShape, "AccessorID")],
-  [19, named("acl-policy", shapes.aclObjectShape, "ID")],
+  [7, defineNamedForm("prepared-query", shapes.preparedQueryShape, "ID")],
+  [9, defineSingletonForm("autopilot", shapes.autopilotShape)],
+  [12, defineNamedForm("intention", shapes.intentionShape, "ID")],
+  [13, defineNamedForm("ca-root", shapes.caRootShape, "ID")],
+  [14, defineNamedForm("ca-provider-state", shapes.caProviderStateShape, "ID")],
+  [15, defineSingletonForm("ca-config", shapes.caConfigShape)],
+  [16, defineNamedForm("index", shapes.indexShape, "Key")],
+  [17, defineNamedForm("acl-token", shapes.tokenShape, "AccessorID")],
+  [19, defineNamedForm("acl-policy", shapes.aclObjectShape, "ID")],
   [22, { content: "config-entry", describe: describeConfigEntry }],
-  [23, named("acl-role", shapes.aclObjectShape, "ID")],
-  [25, named("acl-binding-rule", shapes.aclObjectShape, "ID")],
-  [27, named("acl-auth-method", shapes.authMethodShape, "Name")],
-  [29, single("chunking-state", shapes.chunkingStateShape)],
+  [23, defineNamedForm("acl-role", shapes.aclObjectShape, "ID")],
+  [25, defineNamedForm("acl-binding-rule", shapes.aclObjectShape, "ID")],
+  [27, defineNamedForm("acl-auth-method", shapes.authMethodShape, "Name")],
+  [29, defineSingletonForm("chunking-state", shapes.chunkingStateShape)],
   [30, { content: { shape: shapes.federationStateShape }, describe: describeFederationState }],
-  [31, named("system-metadata", shapes.systemMetadataShape, "Key")],
+  [31, defineNamedForm("system-metadata", shapes.systemMetadataShape, "Key")],
   [32, { content: { shape: shapes.serviceVirtualIpShape }, describe: describeVirtualIp }],
   [33, { content: { shape: shapes.freeVirtualIpShape }, describe: describeFreeIp }],
-  [35, proto("peering", messages.peeringMessage, "Name", "ID")],
+  [35, defineProtoForm("peering", messages.peeringMessage, "Name", "ID")],
   [38, { content: { proto: messages.peeringTrustBundleMessage }, describe: describeTrustBundle }],
-  [40, proto("peering-secret", messages.peeringSecretMessage, "PeerID")],
+  [40, defineProtoForm("peering-secret", messages.peeringSecretMessage, "PeerID")],
   [42, { content: { proto: messages.resourceMessage }, describe: describeResource }],
-  [45, { ...single("feature-gate", shapes.featureGateShape), isGuess: true }],
-  [65, { ...proto("namespace", messages.namespaceMessage, "Name"), isGuess: true }],
-  [69, { ...proto("partition", messages.partitionMessage, "Name"), isGuess: true }],
+  [45, { ...defineSingletonForm("feature-gate", shapes.featureGateShape), isGuess: true }],
+  [65, { ...defineProtoForm("namespace", messages.namespaceMessage, "Name"), isGuess: true }],
+  [69, { ...defineProtoForm("partition", messages.partitionMessage, "Name"), isGuess: true }],
 ]);
 
 function describeRegistration(fields: RecordFields): ReturnType<RecordForm["describe"]> {
-  const service = fieldsOf(fields, "Service");
-  const check = fieldsOf(fields, "Check");
-  const node = textOf(fields, "Node");
+  const service = getMapField(fields, "Service");
+  const check = getMapField(fields, "Check");
+  const node = getTextField(fields, "Node");
   if (service !== null) {
-    return { kind: "service", identity: toIdentity([node, textOf(service, "ID")], service, fields) };
+    return { kind: "service", identity: toIdentity([node, getTextField(service, "ID")], service, fields) };
   }
   if (check !== null) {
-    return { kind: "check", identity: toIdentity([node, textOf(check, "CheckID")], check, fields) };
+    return { kind: "check", identity: toIdentity([node, getTextField(check, "CheckID")], check, fields) };
   }
   return { kind: "node", identity: toIdentity([node], fields) };
 }
@@ -93,61 +93,64 @@ function describeRegistration(fields: RecordFields): ReturnType<RecordForm["desc
 /** The ID of such a token is the secret itself, and names can repeat. The create index is unique. */
 function describeLegacyAcl(fields: RecordFields): ReturnType<RecordForm["describe"]> {
   const index = String(fields.CreateIndex ?? 0);
-  return { kind: "acl-legacy", identity: toIdentity([textOf(fields, "Name"), `index ${index}`]) };
+  return { kind: "acl-legacy", identity: toIdentity([getTextField(fields, "Name"), `index ${index}`]) };
 }
 
 function describeCoordinates(fields: RecordFields): ReturnType<RecordForm["describe"]> {
-  const updates = listIn(fields, "Updates").map((update) => {
+  const updates = getListField(fields, "Updates").map((update) => {
     const of = isFields(update) ? update : null;
-    const segment = textOf(of, "Segment");
-    return toIdentity(segment === "" ? [textOf(of, "Node")] : [textOf(of, "Node"), segment], of);
+    const segment = getTextField(of, "Segment");
+    return toIdentity(segment === "" ? [getTextField(of, "Node")] : [getTextField(of, "Node"), segment], of);
   });
   return { kind: "coordinate", identity: updates.join(", ") };
 }
 
 function describeConfigEntry(fields: RecordFields): ReturnType<RecordForm["describe"]> {
-  const entry = fieldsOf(fields, "Entry");
-  const kind = textOf(fields, "Kind");
+  const entry = getMapField(fields, "Entry");
+  const kind = getTextField(fields, "Kind");
   // There is only one mesh entry, and it has no name.
-  const name = textOf(entry, "Name") || (kind === "mesh" ? "mesh" : "");
+  const name = getTextField(entry, "Name") || (kind === "mesh" ? "mesh" : "");
   return { kind: "config-entry", identity: toIdentity([kind, name], entry) };
 }
 
 /** The outer request also has the datacenter, but usually leaves it empty. */
 function describeFederationState(fields: RecordFields): ReturnType<RecordForm["describe"]> {
-  const name = textOf(fieldsOf(fields, "State"), "Datacenter") || textOf(fields, "Datacenter");
+  const name = getTextField(getMapField(fields, "State"), "Datacenter") || getTextField(fields, "Datacenter");
   return { kind: "federation-state", identity: toIdentity([name]) };
 }
 
 function describeTrustBundle(fields: RecordFields): ReturnType<RecordForm["describe"]> {
-  const qualifiers = newFields({ Partition: textOf(fields, "Partition") });
-  return { kind: "peering-trust-bundle", identity: toIdentity([textOf(fields, "PeerName")], qualifiers) };
+  const qualifiers = newFields({ Partition: getTextField(fields, "Partition") });
+  return {
+    kind: "peering-trust-bundle",
+    identity: toIdentity([getTextField(fields, "PeerName")], qualifiers),
+  };
 }
 
 function describeVirtualIp(fields: RecordFields): ReturnType<RecordForm["describe"]> {
-  const service = fieldsOf(fields, "Service");
-  const name = fieldsOf(service, "ServiceName");
-  const peer = textOf(service, "Peer");
-  const parts = [name === null ? textOf(service, "Name") : textOf(name, "Name")];
+  const service = getMapField(fields, "Service");
+  const name = getMapField(service, "ServiceName");
+  const peer = getTextField(service, "Peer");
+  const parts = [name === null ? getTextField(service, "Name") : getTextField(name, "Name")];
   const qualifiers = newFields({ PeerName: peer });
   return { kind: "service-virtual-ip", identity: toIdentity(parts, name, service, qualifiers) };
 }
 
 function describeFreeIp(fields: RecordFields): ReturnType<RecordForm["describe"]> {
   const suffix = fields.IsCounter === true ? ["counter"] : [];
-  const address = fields.IP instanceof Uint8Array ? virtualAddress(fields.IP) : null;
-  return { kind: "free-virtual-ip", identity: [address ?? textOf(fields, "IP"), ...suffix].join("/") };
+  const address = fields.IP instanceof Uint8Array ? decodeVirtualIp(fields.IP) : null;
+  return { kind: "free-virtual-ip", identity: [address ?? getTextField(fields, "IP"), ...suffix].join("/") };
 }
 
 function describeResource(fields: RecordFields): ReturnType<RecordForm["describe"]> {
-  const id = fieldsOf(fields, "id");
-  const type = fieldsOf(id, "type");
-  const tenancy = fieldsOf(id, "tenancy");
+  const id = getMapField(fields, "id");
+  const type = getMapField(id, "type");
+  const tenancy = getMapField(id, "tenancy");
   const qualifiers = newFields({
-    Partition: textOf(tenancy, "partition"),
-    Namespace: textOf(tenancy, "namespace"),
-    PeerName: textOf(tenancy, "peer_name"),
+    Partition: getTextField(tenancy, "partition"),
+    Namespace: getTextField(tenancy, "namespace"),
+    PeerName: getTextField(tenancy, "peer_name"),
   });
-  const typeName = ["group", "group_version", "kind"].map((name) => textOf(type, name)).join(".");
-  return { kind: "resource", identity: toIdentity([typeName, textOf(id, "name")], qualifiers) };
+  const typeName = ["group", "group_version", "kind"].map((name) => getTextField(type, name)).join(".");
+  return { kind: "resource", identity: toIdentity([typeName, getTextField(id, "name")], qualifiers) };
 }

@@ -1,20 +1,20 @@
 // The structures of agent/structs that Consul writes. Listed are the fields that identify records, and those that
 // aren't text although msgpack can't express that. All other fields are decoded as they are.
-import { listOf, mapOf, packed, type Shape, struct } from "./shape.ts";
+import { defineListShape, defineMapShape, definePackedShape, defineStruct, type Shape } from "./shape.ts";
 
 const indexes = { CreateIndex: "index", ModifyIndex: "index" } as const;
 const enterprise = { Namespace: "text", Partition: "text" } as const;
 
-const service = struct({
+const service = defineStruct({
   ID: "text",
   Service: "text",
   Kind: "text",
   PeerName: "text",
-  Meta: mapOf("any"),
+  Meta: defineMapShape("any"),
   ...enterprise,
   ...indexes,
 });
-const check = struct({
+const check = defineStruct({
   Node: "text",
   CheckID: "text",
   Status: "text",
@@ -24,12 +24,12 @@ const check = struct({
   ...indexes,
 });
 
-export const registerShape = struct({
+export const registerShape = defineStruct({
   Datacenter: "text",
   ID: "text",
   Node: "text",
   Address: "text",
-  NodeMeta: mapOf("any"),
+  NodeMeta: defineMapShape("any"),
   PeerName: "text",
   Service: service,
   Check: check,
@@ -37,7 +37,7 @@ export const registerShape = struct({
   ...indexes,
 });
 
-export const tombstoneShape = struct({
+export const tombstoneShape = defineStruct({
   Key: "text",
   Value: "bytes",
   Session: "text",
@@ -45,13 +45,27 @@ export const tombstoneShape = struct({
   ...indexes,
 });
 
-export const coordinatesShape = listOf(struct({ Node: "text", Segment: "text", Partition: "text" }));
+export const coordinatesShape = defineListShape(
+  defineStruct({ Node: "text", Segment: "text", Partition: "text" }),
+);
 
-export const sessionShape = struct({ ID: "text", Name: "text", Node: "text", ...enterprise, ...indexes });
+export const sessionShape = defineStruct({
+  ID: "text",
+  Name: "text",
+  Node: "text",
+  ...enterprise,
+  ...indexes,
+});
 
-export const legacyAclShape = struct({ ID: "text", Name: "text", Type: "text", Rules: "text", ...indexes });
+export const legacyAclShape = defineStruct({
+  ID: "text",
+  Name: "text",
+  Type: "text",
+  Rules: "text",
+  ...indexes,
+});
 
-export const tokenShape = struct({
+export const tokenShape = defineStruct({
   AccessorID: "text",
   SecretID: "text",
   ExpirationTime: "time",
@@ -62,13 +76,19 @@ export const tokenShape = struct({
 });
 
 /** Policies, roles and binding rules. */
-export const aclObjectShape = struct({ ID: "text", Name: "text", Hash: "bytes", ...enterprise, ...indexes });
+export const aclObjectShape = defineStruct({
+  ID: "text",
+  Name: "text",
+  Hash: "bytes",
+  ...enterprise,
+  ...indexes,
+});
 
-export const authMethodShape = struct({ Name: "text", Type: "text", ...enterprise, ...indexes });
+export const authMethodShape = defineStruct({ Name: "text", Type: "text", ...enterprise, ...indexes });
 
-export const preparedQueryShape = struct({ ID: "text", Name: "text", Token: "text", ...indexes });
+export const preparedQueryShape = defineStruct({ ID: "text", Name: "text", Token: "text", ...indexes });
 
-export const intentionShape = struct({
+export const intentionShape = defineStruct({
   ID: "text",
   SourceName: "text",
   DestinationName: "text",
@@ -78,7 +98,7 @@ export const intentionShape = struct({
   ...indexes,
 });
 
-export const caRootShape = struct({
+export const caRootShape = defineStruct({
   ID: "text",
   Name: "text",
   NotBefore: "time",
@@ -87,47 +107,52 @@ export const caRootShape = struct({
   ...indexes,
 });
 
-export const caProviderStateShape = struct({ ID: "text", PrivateKey: "text", ...indexes });
+export const caProviderStateShape = defineStruct({ ID: "text", PrivateKey: "text", ...indexes });
 
-export const caConfigShape = struct({ ClusterID: "text", Provider: "text", ...indexes });
+export const caConfigShape = defineStruct({ ClusterID: "text", Provider: "text", ...indexes });
 
-export const indexShape = struct({ Key: "text", Value: "index" });
+export const indexShape = defineStruct({ Key: "text", Value: "index" });
 
-export const systemMetadataShape = struct({ Key: "text", Value: "text", ...indexes });
+export const systemMetadataShape = defineStruct({ Key: "text", Value: "text", ...indexes });
 
-export const autopilotShape = struct({ ...indexes });
+export const autopilotShape = defineStruct({ ...indexes });
 
-export const federationStateShape = struct({
+export const federationStateShape = defineStruct({
   Datacenter: "text",
-  State: struct({ Datacenter: "text", UpdatedAt: "time", PrimaryModifyIndex: "index", ...indexes }),
+  State: defineStruct({ Datacenter: "text", UpdatedAt: "time", PrimaryModifyIndex: "index", ...indexes }),
 });
 
-const serviceName = struct({ Name: "text", ...enterprise });
+const serviceName = defineStruct({ Name: "text", ...enterprise });
 
 /** The service is a name and a peer since 1.13, a name alone before. */
-export const serviceVirtualIpShape = struct({
-  Service: struct({ Name: "text", Peer: "text", ServiceName: serviceName, ...enterprise }),
+export const serviceVirtualIpShape = defineStruct({
+  Service: defineStruct({ Name: "text", Peer: "text", ServiceName: serviceName, ...enterprise }),
   IP: "bytes",
   ...indexes,
 });
 
-export const freeVirtualIpShape = struct({ IP: "bytes", ...indexes });
+export const freeVirtualIpShape = defineStruct({ IP: "bytes", ...indexes });
 
-export const chunkingStateShape = struct({ ChunkMap: mapOf(listOf(struct({ Data: "bytes" }))) });
+export const chunkingStateShape = defineStruct({
+  ChunkMap: defineMapShape(defineListShape(defineStruct({ Data: "bytes" }))),
+});
 
-export const featureGateShape = struct({ Policy: struct({ ...indexes }), Status: struct({ ...indexes }) });
+export const featureGateShape = defineStruct({
+  Policy: defineStruct({ ...indexes }),
+  Status: defineStruct({ ...indexes }),
+});
 
 /** The part of a config entry after its kind. `Hash` is a number here. */
-export const configEntryShape: Shape = struct({
+export const configEntryShape: Shape = defineStruct({
   Datacenter: "text",
-  Entry: packed(
-    struct({
+  Entry: definePackedShape(
+    defineStruct({
       Kind: "text",
       Name: "text",
       // service-intentions keep the times of their original intentions.
-      Sources: listOf(struct({ LegacyCreateTime: "time", LegacyUpdateTime: "time" })),
+      Sources: defineListShape(defineStruct({ LegacyCreateTime: "time", LegacyUpdateTime: "time" })),
       // Gateways and routes.
-      Status: struct({ Conditions: listOf(struct({ LastTransitionTime: "time" })) }),
+      Status: defineStruct({ Conditions: defineListShape(defineStruct({ LastTransitionTime: "time" })) }),
       ...enterprise,
       ...indexes,
     }),

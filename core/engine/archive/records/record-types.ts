@@ -51,6 +51,6 @@ const names: ReadonlyMap<number, string> = new Map([
 ]);
 
 /** Consul's name of a record type (the byte that precedes each record of state.bin), or `Unknown(N)`. */
-export function recordTypeName(type: number): string {
+export function formatRecordType(type: number): string {
   return names.get(type) ?? `Unknown(${type})`;
 }

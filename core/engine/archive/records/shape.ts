@@ -19,18 +19,18 @@ export type Shape =
   /** Text that contains another encoded value. If it isn't text, the value itself is used. */
   | { readonly kind: "packed"; readonly content: Shape };
 
-export function struct(fields: { readonly [name: string]: Shape }): Shape {
+export function defineStruct(fields: { readonly [name: string]: Shape }): Shape {
   return { kind: "struct", fields: new Map(Object.entries(fields)) };
 }
 
-export function listOf(item: Shape): Shape {
+export function defineListShape(item: Shape): Shape {
   return { kind: "list", item };
 }
 
-export function mapOf(item: Shape): Shape {
+export function defineMapShape(item: Shape): Shape {
   return { kind: "map", item };
 }
 
-export function packed(content: Shape): Shape {
+export function definePackedShape(content: Shape): Shape {
   return { kind: "packed", content };
 }

@@ -1,6 +1,6 @@
 import type { ArchiveFindingCode } from "../contract.ts";
 import { ArchiveFormatError } from "../format-error.ts";
-import { recordTypeName } from "./record-types.ts";
+import { formatRecordType } from "./record-types.ts";
 
 /** A value doesn't have the type that its field requires. Only the record decoder uses this error. */
 export class Undecodable extends Error {
@@ -13,8 +13,12 @@ export class Undecodable extends Error {
   }
 }
 
-export function undecodableRecord(type: number, offset: number, fault: Undecodable): ArchiveFormatError {
-  const record = `The record of type ${type} (${recordTypeName(type)}) at byte ${offset} of state.bin`;
+export function createUndecodableRecordError(
+  type: number,
+  offset: number,
+  fault: Undecodable,
+): ArchiveFormatError {
+  const record = `The record of type ${type} (${formatRecordType(type)}) at byte ${offset} of state.bin`;
   const verdict = fault.code === "RECORD_LIMIT" ? "is too large" : "cannot be decoded";
   return new ArchiveFormatError(fault.code, `${record} ${verdict}: ${fault.message}`, {
     member: "state.bin",

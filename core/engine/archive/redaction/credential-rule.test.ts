@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { credentialRule } from "./credential-rule.ts";
+import { findCredentialRule } from "./credential-rule.ts";
 
 const closed: Record<string, readonly string[]> = {
   "*password*": [
@@ -97,11 +97,11 @@ const open = [
 describe("key names that look like credentials", () => {
   for (const [glob, names] of Object.entries(closed)) {
     it(`are redacted by the pattern ${glob}`, () => {
-      for (const name of names) expect([name, credentialRule(name)]).toEqual([name, glob]);
+      for (const name of names) expect([name, findCredentialRule(name)]).toEqual([name, glob]);
     });
   }
 
   it("don't include names that are only similar", () => {
-    for (const name of open) expect([name, credentialRule(name)]).toEqual([name, null]);
+    for (const name of open) expect([name, findCredentialRule(name)]).toEqual([name, null]);
   });
 });

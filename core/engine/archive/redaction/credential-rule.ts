@@ -18,19 +18,22 @@ import { toWords } from "./words.ts";
  * doesn't look like a credential. Case-insensitive. It only checks whole words of the name, so a credential with a
  * harmless name stays visible, and a harmless value with a suspicious name is redacted.
  */
-export function credentialRule(name: string): string | null {
+export function findCredentialRule(name: string): string | null {
   // The part that was left out of a long name may be the one that shows a credential.
   if (/…\[shortened: \d+ bytes, \w+\]$/.test(name.slice(-96))) return "*…[shortened*]";
   const segments = name.split("/").filter((segment) => segment !== "");
-  return folderRule(segments.map((segment) => segment.toLowerCase())) ?? nameRule(segments.at(-1) ?? "");
+  return (
+    findFolderRule(segments.map((segment) => segment.toLowerCase())) ??
+    findCredentialNameRule(segments.at(-1) ?? "")
+  );
 }
 
 /** The same for a single name that isn't a path: a field, a label, a header. */
-export function nameRule(name: string): string | null {
+export function findCredentialNameRule(name: string): string | null {
   const lower = name.toLowerCase();
   if (closedNames.includes(lower)) return lower;
   const words = toWords(name);
-  const ending = closedFileEndings.find((one) => lower.endsWith(`.${one}`));
+  const ending = closedFileEndings.find((extension) => lower.endsWith(`.${extension}`));
   if (ending !== undefined) return words.some(isPublic) ? null : `*.${ending}`;
   if (harmlessEndings.includes(words.at(-1) ?? "")) return null;
   const isUrl = ["url", "uri"].includes(words.at(-1) ?? "") && closedUrlOwners.includes(words.at(-2) ?? "");
@@ -41,7 +44,7 @@ export function nameRule(name: string): string | null {
 }
 
 /** @param segments of the path in lower case; the last one is the key's own name */
-function folderRule(segments: readonly string[]): string | null {
+function findFolderRule(segments: readonly string[]): string | null {
   if (segments.length < 2) return null;
   // Vault's storage backend. Its values are encrypted and useless to readers, and its own keys are among them.
   if (toWords(segments[0] ?? "").includes("vault")) return `${segments[0]}/*`;
@@ -59,7 +62,7 @@ function fits(rule: WordRule, words: readonly string[]): boolean {
   return (
     words.some((word) => rule.word?.includes(word) || rule.ending?.some((ending) => word.endsWith(ending))) ||
     (words.length > 1 && (rule.last?.includes(last) ?? false)) ||
-    (rule.sequence?.some((sequence) => standsIn(sequence, words)) ?? false)
+    (rule.sequence?.some((sequence) => isSubsequence(sequence, words)) ?? false)
   );
 }
 
@@ -77,7 +80,7 @@ function isPublic(word: string): boolean {
   return word === "public" || word === "pub";
 }
 
-function standsIn(sequence: readonly string[], words: readonly string[]): boolean {
+function isSubsequence(sequence: readonly string[], words: readonly string[]): boolean {
   let at = 0;
   for (const word of words) if (word === sequence[at]) at += 1;
   return at === sequence.length;

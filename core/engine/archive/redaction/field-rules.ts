@@ -1,13 +1,13 @@
 // The rules of the tables for a single field. Browser-safe.
 import type { FieldValue, RecordFields, RecordKind } from "../records/visitor.ts";
 import { BoundedMemo } from "./bounded-memo.ts";
-import { nameRule } from "./credential-rule.ts";
+import { findCredentialNameRule } from "./credential-rule.ts";
 import {
   closedKinds,
   harmlessNames,
   harmlessSystemMetadata,
+  listSecretFields,
   type SecretField,
-  secretFields,
 } from "./secret-fields.ts";
 import { holdsPrivateKeys } from "./secret-shapes.ts";
 
@@ -26,7 +26,7 @@ export type FieldRules = {
 
 const rulesByKind = new Map<RecordKind, FieldRules>();
 
-export function rulesFor(kind: RecordKind): FieldRules {
+export function getFieldRules(kind: RecordKind): FieldRules {
   let rules = rulesByKind.get(kind);
   if (rules === undefined) {
     rules = createRules(kind);
@@ -37,7 +37,7 @@ export function rulesFor(kind: RecordKind): FieldRules {
 
 function createRules(kind: RecordKind): FieldRules {
   const openAtTop = closedKinds[kind];
-  const rows = secretFields(kind).map((row) => ({ row, path: row.path.toLowerCase().split(".") }));
+  const rows = listSecretFields(kind).map((row) => ({ row, path: row.path.toLowerCase().split(".") }));
   const rowsByName = new BoundedMemo((name: string) => {
     const lower = name.toLowerCase();
     return rows.filter(({ path }) => path.at(-1) === lower);
@@ -46,16 +46,16 @@ function createRules(kind: RecordKind): FieldRules {
     const name = names.at(-1) ?? "";
     if (openAtTop !== undefined && names.length === 1 && !isListed(openAtTop, name)) return "whole";
     for (const { row, path } of rowsByName.get(name)) {
-      if (endsWith(names, path)) return row.except === undefined ? "closed" : row;
+      if (hasPathSuffix(names, path)) return row.except === undefined ? "closed" : row;
     }
-    if (kind === "system-metadata" && name === "Value") return systemMetadataVerdict(owner);
+    if (kind === "system-metadata" && name === "Value") return classifySystemMetadata(owner);
     if (name === "JWKS" && typeof value === "string") return holdsPrivateKeys(value) ? "closed" : "open";
     return isClosedByName(name, owner, value) ? "closed" : "open";
   };
   return { verdict };
 }
 
-function systemMetadataVerdict(owner: RecordFields): FieldTreatment {
+function classifySystemMetadata(owner: RecordFields): FieldTreatment {
   return typeof owner.Key === "string" && harmlessSystemMetadata.includes(owner.Key) ? "open" : "closed";
 }
 
@@ -77,16 +77,16 @@ function isClosedByName(name: string, owner: RecordFields, value: FieldValue): b
 }
 
 const soundsSecret = new BoundedMemo(
-  (name) => !harmlessNames.includes(name) && nameRule(name.split("/").at(-1) ?? "") !== null,
+  (name) => !harmlessNames.includes(name) && findCredentialNameRule(name.split("/").at(-1) ?? "") !== null,
 );
 
 /** Whether a list contains a name. Case-insensitive. */
 export function isListed(list: readonly string[], name: string): boolean {
   const lower = name.toLowerCase();
-  return list.some((one) => one.toLowerCase() === lower);
+  return list.some((listedName) => listedName.toLowerCase() === lower);
 }
 
-function endsWith(names: readonly string[], path: readonly string[]): boolean {
+function hasPathSuffix(names: readonly string[], path: readonly string[]): boolean {
   if (path.length > names.length) return false;
   return path.every((part, i) => names[names.length - path.length + i]?.toLowerCase() === part);
 }

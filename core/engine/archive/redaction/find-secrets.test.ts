@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { findSecrets } from "./find-secrets.ts";
-import { looksSecret } from "./secret-shapes.ts";
+import { hasSecretPattern } from "./secret-shapes.ts";
 
 /** Puts each secret into «», or replaces it. */
 function mark(text: string, replace = (secret: string): string => `«${secret}»`): string {
@@ -133,7 +133,7 @@ describe("the format of a JSON web token", () => {
     const part = fc.constantFrom("eyJ0123456789", ".eyJ0123456789", ".0123456789", "eyJ", ".", "-", "x", " ");
     fc.assert(
       fc.property(fc.array(part, { maxLength: 8 }), (parts) => {
-        expect(looksSecret(parts.join(""))).toBe(releasedPattern.test(parts.join("")));
+        expect(hasSecretPattern(parts.join(""))).toBe(releasedPattern.test(parts.join("")));
       }),
       { numRuns: 3_000, examples: [[["x", "-", "eyJ0123456789", ".eyJ0123456789", ".0123456789"]]] },
     );

@@ -1,4 +1,4 @@
-export { credentialRule } from "./credential-rule.ts";
+export { findCredentialRule } from "./credential-rule.ts";
 export { findSecrets } from "./find-secrets.ts";
 export { redactFields, redactRecord } from "./redact-record.ts";
 export { redactTextsWithSecrets } from "./redact-texts.ts";

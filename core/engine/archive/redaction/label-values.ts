@@ -36,12 +36,12 @@ const wordEnd = /[\s"']|<\//g;
 export function readValue(text: string, label: Label): Span | null {
   const start = label.valueStart;
   if (label.separator === ">") return readElement(text, start);
-  const quote = matchAt(/"""|'''|\\?"|'/y, text, start)?.[0];
+  const quote = matchFromPosition(/"""|'''|\\?"|'/y, text, start)?.[0];
   if (quote !== undefined) return readQuoted(text, start + quote.length, quote);
-  if (matchAt(blockStart, text, start) !== null) return null;
-  const marker = matchAt(hereDocument, text, start);
+  if (matchFromPosition(blockStart, text, start) !== null) return null;
+  const marker = matchFromPosition(hereDocument, text, start);
   if (marker !== null) return readUntil(text, start + marker[0].length, marker[1] ?? "");
-  const whole = matchAt(literal, text, start) ?? matchAt(template, text, start);
+  const whole = matchFromPosition(literal, text, start) ?? matchFromPosition(template, text, start);
   if (whole !== null) return [start, start + whole[0].length];
   return trimSpan(text, [start, searchFrom(chooseValueEnd(text, label), text, start)]);
 }
@@ -65,7 +65,7 @@ function readHead(text: string, { start }: Label): string {
 }
 
 function readElement(text: string, start: number): Span {
-  const data = matchAt(/\s{0,200}<!\[CDATA\[/y, text, start);
+  const data = matchFromPosition(/\s{0,200}<!\[CDATA\[/y, text, start);
   if (data !== null) return readUntil(text, start + data[0].length, "]]>");
   const end = searchFrom(/</g, text, start);
   // Without an end tag, it is a placeholder, as in "login <token> first".
@@ -109,7 +109,11 @@ export function findBlock(text: string, label: Label, isGroup: boolean): Block |
   let end = searchFrom(lineEnd, text, label.valueStart);
   const isText = /[|>\\]/.test(text[label.valueStart] ?? "");
   const items: Span[] = [];
-  for (let line = matchAt(blockLine, text, end); line !== null; line = matchAt(blockLine, text, end)) {
+  for (
+    let line = matchFromPosition(blockLine, text, end);
+    line !== null;
+    line = matchFromPosition(blockLine, text, end)
+  ) {
     const [whole, spaces = "", dash = "", rest = ""] = line;
     if (rest !== "" && spaces.length + Math.min(dash.length, 1) <= indent) break;
     end += whole.length;
@@ -127,11 +131,11 @@ export function trimSpan(text: string, [start, end]: Span): Span {
   return [trimmedStart, trimmedStart + part.trim().length];
 }
 
-function matchAt(pattern: RegExp, text: string, position: number): RegExpExecArray | null {
+function matchFromPosition(pattern: RegExp, text: string, position: number): RegExpExecArray | null {
   pattern.lastIndex = position;
   return pattern.exec(text);
 }
 
 function searchFrom(pattern: RegExp, text: string, position: number): number {
-  return matchAt(pattern, text, position)?.index ?? text.length;
+  return matchFromPosition(pattern, text, position)?.index ?? text.length;
 }

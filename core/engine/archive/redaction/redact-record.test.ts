@@ -2,7 +2,7 @@ import { createHmac } from "node:crypto";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type FieldValue, type RecordFields, type RecordKind, recordKinds } from "../records/visitor.ts";
-import { redactFields, redactRecord, secretFieldsOf } from "./redact-record.ts";
+import { findSecretPaths, redactFields, redactRecord } from "./redact-record.ts";
 import { isRedactedValue } from "./redacted-value.ts";
 
 const fingerprintOf = (bytes: Uint8Array) =>
@@ -128,7 +128,7 @@ const cases: readonly [RecordKind, RecordFields, readonly string[]][] = [
 describe("the fields that are secrets", () => {
   it("are exactly the ones with a secret", () => {
     for (const [kind, fields, wanted] of cases) {
-      const found = secretFieldsOf(kind, fields).map((path) => path.join("."));
+      const found = findSecretPaths(kind, fields).map((path) => path.join("."));
       expect([kind, found]).toEqual([kind, wanted]);
     }
   });

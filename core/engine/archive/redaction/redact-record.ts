@@ -7,13 +7,13 @@ import { replaceSecrets } from "./walk-secrets.ts";
 export type FieldPath = readonly string[];
 
 /** The paths of all secrets in a record. To reveal one, read the record again. */
-export function secretFieldsOf(kind: RecordKind, fields: RecordFields): readonly FieldPath[] {
-  const found: FieldPath[] = [];
+export function findSecretPaths(kind: RecordKind, fields: RecordFields): readonly FieldPath[] {
+  const secretPaths: FieldPath[] = [];
   replaceSecrets(kind, fields, (value, path) => {
-    found.push(path);
+    secretPaths.push(path);
     return value;
   });
-  return found;
+  return secretPaths;
 }
 
 /** The fields with a `RedactedValue` in place of each secret. */
@@ -38,7 +38,7 @@ export function redactRecord(
   fingerprintOf: Fingerprinter,
 ): { readonly identity: string; readonly fields: RecordFields } {
   let identity =
-    record.kind === "acl-legacy" ? legacyIdentity(record.fields, fingerprintOf) : record.identity;
+    record.kind === "acl-legacy" ? redactLegacyIdentity(record.fields, fingerprintOf) : record.identity;
   const redactSecret = (value: FieldValue): RedactedValue => {
     const redacted = redactValue(value, fingerprintOf);
     if (isPartOf(value, identity)) identity = `sealed ${redacted.fingerprint}`;
@@ -48,7 +48,7 @@ export function redactRecord(
   return { identity, fields };
 }
 
-function legacyIdentity(fields: RecordFields, fingerprintOf: Fingerprinter): string {
+function redactLegacyIdentity(fields: RecordFields, fingerprintOf: Fingerprinter): string {
   const redacted = `sealed ${redactValue(fields.ID ?? "", fingerprintOf).fingerprint}`;
   return typeof fields.Name === "string" && fields.Name !== "" ? `${fields.Name}/${redacted}` : redacted;
 }

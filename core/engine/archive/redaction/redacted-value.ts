@@ -20,25 +20,25 @@ export function isRedactedValue(value: unknown): value is RedactedValue {
 }
 
 /** The bytes for a secret's length and fingerprint: the same for equal values, whatever their order. */
-export function secretBytes(value: FieldValue): Uint8Array {
+export function toSecretBytes(value: FieldValue): Uint8Array {
   if (value instanceof Uint8Array) return value;
-  return new TextEncoder().encode(typeof value === "string" ? value : orderedJson(value, 0));
+  return new TextEncoder().encode(typeof value === "string" ? value : toSortedJson(value, 0));
 }
 
 export function redactValue(value: FieldValue, fingerprintOf: Fingerprinter): RedactedValue {
-  const bytes = secretBytes(value);
+  const bytes = toSecretBytes(value);
   return { redacted: true, bytes: bytes.length, fingerprint: fingerprintOf(bytes) };
 }
 
 /** Go writes maps in random order, so the names are sorted. */
-function orderedJson(value: FieldValue, depth: number): string {
+function toSortedJson(value: FieldValue, depth: number): string {
   if (typeof value === "bigint") return String(value);
   if (typeof value !== "object" || value === null) return JSON.stringify(value);
   if (value instanceof Uint8Array) return JSON.stringify(Array.from(value));
   if (depth > 64) return '"…"';
-  if (isList(value)) return `[${value.map((one) => orderedJson(one, depth + 1)).join(",")}]`;
+  if (isList(value)) return `[${value.map((item) => toSortedJson(item, depth + 1)).join(",")}]`;
   const names = Object.keys(value).sort();
-  return `{${names.map((name) => `${JSON.stringify(name)}:${orderedJson(value[name] ?? null, depth + 1)}`).join(",")}}`;
+  return `{${names.map((name) => `${JSON.stringify(name)}:${toSortedJson(value[name] ?? null, depth + 1)}`).join(",")}}`;
 }
 
 export function isList(value: object): value is readonly FieldValue[] {

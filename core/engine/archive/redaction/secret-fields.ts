@@ -104,12 +104,12 @@ export const harmlessSystemMetadata: readonly string[] = [
   "virtual-ips-term-gateway",
 ];
 
-/** Names that match a rule of `credentialRule`, although Consul uses them for harmless values. */
+/** Names that match a rule of `findCredentialRule`, although Consul uses them for harmless values. */
 export const harmlessNames: readonly string[] = ["TokenLocality", "TokenNameFormat"];
 
 /** Kinds with an encoding that Snapkeep can't read. None of their bytes are shown. */
 export const opaqueKinds: readonly RecordKind[] = ["namespace", "partition", "resource", "unknown"];
 
-export function secretFields(kind: RecordKind): readonly SecretField[] {
+export function listSecretFields(kind: RecordKind): readonly SecretField[] {
   return [...everywhere, ...(byKind[kind] ?? [])];
 }

@@ -1,6 +1,6 @@
 // Judges the names and values inside a file, such as `password` and `hunter2` in `password: hunter2`. Browser-safe.
 import { BoundedMemo } from "./bounded-memo.ts";
-import { nameRule } from "./credential-rule.ts";
+import { findCredentialNameRule } from "./credential-rule.ts";
 import { harmlessEndings } from "./credential-rules.ts";
 import { toWords } from "./words.ts";
 
@@ -28,15 +28,19 @@ const labelKinds = new BoundedMemo((label: string): LabelKind => {
   // `spring.datasource.password`, `Smtp:Password` and `SMTP__PASSWORD` are paths.
   const [name = "", parent = ""] = label.split(/[.:]|__/).reverse();
   if (isGroup(name)) return "group";
-  if (nameRule(name) !== null || secretSettings.includes(name.toLowerCase())) return "secret";
+  if (findCredentialNameRule(name) !== null || secretSettings.includes(name.toLowerCase())) return "secret";
   if (parent === "") return "other";
-  const isSplitName = nameRule(parent) === null && nameRule(`${parent}_${name}`) !== null;
+  const isSplitName =
+    findCredentialNameRule(parent) === null && findCredentialNameRule(`${parent}_${name}`) !== null;
   return isSplitName || isGroup(parent) ? "secret" : "other";
 });
 
 function isGroup(name: string): boolean {
   const lastWord = toWords(name).at(-1) ?? "";
-  return nameRule(name) !== null && (lastWord === "keys" || nameRule(lastWord) !== null);
+  return (
+    findCredentialNameRule(name) !== null &&
+    (lastWord === "keys" || findCredentialNameRule(lastWord) !== null)
+  );
 }
 
 /** Longer texts are no names, and would fill the cache. */

@@ -46,7 +46,7 @@ const shapes: readonly Shape[] = [
 ];
 
 /** Whether a field's text contains a format of secrets that an index redacts. */
-export function looksSecret(text: string): boolean {
+export function hasSecretPattern(text: string): boolean {
   if (text.length < 12) return false;
   for (const { mark, pattern } of indexedShapes) {
     if (text.includes(mark) && text.search(pattern) >= 0) return true;

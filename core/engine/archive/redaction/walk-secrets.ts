@@ -1,10 +1,10 @@
 // Browser-safe.
 import { newFields } from "../records/new-fields.ts";
 import type { FieldValue, RecordFields, RecordKind } from "../records/visitor.ts";
-import { type FieldRules, type FieldTreatment, isListed, rulesFor } from "./field-rules.ts";
+import { type FieldRules, type FieldTreatment, getFieldRules, isListed } from "./field-rules.ts";
 import { isList } from "./redacted-value.ts";
 import { opaqueKinds } from "./secret-fields.ts";
-import { looksSecret } from "./secret-shapes.ts";
+import { hasSecretPattern } from "./secret-shapes.ts";
 
 /** Returns the replacement for a secret. The path consists of field names, and numbers for positions in lists. */
 export type Replace = (value: FieldValue, path: readonly string[]) => FieldValue;
@@ -23,7 +23,7 @@ const depthMax = 64;
 /** Replaces every secret, and copies only the objects and lists that contain one. Empty values (null, "", an empty list) stay. */
 export function replaceSecrets(kind: RecordKind, fields: RecordFields, replace: Replace): RecordFields {
   const isOpaque = opaqueKinds.includes(kind);
-  return walkObject({ rules: rulesFor(kind), isOpaque, replace, path: [], names: [] }, fields, "open");
+  return walkObject({ rules: getFieldRules(kind), isOpaque, replace, path: [], names: [] }, fields, "open");
 }
 
 function walkObject(walk: Walk, fields: RecordFields, state: FieldTreatment): RecordFields {
@@ -34,7 +34,7 @@ function walkObject(walk: Walk, fields: RecordFields, state: FieldTreatment): Re
     if (isEmpty(value)) continue;
     walk.path.push(name);
     walk.names.push(name);
-    const next = walkValue(walk, value, childState(walk, name, value, fields, state));
+    const next = walkValue(walk, value, chooseChildTreatment(walk, name, value, fields, state));
     if (!Object.is(next, value)) {
       copy ??= newFields(fields);
       copy[name] = next;
@@ -45,7 +45,7 @@ function walkObject(walk: Walk, fields: RecordFields, state: FieldTreatment): Re
   return copy ?? fields;
 }
 
-function childState(
+function chooseChildTreatment(
   walk: Walk,
   name: string,
   value: FieldValue,
@@ -64,9 +64,9 @@ function walkValue(walk: Walk, value: FieldValue, state: FieldTreatment): FieldV
     return isSecret(walk, value, state) ? walk.replace(value, [...walk.path]) : value;
   }
   if (!isList(value)) return walkObject(walk, value, state);
-  const items = value.map((one, position) => {
+  const items = value.map((item, position) => {
     walk.path.push(String(position));
-    const copy = walkValue(walk, one, state);
+    const copy = walkValue(walk, item, state);
     walk.path.pop();
     return copy;
   });
@@ -77,7 +77,7 @@ function walkValue(walk: Walk, value: FieldValue, state: FieldTreatment): FieldV
 function isSecret(walk: Walk, value: FieldValue, state: FieldTreatment): boolean {
   if (state !== "open") return true;
   if (value instanceof Uint8Array) return walk.isOpaque;
-  return typeof value === "string" && looksSecret(value);
+  return typeof value === "string" && hasSecretPattern(value);
 }
 
 function isEmpty(value: FieldValue): boolean {

@@ -23,7 +23,7 @@ export class KeptBytes {
     return this.#buffer.subarray(0, this.length);
   }
 
-  byteAt(at: number): number {
+  getByte(at: number): number {
     return this.#buffer[at] ?? 0;
   }
 

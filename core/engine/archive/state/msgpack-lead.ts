@@ -9,7 +9,7 @@ const fixarray = { from: 0x90, to: 0x9f };
 const fixraw = { from: 0xa0, to: 0xbf };
 
 /** The number of bytes after the first byte, if the first byte determines it. */
-export const payloadBytesByLead = table((lead) => {
+export const payloadBytesByLead = buildLeadTable((lead) => {
   if (lead >= fixraw.from && lead <= fixraw.to) {
     return lead - fixraw.from;
   }
@@ -34,7 +34,7 @@ export const payloadBytesByLead = table((lead) => {
 });
 
 /** The number of values that follow, for maps and arrays whose first byte determines it. */
-export const valuesByLead = table((lead) => {
+export const valuesByLead = buildLeadTable((lead) => {
   if (lead >= fixmap.from && lead <= fixmap.to) {
     return 2 * (lead - fixmap.from);
   }
@@ -42,7 +42,7 @@ export const valuesByLead = table((lead) => {
 });
 
 /** The size of the big-endian length after the first byte, or 0 if there is none. */
-export const lengthBytesByLead = table((lead) => {
+export const lengthBytesByLead = buildLeadTable((lead) => {
   const lengths = new Map([
     [0xc4, 1], // bin
     [0xc5, 2],
@@ -62,16 +62,16 @@ export const lengthBytesByLead = table((lead) => {
 });
 
 /** Payload bytes of a value with a length of its own; an ext has its type byte besides. */
-export function payloadBytesOf(lead: number, length: number): number {
+export function countPayloadBytes(lead: number, length: number): number {
   return lead >= 0xdc ? 0 : lead >= 0xc7 && lead <= 0xc9 ? length + 1 : length;
 }
 
 /** Values inside a map or array with a length of its own. */
-export function valuesOf(lead: number, length: number): number {
+export function countContainedValues(lead: number, length: number): number {
   return lead >= 0xde ? 2 * length : lead >= 0xdc ? length : 0;
 }
 
-function table(entry: (lead: number) => number): Uint8Array {
+function buildLeadTable(entry: (lead: number) => number): Uint8Array {
   return Uint8Array.from({ length: 256 }, (_, lead) => entry(lead));
 }
 

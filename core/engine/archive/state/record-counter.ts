@@ -1,5 +1,5 @@
 import type { RecordCounts } from "../contract.ts";
-import { recordTypeName } from "../records/record-types.ts";
+import { formatRecordType } from "../records/record-types.ts";
 
 export type RecordCounter = {
   readonly add: (type: number, bytes: number) => void;
@@ -18,7 +18,7 @@ export function createRecordCounter(): RecordCounter {
     counts: (headerBytes) => {
       const byType = Array.from(countByType, (count, type) => ({
         type,
-        name: recordTypeName(type),
+        name: formatRecordType(type),
         count,
         bytes: bytesByType[type] ?? 0,
       }))

@@ -1,13 +1,13 @@
 import { ArchiveFormatError } from "../format-error.ts";
 import { KeptBytes } from "./kept-bytes.ts";
 import {
+  countContainedValues,
+  countPayloadBytes,
   lengthBytesByLead,
   msgpackNeverUsed,
   payloadBytesByLead,
-  payloadBytesOf,
   readLength,
   valuesByLead,
-  valuesOf,
 } from "./msgpack-lead.ts";
 
 /** A complete record. Its type byte is at `offset` in state.bin and included in `bytes`. */
@@ -145,7 +145,7 @@ function walkChunk(walk: Walk, chunk: Uint8Array): void {
     const lengthBytes = lengthBytesByLead[byte] ?? 0;
     if (lengthBytes === 0) {
       if (byte === msgpackNeverUsed) {
-        throw invalidRecord(walk, at);
+        throw createInvalidRecordError(walk, at);
       }
       at += 1 + (payloadBytesByLead[byte] ?? 0);
       valuesLeft += (valuesByLead[byte] ?? 0) - 1;
@@ -159,15 +159,15 @@ function walkChunk(walk: Walk, chunk: Uint8Array): void {
         bound += length;
         leaveOutValue(walk, chunk, at + 1 + lengthBytes, length);
       }
-      at += 1 + lengthBytes + payloadBytesOf(byte, length);
-      valuesLeft += valuesOf(byte, length) - 1;
+      at += 1 + lengthBytes + countPayloadBytes(byte, length);
+      valuesLeft += countContainedValues(byte, length) - 1;
     }
     // Every value has at least one byte, so the announced values must fit into the rest of state.bin.
     if (at + valuesLeft > bytesLeft) {
       throw cutRecord(walk);
     }
     if (at + valuesLeft > bound) {
-      throw largeRecord(walk);
+      throw createRecordTooLargeError(walk);
     }
     if (valuesLeft === 0 && at <= end) {
       endRecord(walk, chunk, at);
@@ -190,7 +190,7 @@ function isFirstKvValue(walk: Walk, chunk: Uint8Array, at: number): boolean {
   const from = at - valueName.length;
   return valueName.every((byte, index) => {
     const position = from + index - walk.keepsFrom;
-    return (position >= 0 ? chunk[from + index] : walk.kept.byteAt(walk.kept.length + position)) === byte;
+    return (position >= 0 ? chunk[from + index] : walk.kept.getByte(walk.kept.length + position)) === byte;
   });
 }
 
@@ -229,7 +229,7 @@ function endRecord(walk: Walk, chunk: Uint8Array, at: number): void {
   walk.recordOffset = next;
 }
 
-function invalidRecord(walk: Walk, at: number): ArchiveFormatError {
+function createInvalidRecordError(walk: Walk, at: number): ArchiveFormatError {
   const text = `The record of type ${walk.type} at byte ${walk.recordOffset} of state.bin isn't valid msgpack.`;
   return new ArchiveFormatError("RECORD_INVALID", text, { member: "state.bin", offset: walk.offset + at });
 }
@@ -239,7 +239,7 @@ function cutRecord(walk: Walk): ArchiveFormatError {
   return new ArchiveFormatError("RECORD_TRUNCATED", text, { member: "state.bin", offset: walk.recordOffset });
 }
 
-function largeRecord(walk: Walk): ArchiveFormatError {
+function createRecordTooLargeError(walk: Walk): ArchiveFormatError {
   const text = `The record of type ${walk.type} at byte ${walk.recordOffset} of state.bin has more than ${walk.recordBytesMax} bytes.`;
   return new ArchiveFormatError("RECORD_LIMIT", text, { member: "state.bin", offset: walk.recordOffset });
 }

@@ -41,8 +41,8 @@ function toDifferenceLine(difference: Difference): DifferenceLine {
       change,
       churn,
       parts: difference.parts,
-      before: difference.before === null ? null : kvSide(difference.before),
-      after: difference.after === null ? null : kvSide(difference.after),
+      before: difference.before === null ? null : toKvLineSide(difference.before),
+      after: difference.after === null ? null : toKvLineSide(difference.after),
     };
   }
   return {
@@ -53,18 +53,18 @@ function toDifferenceLine(difference: Difference): DifferenceLine {
     change,
     churn,
     parts: [],
-    before: before === null ? null : recordSide(before as RecordSide),
-    after: after === null ? null : recordSide(after as RecordSide),
+    before: before === null ? null : toRecordLineSide(before as RecordSide),
+    after: after === null ? null : toRecordLineSide(after as RecordSide),
     ...(difference.byConsul !== undefined && { byConsul: difference.byConsul }),
   };
 }
 
-function kvSide(side: KvSide): LineSide {
+function toKvLineSide(side: KvSide): LineSide {
   const { offset, bytes, modifyIndex, valueBytes, lockIndex, session } = side;
   return { offset, bytes, modifyIndex, valueBytes, flags: String(side.flags), lockIndex, session };
 }
 
-function recordSide({ offset, bytes, modifyIndex }: RecordSide): LineSide {
+function toRecordLineSide({ offset, bytes, modifyIndex }: RecordSide): LineSide {
   return { offset, bytes, modifyIndex };
 }
 

@@ -30,7 +30,7 @@ export function openArchiveThread<Kind extends ThreadJob["kind"]>(
   job: Extract<ThreadJob, { kind: Kind }>,
   { onOutput }: ThreadOptions = {},
 ): ArchiveThread<ThreadResults[Kind]> {
-  const { port, release } = assign(job, (reason) => fail(reason));
+  const { port, release } = assignJobToThread(job, (reason) => fail(reason));
   const sources = [createThreadSource(port, 0), createThreadSource(port, 1)] as const;
   const answer = createAnswer<ThreadResults[Kind]>();
   const fail = (reason: unknown): void => {
@@ -82,7 +82,7 @@ export function openArchiveThread<Kind extends ThreadJob["kind"]>(
 }
 
 /** Gives a job to a thread. After the first `release`, the thread is no longer the job's. */
-function assign(job: ThreadJob, onLost: (reason: unknown) => void) {
+function assignJobToThread(job: ThreadJob, onLost: (reason: unknown) => void) {
   const worker = takeThread();
   const { port1: port, port2 } = new MessageChannel();
   const order: JobOrder = { job, port: port2 };

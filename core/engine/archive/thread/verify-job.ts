@@ -61,7 +61,7 @@ export function createIndexing(
     fingerprintOf: createFingerprinter(fingerprintKey),
   });
   let fault: string | null = null;
-  const unlessFailed = (act: () => void): void => {
+  const runUnlessFailed = (act: () => void): void => {
     if (fault !== null) return;
     try {
       act();
@@ -74,25 +74,25 @@ export function createIndexing(
       kv: (record) => {
         inspector.kv?.(record);
         keeper.kv(record);
-        unlessFailed(() => writer.kv(record));
+        runUnlessFailed(() => writer.kv(record));
       },
       other: (record) => {
         inspector.other?.(record);
         keeper.other(record);
-        unlessFailed(() => writer.other(record));
+        runUnlessFailed(() => writer.other(record));
       },
     },
     finish: (report) => {
       if (!report.ok) return nothing;
       const inspection = inspector.result(report);
-      unlessFailed(() => writer.finish({ ...factsOf(report, inspection), kept: keeper.result() }));
+      runUnlessFailed(() => writer.finish({ ...toContentsFacts(report, inspection), kept: keeper.result() }));
       output.flush();
       return { inspection, isIndexed: fault === null, indexFault: fault };
     },
   };
 }
 
-function factsOf(report: VerifyReport, inspection: Inspection): ContentsFacts {
+function toContentsFacts(report: VerifyReport, inspection: Inspection): ContentsFacts {
   return {
     stateSha256: report.digests.stateSha256 ?? "",
     lastIndex: report.lastIndex ?? 0,

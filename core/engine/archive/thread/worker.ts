@@ -33,7 +33,7 @@ function run({ job: wanted, port }: JobOrder): void {
   let follower: ReturnType<typeof createFollower> | null = null;
   job.result.then((value) => say({ say: "result", value }), fail);
 
-  async function hear(message: ToThread): Promise<void> {
+  async function handleMessage(message: ToThread): Promise<void> {
     switch (message.say) {
       case "data":
         await job.write(message.source, message.bytes);
@@ -55,7 +55,7 @@ function run({ job: wanted, port }: JobOrder): void {
     }
   }
 
-  port.on("message", (message: ToThread) => void hear(message).catch(fail));
+  port.on("message", (message: ToThread) => void handleMessage(message).catch(fail));
 }
 
 if (parentPort === null) throw new Error("This is the program of a thread.");

@@ -4,7 +4,7 @@ import path from "node:path";
 import { expect, it } from "vitest";
 import { archiveCases } from "#testing/data/broken-archives.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
-import { adviceFor } from "./advice.ts";
+import { describeFindingAdvice } from "./advice.ts";
 import { verifyArchive } from "./verify-archive.ts";
 
 it.each([
@@ -22,7 +22,9 @@ it.each([
       path.join(folder, "FILE"),
       archiveCases.find((broken) => broken.name === name)?.archive ?? "",
     );
-    const [advice = ""] = (await findingsOf("FILE")).map(({ code, text }) => adviceFor(code) ?? text);
+    const [advice = ""] = (await findingsOf("FILE")).map(
+      ({ code, text }) => describeFindingAdvice(code) ?? text,
+    );
     execSync(`${preparation} ${command.exec(advice)?.[0]}`, { cwd: folder });
     expect(await findingsOf("repaired.snap")).toEqual([]);
   },

@@ -1,7 +1,7 @@
 import type { ArchiveFindingCode } from "../contract.ts";
 
 /** What the owner of a file can try after this finding. null: the finding's own text says it. */
-export function adviceFor(code: ArchiveFindingCode): string | null {
+export function describeFindingAdvice(code: ArchiveFindingCode): string | null {
   switch (code) {
     case "NOT_A_SNAPSHOT":
     case "REWRITTEN":

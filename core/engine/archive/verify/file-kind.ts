@@ -3,7 +3,7 @@ import { decodeTarHeader, tarBlockBytes } from "../container/tar-header.ts";
 import { archiveMemberNames } from "../contract.ts";
 import { isClosed, isTar, recognizeStart } from "./recognize.ts";
 
-/** How much of a file `kindOfFile` reads. */
+/** How much of a file `detectFileKind` reads. */
 export const startBytes = 8 * 1024;
 /** A compressed archive in a .tar.gz in a .tar. A gzip file can contain itself, so there has to be a limit. */
 export const wrappersMax = 4;
@@ -19,7 +19,11 @@ export type FileKind =
 /** Whether a snapshot can still be inside: later in a `tar` file, or in a format that is `closed` to Snapkeep. */
 type Inside = "nothing" | "tar" | "closed";
 
-const other = (text: string, inside: Inside = "nothing"): FileKind => ({ kind: "other", text, inside });
+const createOtherKind = (text: string, inside: Inside = "nothing"): FileKind => ({
+  kind: "other",
+  text,
+  inside,
+});
 
 const unknown = "This isn't a Consul snapshot.";
 
@@ -32,32 +36,34 @@ export function isSnapshotTar(start: Buffer): boolean {
 }
 
 /** Tells what a file is by its first `startBytes`, whatever its name. */
-export const kindOfFile = (start: Buffer): FileKind => kindWithin(start, wrappersMax);
+export const detectFileKind = (start: Buffer): FileKind => detectNestedKind(start, wrappersMax);
 
-function kindWithin(bytes: Buffer, wrappers: number): FileKind {
+function detectNestedKind(bytes: Buffer, wrappers: number): FileKind {
   const start = bytes.subarray(0, startBytes);
-  if (start.length === 0) return other("The file is empty.");
+  if (start.length === 0) return createOtherKind("The file is empty.");
   if (wrappers < 0)
-    return other("This file has too many layers of gzip and tar. Extract it first.", "closed");
+    return createOtherKind("This file has too many layers of gzip and tar. Extract it first.", "closed");
   if (isGzip(start)) {
-    const inner = inflated(start);
+    const inner = tryGunzip(start);
     if (inner === null || inner.length === 0) return { kind: "damaged" };
     if (isSnapshotTar(inner)) return { kind: "archive" };
-    const its = kindWithin(inner, wrappers - 1);
-    if (its.kind !== "other") return { kind: "wrapped" };
-    return its.text === unknown ? other("This gzip file isn't a Consul snapshot.") : its;
+    const innerKind = detectNestedKind(inner, wrappers - 1);
+    if (innerKind.kind !== "other") return { kind: "wrapped" };
+    return innerKind.text === unknown
+      ? createOtherKind("This gzip file isn't a Consul snapshot.")
+      : innerKind;
   }
   if (isTar(start)) {
-    const isSnapshot = (member: Buffer) => kindWithin(member, wrappers - 1).kind !== "other";
-    if (isSnapshotTar(start) || membersIn(start).some(isSnapshot)) return { kind: "wrapped" };
-    return other("This tar file isn't a Consul snapshot.", "tar");
+    const isSnapshot = (member: Buffer) => detectNestedKind(member, wrappers - 1).kind !== "other";
+    if (isSnapshotTar(start) || extractTarMembers(start).some(isSnapshot)) return { kind: "wrapped" };
+    return createOtherKind("This tar file isn't a Consul snapshot.", "tar");
   }
-  const found = recognizeStart(start);
-  if (found?.code === "REWRITTEN") return { kind: "damaged" };
-  return other(found?.message ?? unknown, isClosed(start) ? "closed" : "nothing");
+  const recognizedFault = recognizeStart(start);
+  if (recognizedFault?.code === "REWRITTEN") return { kind: "damaged" };
+  return createOtherKind(recognizedFault?.message ?? unknown, isClosed(start) ? "closed" : "nothing");
 }
 
-function inflated(start: Buffer): Buffer | null {
+function tryGunzip(start: Buffer): Buffer | null {
   try {
     return gunzipSync(start, { finishFlush: constants.Z_SYNC_FLUSH });
   } catch {
@@ -66,7 +72,7 @@ function inflated(start: Buffer): Buffer | null {
 }
 
 /** The beginnings of the files that start within these bytes of a tar file. */
-function membersIn(tar: Buffer): Buffer[] {
+function extractTarMembers(tar: Buffer): Buffer[] {
   const members: Buffer[] = [];
   try {
     for (let at = 0; isTar(tar.subarray(at)); ) {

@@ -3,9 +3,9 @@ import type { ArchiveFormatError } from "../format-error.ts";
 
 /** Converts faults for a report, in the order of their codes. */
 export function toFindings(faults: readonly ArchiveFormatError[]): ArchiveFinding[] {
-  const rank = (fault: ArchiveFormatError) => archiveFindingCodes.indexOf(fault.code);
+  const rankFault = (fault: ArchiveFormatError) => archiveFindingCodes.indexOf(fault.code);
   return [...faults]
-    .sort((a, b) => rank(a) - rank(b))
+    .sort((a, b) => rankFault(a) - rankFault(b))
     .map(({ code, message, offset, member }) => ({
       code,
       text: message,

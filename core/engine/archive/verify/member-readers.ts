@@ -48,7 +48,7 @@ export type MetaResult = {
   readonly sha256: string;
 };
 
-export function metaSink(
+export function createMetaSink(
   bytesMax: number,
   onFault: OnFault,
   onEnd: (result: MetaResult) => void,
@@ -69,11 +69,11 @@ export function metaSink(
 }
 
 function parseOrReport(metaJson: string, onFault: OnFault): SnapshotMeta | null {
-  return orReport(() => parseSnapshotMeta(metaJson), onFault) ?? null;
+  return runOrReportFault(() => parseSnapshotMeta(metaJson), onFault) ?? null;
 }
 
 /** Returns the result of `act`. Passes its format errors to `onFault` and returns undefined. */
-export function orReport<T>(act: () => T, onFault: OnFault): T | undefined {
+export function runOrReportFault<T>(act: () => T, onFault: OnFault): T | undefined {
   try {
     return act();
   } catch (error) {
@@ -97,7 +97,7 @@ export type StateProgress = {
 };
 
 /** Hashes state.bin and decodes its records. An unreadable record ends the decoding, but not the hashing. */
-export function stateSink(
+export function createStateSink(
   stateBytes: number,
   limits: ArchiveLimits,
   options: RecordDecoderOptions,
@@ -111,10 +111,10 @@ export function stateSink(
   });
   const progress: StateProgress = { reader, counter, firstByte: null, bytes: 0, sha256: null };
   let readable = true;
-  const whileReadable = (act: () => void): void => {
+  const runWhileReadable = (act: () => void): void => {
     if (readable) {
       readable = false;
-      orReport(() => {
+      runOrReportFault(() => {
         act();
         readable = true;
       }, onFault);
@@ -125,11 +125,11 @@ export function stateSink(
       hash.update(chunk);
       progress.firstByte ??= chunk[0] ?? null;
       progress.bytes += chunk.length;
-      whileReadable(() => reader.write(chunk));
+      runWhileReadable(() => reader.write(chunk));
     },
     end: () => {
       progress.sha256 = hash.digest("hex");
-      whileReadable(() => reader.end());
+      runWhileReadable(() => reader.end());
     },
   };
   return { sink, progress };

@@ -1,32 +1,35 @@
 import { archiveMemberNames } from "../contract.ts";
 import { ArchiveFormatError } from "../format-error.ts";
 
-const other = (text: string) => new ArchiveFormatError("NOT_A_SNAPSHOT", text, { offset: 0 });
-const rewritten = (text: string) => new ArchiveFormatError("REWRITTEN", text, { offset: 0 });
+const createNotSnapshotError = (text: string) =>
+  new ArchiveFormatError("NOT_A_SNAPSHOT", text, { offset: 0 });
+const createRewrittenError = (text: string) => new ArchiveFormatError("REWRITTEN", text, { offset: 0 });
 
 export const isTar = (start: Buffer): boolean => start.toString("latin1", 257, 262) === "ustar";
-const packed = (name: string) =>
-  other(`This is ${name}, not a Consul snapshot. If it contains a snapshot, extract it first.`);
+const createPackedFileError = (name: string) =>
+  createNotSnapshotError(
+    `This is ${name}, not a Consul snapshot. If it contains a snapshot, extract it first.`,
+  );
 
 /** By the first bytes of a file, in hex. */
 type Beginnings = readonly (readonly [RegExp, ArchiveFormatError])[];
 
 const closed: Beginnings = [
-  [/^504b(0304|0506)/, packed("a zip file")],
-  [/^425a68/, packed("a bzip2 file")],
-  [/^fd377a585a00/, packed("an xz file")],
-  [/^28b52ffd/, packed("a zstd file")],
-  [/^377abcaf271c/, packed("a 7z file")],
-  [/^53616c7465645f5f/, other("This file is encrypted with openssl enc. Decrypt it first.")],
+  [/^504b(0304|0506)/, createPackedFileError("a zip file")],
+  [/^425a68/, createPackedFileError("a bzip2 file")],
+  [/^fd377a585a00/, createPackedFileError("an xz file")],
+  [/^28b52ffd/, createPackedFileError("a zstd file")],
+  [/^377abcaf271c/, createPackedFileError("a 7z file")],
+  [/^53616c7465645f5f/, createNotSnapshotError("This file is encrypted with openssl enc. Decrypt it first.")],
   // Also as ASCII armor. Encrypted destinations have such files.
   [
     /^(6167652d656e6372797074696f6e2e6f|2d2d2d2d2d424547494e204147452045)/,
-    other("This file is encrypted with age. Decrypt it first."),
+    createNotSnapshotError("This file is encrypted with age. Decrypt it first."),
   ],
   // For a password, for a key, and as ASCII armor.
   [
     /^(8c0d04|(84..|85....)03|2d2d2d2d2d424547494e20504750204d)/,
-    other("This file is encrypted with GPG. Decrypt it first."),
+    createNotSnapshotError("This file is encrypted with GPG. Decrypt it first."),
   ],
 ];
 
@@ -38,19 +41,22 @@ const beginnings: Beginnings = [
   // The first three bytes of a gzip file, taken for text of some code page and written as UTF-16 or UTF-8.
   [
     /^(fffe1f00....0800|feff001f....0008|(efbbbf)?1f(efbfbd|c28b|c3af|e280b9)08)/,
-    rewritten(
+    createRewrittenError(
       "This file begins like an archive that was converted to UTF-8 or UTF-16 text. Copy the original again as a binary file, or download it with curl -o FILE instead of a redirection with >.",
     ),
   ],
   [
     // {"LastIndex": …}
     /^81a94c617374496e646578/,
-    other(
+    createNotSnapshotError(
       "This is only the state.bin from Consul's raft folder. An archive also contains meta.json and checksums. Use a file from consul snapshot save.",
     ),
   ],
   ...closed,
-  [/^53514c69746520666f726d61742033/, other("This is an SQLite database, not a Consul snapshot.")],
+  [
+    /^53514c69746520666f726d61742033/,
+    createNotSnapshotError("This is an SQLite database, not a Consul snapshot."),
+  ],
 ];
 
 const kvExport = /^\s*\[\s*\{\s*"key"\s*:/;
@@ -60,12 +66,12 @@ export function recognizeStart(start: Buffer): ArchiveFormatError | null {
   if (isTar(start)) {
     const name = start.toString("latin1", 0, start.indexOf(0));
     return archiveMemberNames.some((member) => name === member)
-      ? rewritten("This is a snapshot without its gzip compression. Run gzip FILE to fix it.")
-      : packed("a tar file");
+      ? createRewrittenError("This is a snapshot without its gzip compression. Run gzip FILE to fix it.")
+      : createPackedFileError("a tar file");
   }
   const hex = start.toString("hex", 0, 16);
   if (kvExport.test(start.toString("utf8", 0, 512)))
-    return other(
+    return createNotSnapshotError(
       "This is the output of consul kv export, not a snapshot. Load it with consul kv import @FILE.",
     );
   return beginnings.find(([pattern]) => pattern.test(hex))?.[1] ?? null;
@@ -80,16 +86,16 @@ export function recognizeContents(
   stateFirstByte: number | null,
 ): ArchiveFormatError | null {
   if (members.some(({ name }) => name === "SHA256SUMS.sealed"))
-    return other(
+    return createNotSnapshotError(
       "This is a Vault snapshot, not a Consul snapshot. Restore it with vault operator raft snapshot restore.",
     );
   // Nomad begins with an empty map, where Consul's holds the last index.
   if (stateFirstByte === 0x80)
-    return other(
+    return createNotSnapshotError(
       "This is a Nomad snapshot, not a Consul snapshot. Restore it with nomad operator snapshot restore.",
     );
   const hasOwnMember = members.some(({ name }) => archiveMemberNames.some((member) => name.endsWith(member)));
-  return members.length === 0 || hasOwnMember ? null : packed("a compressed tar file");
+  return members.length === 0 || hasOwnMember ? null : createPackedFileError("a compressed tar file");
 }
 
 /** In one of 16 million damaged archives, this many line ends in a row have a CR before them by chance. */
@@ -113,7 +119,7 @@ export function createLineEndWatch() {
     conclude: (): ArchiveFormatError | null =>
       isBinary || count < lineEndsMin
         ? null
-        : rewritten(
+        : createRewrittenError(
             "Every LF byte in this file has a CR before it, as after a terminal or a transfer in text mode. Remove them with perl -pe 's/\\r\\n/\\n/' FILE > repaired.snap and try that file. If it fails too, copy the original again as a binary file.",
           ),
   };

@@ -11,12 +11,12 @@ import { ArchiveFormatError } from "../format-error.ts";
 import type { RecordDecoderOptions } from "../records/record-decoder.ts";
 import {
   collectMember,
+  createMetaSink,
+  createStateSink,
   type MetaResult,
-  metaSink,
-  orReport,
+  runOrReportFault,
   type SmallMember,
   type StateProgress,
-  stateSink,
 } from "./member-readers.ts";
 
 type ContentsReport = Pick<
@@ -100,7 +100,7 @@ class ThreeMembers implements TarContents {
   #whileReadable(act: () => void): void {
     if (this.#readable) {
       this.#readable = false;
-      orReport(() => {
+      runOrReportFault(() => {
         act();
         this.#readable = true;
       }, this.#onFault);
@@ -136,11 +136,11 @@ class ThreeMembers implements TarContents {
   #sinkFor(name: ArchiveMemberName, bytes: number): MemberSink {
     switch (name) {
       case "meta.json":
-        return metaSink(this.#limits.metaBytesMax, this.#onFault, (result) => {
+        return createMetaSink(this.#limits.metaBytesMax, this.#onFault, (result) => {
           this.#meta = result;
         });
       case "state.bin": {
-        const { sink, progress } = stateSink(bytes, this.#limits, this.#decoding, this.#onFault);
+        const { sink, progress } = createStateSink(bytes, this.#limits, this.#decoding, this.#onFault);
         this.#state = progress;
         return sink;
       }
@@ -161,7 +161,7 @@ class ThreeMembers implements TarContents {
   #checkMembers(): void {
     const missing = archiveMemberNames.filter((member) => !this.#begun.has(member));
     for (const member of missing) {
-      const text = missingSentence(member, missing.includes("SHA256SUMS"));
+      const text = describeMissingMember(member, missing.includes("SHA256SUMS"));
       this.#onFault(new ArchiveFormatError("MEMBER_MISSING", text, { member }));
     }
     const sums = this.#sums?.content;
@@ -182,7 +182,7 @@ class ThreeMembers implements TarContents {
 }
 
 /** Consul notices a missing member by its checksum, and missing checksums by the first member without one. */
-function missingSentence(member: ArchiveMemberName, withoutSums: boolean): string {
+function describeMissingMember(member: ArchiveMemberName, withoutSums: boolean): string {
   if (member === "SHA256SUMS") {
     return 'file missing for "meta.json": the archive has no SHA256SUMS.';
   }

@@ -4,7 +4,7 @@ import { buffer } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import { expect, it } from "vitest";
 import { writeArchive, writeTar } from "#testing/data/archive-writer.ts";
-import { kindOfFile } from "./file-kind.ts";
+import { detectFileKind } from "./file-kind.ts";
 import { unwrap } from "./unwrap.ts";
 import { verifyArchive } from "./verify-archive.ts";
 
@@ -34,7 +34,7 @@ it.each<[string, Buffer, object]>([
     { text: expect.stringContaining("consul kv export") },
   ],
 ])("the first bytes identify %s", (_, file, found) => {
-  expect(kindOfFile(file)).toMatchObject(found);
+  expect(detectFileKind(file)).toMatchObject(found);
 });
 
 /** The names of the good snapshots in a file that arrives in small pieces. */

@@ -3,7 +3,14 @@ import { pipeline } from "node:stream/promises";
 import { createGunzip, createGzip } from "node:zlib";
 import { decodeTarHeader, tarBlockBytes } from "../container/tar-header.ts";
 import { ArchiveFormatError } from "../format-error.ts";
-import { type FileKind, isGzip, isSnapshotTar, kindOfFile, startBytes, wrappersMax } from "./file-kind.ts";
+import {
+  detectFileKind,
+  type FileKind,
+  isGzip,
+  isSnapshotTar,
+  startBytes,
+  wrappersMax,
+} from "./file-kind.ts";
 import { isTar } from "./recognize.ts";
 
 /** A file without its wrappers. `name` is its path within tar files, and empty without one. */
@@ -21,24 +28,24 @@ export async function* unwrap(
 ): AsyncGenerator<Unwrapped> {
   const reader = createReader(source);
   const start = await reader.peek(startBytes);
-  const found = kindOfFile(start);
+  const fileKind = detectFileKind(start);
   const content = reader.take(Number.POSITIVE_INFINITY);
   if (isTar(start) && isSnapshotTar(start))
-    yield { name, found: { kind: "archive" }, content: through(createGzip, content) };
-  else if (wrappers === 0 || !mayWrap(found)) yield { name, found, content };
-  else if (!isGzip(start)) yield* membersOf(reader, name, wrappers - 1);
+    yield { name, found: { kind: "archive" }, content: pipeThrough(createGzip, content) };
+  else if (wrappers === 0 || !mayWrap(fileKind)) yield { name, found: fileKind, content };
+  else if (!isGzip(start)) yield* unwrapTarMembers(reader, name, wrappers - 1);
   else {
-    const inner = createReader(through(createGunzip, content));
+    const inner = createReader(pipeThrough(createGunzip, content));
     yield* unwrap(inner.take(Number.POSITIVE_INFINITY), name, wrappers - 1);
     await inner.skip(Number.POSITIVE_INFINITY);
   }
 }
 
 /** Whether `unwrap` looks inside. The snapshot in a tar file can come long after its first bytes. */
-export const mayWrap = (found: FileKind): boolean =>
-  found.kind === "wrapped" || (found.kind === "other" && found.inside === "tar");
+export const mayWrap = (fileKind: FileKind): boolean =>
+  fileKind.kind === "wrapped" || (fileKind.kind === "other" && fileKind.inside === "tar");
 
-async function* membersOf(reader: Reader, outer: string, wrappers: number): AsyncGenerator<Unwrapped> {
+async function* unwrapTarMembers(reader: Reader, outer: string, wrappers: number): AsyncGenerator<Unwrapped> {
   for (;;) {
     const offset = reader.offset();
     const block = await reader.peek(tarBlockBytes);
@@ -53,7 +60,7 @@ async function* membersOf(reader: Reader, outer: string, wrappers: number): Asyn
   }
 }
 
-async function* through(create: () => Transform, source: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+async function* pipeThrough(create: () => Transform, source: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   const transform = create();
   // A failure also destroys the transform, so its reader gets the error.
   const written = pipeline(source, transform).catch(() => {});

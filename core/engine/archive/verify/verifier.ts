@@ -11,7 +11,7 @@ import {
 import { ArchiveFormatError } from "../format-error.ts";
 import type { RecordDecoderOptions } from "../records/record-decoder.ts";
 import { unwrapVisitorError } from "../records/visitor-error.ts";
-import { inConsulWords } from "./consul-words.ts";
+import { toConsulStyleError } from "./consul-words.ts";
 import { toFindings } from "./findings.ts";
 import { createLineEndWatch, recognizeContents, recognizeStart } from "./recognize.ts";
 import { createTarContents, type TarContents } from "./tar-contents.ts";
@@ -97,14 +97,14 @@ class PushVerifier implements ArchiveVerifier {
       this.#addGzipFault(gzipFault);
     }
     const { metaSha256, stateSha256, stateFirstByte, ...contents } = this.#contents.end(
-      gzipFault === null || !hidesTheRest(gzipFault.code),
+      gzipFault === null || !isTruncatingFault(gzipFault.code),
     );
     if (this.#faults.length > 0) {
-      const known =
+      const recognizedFault =
         gzipFault === null
           ? recognizeContents(contents.members, stateFirstByte)
           : (recognizeStart(this.#firstBytes) ?? this.#lineEnds.conclude());
-      if (known !== null) this.#faults.push(known);
+      if (recognizedFault !== null) this.#faults.push(recognizedFault);
     }
     const findings = toFindings(this.#faults);
     return {
@@ -152,7 +152,7 @@ class PushVerifier implements ArchiveVerifier {
   }
 
   #addFault(fault: ArchiveFormatError): void {
-    this.#faults.push(inConsulWords(fault, this.#contents.position()));
+    this.#faults.push(toConsulStyleError(fault, this.#contents.position()));
   }
 }
 
@@ -171,6 +171,6 @@ const codesThatHideTheRest: ReadonlySet<ArchiveFindingCode> = new Set([
 ]);
 
 /** Whether a part of the tar is missing, so that its missing end isn't a new finding. */
-function hidesTheRest(code: ArchiveFindingCode): boolean {
+function isTruncatingFault(code: ArchiveFindingCode): boolean {
   return codesThatHideTheRest.has(code);
 }

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { parseAddress, shownAddress, withRenewedLogin } from "./address.ts";
-import { parameterWarnings } from "./parameters.ts";
+import { formatDatabaseAddress, parseAddress, withRenewedLogin } from "./address.ts";
+import { describeIgnoredParameters } from "./parameters.ts";
 
 it.each([
   ["postgres://u:p@db/sk", "db:5432/sk"],
@@ -10,7 +10,7 @@ it.each([
   ["postgresql:///?host=a,b&port=1&dbname=sk", "a:1,b:1/sk"],
   ["postgresql://db:5432/sk?user=me@corp", "db:5432/sk"],
   ["postgresql://u:p@db/my@db", "db:5432/my@db"],
-])("%s is %s", (url, shown) => expect(shownAddress(url)).toBe(shown));
+])("%s is %s", (url, shown) => expect(formatDatabaseAddress(url)).toBe(shown));
 
 it.each([
   ["a%2Fb%23c", "a/b#c"],
@@ -59,7 +59,7 @@ it.each([
   ["connection_limit=5", ['"connection_limit"']],
   ["sslmode=require&schema=a&application_name=b", []],
 ])("names what has no effect in ?%s", (query, warnings) =>
-  expect(parameterWarnings(`postgresql://db/sk?${query}`)).toEqual(
+  expect(describeIgnoredParameters(`postgresql://db/sk?${query}`)).toEqual(
     warnings.map((text) => expect.stringContaining(text)),
   ),
 );

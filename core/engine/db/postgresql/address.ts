@@ -18,11 +18,11 @@ const defaultPort = 5432;
 /** Without a host, libpq uses a socket. Earlier versions of Snapkeep used localhost. */
 const defaultHosts = ["localhost", "/var/run/postgresql"];
 
-const invalid = (why: string) =>
+const createInvalidUrlError = (why: string) =>
   new AppError({ code: "invalid_input", userMessage: `The URL of the database is invalid: ${why}.` });
 
 /** A percent sign that starts no valid escape stands for itself. */
-const decoded = (text: string): string =>
+const decodePercentEscapes = (text: string): string =>
   text.replace(/(?:%[\da-f]{2})+/gi, (escapes) => {
     try {
       return decodeURIComponent(escapes);
@@ -38,28 +38,31 @@ const decoded = (text: string): string =>
  */
 export function parseAddress(url: string, env: Record<string, string | undefined> = process.env): Address {
   const [, authority, rest = ""] = /^postgres(?:ql)?:\/\/([^/?#]*)(.*)$/is.exec(url) ?? [];
-  if (authority === undefined) throw invalid("it must start with postgresql://");
+  if (authority === undefined) throw createInvalidUrlError("it must start with postgresql://");
   assertEscaped(authority, rest);
   const [, path = "", query = ""] = /^\/?([^?#]*)\??([^#]*)/s.exec(rest) ?? [];
   const parameters = Object.fromEntries([...new URLSearchParams(query)].filter(([, value]) => value !== ""));
   const at = authority.lastIndexOf("@");
   const [user = "", ...password] = authority.slice(0, Math.max(at, 0)).split(":");
-  const sslmode = parameters.sslmode ?? defaultMode(parameters, env.PGSSLMODE || undefined);
+  const sslmode = parameters.sslmode ?? chooseDefaultSslMode(parameters, env.PGSSLMODE || undefined);
   return {
-    servers: serversOf(authority.slice(at + 1), parameters, env),
-    user: parameters.user ?? (decoded(user) || undefined),
-    password: parameters.password ?? (decoded(password.join(":")) || undefined),
-    database: decoded(path) || parameters.dbname,
+    servers: parseServers(authority.slice(at + 1), parameters, env),
+    user: parameters.user ?? (decodePercentEscapes(user) || undefined),
+    password: parameters.password ?? (decodePercentEscapes(password.join(":")) || undefined),
+    database: decodePercentEscapes(path) || parameters.dbname,
     parameters: {
       sslmode,
-      ...defaultCa(sslmode ?? parameters.ssl, env.PGSSLROOTCERT),
+      ...chooseDefaultCa(sslmode ?? parameters.ssl, env.PGSSLROOTCERT),
       ...parameters,
     },
   };
 }
 
 /** In earlier versions, a URL with the file of a certificate was verified, whatever `PGSSLMODE` said. */
-function defaultMode({ ssl, sslrootcert, sslcert }: Address["parameters"], mode: string | undefined) {
+function chooseDefaultSslMode(
+  { ssl, sslrootcert, sslcert }: Address["parameters"],
+  mode: string | undefined,
+) {
   const namesFile = sslrootcert !== undefined || sslcert !== undefined;
   return ssl !== undefined || (namesFile && !mode?.startsWith("verify-")) ? undefined : mode;
 }
@@ -68,7 +71,7 @@ function defaultMode({ ssl, sslrootcert, sslcert }: Address["parameters"], mode:
  * `PGSSLROOTCERT` may be set for other programs, so it never turns TLS on, and a missing file is no error.
  * @param mode the value of `sslmode` or `ssl`
  */
-function defaultCa(mode = "", sslrootcert = ""): Address["parameters"] {
+function chooseDefaultCa(mode = "", sslrootcert = ""): Address["parameters"] {
   const requiresTls = /^(?:require|verify.*|true|1)$/.test(mode);
   return requiresTls && (sslrootcert === "system" || existsSync(sslrootcert)) ? { sslrootcert } : {};
 }
@@ -79,23 +82,25 @@ function assertEscaped(authority: string, rest: string): void {
   const isInDatabaseName = authority.includes("@") && /^\/[^/?#]*$/.test(beforeParameters);
   if (!beforeParameters.includes("@") || isInDatabaseName) return;
   const character = rest.charAt(0);
-  throw invalid(`the password contains "${character}". Write it as ${encodeURIComponent(character)}`);
+  throw createInvalidUrlError(
+    `the password contains "${character}". Write it as ${encodeURIComponent(character)}`,
+  );
 }
 
-function serversOf(text: string, parameters: Address["parameters"], env: Address["parameters"]): Server[] {
-  const written = text.split(",").map((one) => {
-    const [, bracketed, plain = "", port = ""] = /^(?:\[(.*)\]|([^:]*))(?::(.*))?$/s.exec(one) ?? [];
-    return { host: decoded(bracketed ?? plain), port };
+function parseServers(text: string, parameters: Address["parameters"], env: Address["parameters"]): Server[] {
+  const written = text.split(",").map((serverText) => {
+    const [, bracketed, plain = "", port = ""] = /^(?:\[(.*)\]|([^:]*))(?::(.*))?$/s.exec(serverText) ?? [];
+    return { host: decodePercentEscapes(bracketed ?? plain), port };
   });
-  const named = parameters.host ?? (written.map(({ host }) => host).join(",") || parameters.hostaddr);
-  const hosts = (named || env.PGHOST)?.split(",") ?? defaultHosts;
+  const hostList = parameters.host ?? (written.map(({ host }) => host).join(",") || parameters.hostaddr);
+  const hosts = (hostList || env.PGHOST)?.split(",") ?? defaultHosts;
   const ports = parameters.port?.split(",") ?? written.map(({ port }) => port);
   if (ports.length > 1 && ports.length !== hosts.length)
-    throw invalid(`it has ${ports.length} ports, but ${hosts.length} hosts`);
+    throw createInvalidUrlError(`it has ${ports.length} ports, but ${hosts.length} hosts`);
   return hosts.map((host, index) => {
     const port = Number(ports[ports.length === 1 ? 0 : index] || env.PGPORT || defaultPort);
     if (!Number.isInteger(port) || port < 1 || port > 65_535)
-      throw invalid("a port must be a number from 1 to 65535");
+      throw createInvalidUrlError("a port must be a number from 1 to 65535");
     return { host: host || "localhost", port };
   });
 }
@@ -116,11 +121,11 @@ export function withRenewedLogin(address: Address, url: string): Address {
 
 export const isSocket = ({ host }: Server): boolean => host.startsWith("/");
 
-export const shownServer = ({ host, port }: Server): string =>
+export const formatHostAndPort = ({ host, port }: Server): string =>
   `${host.includes(":") ? `[${host}]` : host}:${port}`;
 
 /** The address of a database without the password, for messages. */
-export function shownAddress(url: string): string {
+export function formatDatabaseAddress(url: string): string {
   const { servers, database = "" } = parseAddress(url);
-  return `${servers.map(shownServer).join(",")}/${database}`;
+  return `${servers.map(formatHostAndPort).join(",")}/${database}`;
 }

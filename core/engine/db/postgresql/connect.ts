@@ -1,8 +1,15 @@
 import { readTlsFault } from "#core/kernel/tls-faults.ts";
-import { isSocket, parseAddress, type Server, shownServer, withRenewedLogin } from "./address.ts";
+import { formatHostAndPort, isSocket, parseAddress, type Server, withRenewedLogin } from "./address.ts";
 import { type Connection, openConnection } from "./connection.ts";
-import { codeOf, connectionFault, foundFault, noTls, readFault, readOnlyCode } from "./faults.ts";
-import { tlsAttempts } from "./tls-attempts.ts";
+import {
+  createPostgresqlError,
+  getPostgresqlErrorCode,
+  noTls,
+  readFault,
+  readOnlyCode,
+  toDatabaseConnectionError,
+} from "./faults.ts";
+import { planTlsAttempts } from "./tls-attempts.ts";
 
 /** A database, and the servers whose certificates have passed the full check before, as `host:port`. */
 export type Source = {
@@ -21,7 +28,7 @@ export const longStatementMs = 3_600_000;
 
 /** Whether the server may accept the same user with TLS instead of without, or the reverse. */
 const isAboutTls = (error: unknown): boolean =>
-  codeOf(error) === "28000" ||
+  getPostgresqlErrorCode(error) === "28000" ||
   (error instanceof Error &&
     (error.message === noTls || /SSL required/.test(error.message) || readTlsFault(error) !== null));
 
@@ -42,10 +49,10 @@ export function createConnect(
     servers.length > 1 || /^(?:read-write|primary)$/.test(parameters.target_session_attrs ?? "");
 
   async function connectTo(server: Server): Promise<Connection> {
-    const name = shownServer(server);
+    const name = formatHostAndPort(server);
     const attempts = isSocket(server)
       ? [false as const]
-      : tlsAttempts(parameters, verified?.has(name) === true);
+      : planTlsAttempts(parameters, verified?.has(name) === true);
     const errors: unknown[] = [];
     for (const ssl of attempts) {
       try {
@@ -68,7 +75,7 @@ export function createConnect(
         const connection = await connectTo(server);
         if (mustWrite && connection.isReadOnly) {
           connection.close();
-          throw foundFault(readOnlyCode);
+          throw createPostgresqlError(readOnlyCode);
         }
         servers = [server, ...address.servers.filter((other) => other !== server)];
         return connection;
@@ -77,7 +84,7 @@ export function createConnect(
       }
     }
     // A replica is no fault while the primary is unreachable, but a wrong password is.
-    const others = errors.filter((error) => codeOf(error) !== readOnlyCode);
+    const others = errors.filter((error) => getPostgresqlErrorCode(error) !== readOnlyCode);
     throw others.find((error) => readFault(error).isLasting) ?? others[0] ?? errors[0];
   };
 }
@@ -93,7 +100,7 @@ export async function withConnection<T>(
     connection = await createConnect(source, limitMs)();
     return await work(connection);
   } catch (cause) {
-    throw connectionFault(source.url, cause);
+    throw toDatabaseConnectionError(source.url, cause);
   } finally {
     connection?.close();
   }

@@ -56,7 +56,7 @@ export async function openConnection(
   // The running or the next statement reports the error.
   client.on("error", close);
 
-  const within =
+  const createTimedQuery =
     (ms: number): Connection["query"] =>
     async (statement, values) => {
       let isOver = false;
@@ -74,11 +74,15 @@ export async function openConnection(
   try {
     await client.connect();
     const { processID: pid } = client as unknown as { processID: number | null };
-    const session = await prepareSession(within(connectMs), { ...options, schema: parameters.schema, pid });
+    const session = await prepareSession(createTimedQuery(connectMs), {
+      ...options,
+      schema: parameters.schema,
+      pid,
+    });
     return {
       ...session,
-      query: within(options.limitMs),
-      protection: protectionOf(client.connection.stream, server),
+      query: createTimedQuery(options.limitMs),
+      protection: classifyProtection(client.connection.stream, server),
       isFree: () => isOpen && client.getTransactionStatus() === "I",
       close,
     };
@@ -88,7 +92,7 @@ export async function openConnection(
   }
 }
 
-function protectionOf(stream: unknown, { host }: Server): Connection["protection"] {
+function classifyProtection(stream: unknown, { host }: Server): Connection["protection"] {
   if (!(stream instanceof TLSSocket)) return host.startsWith("/") ? "socket" : "none";
   const isValid = stream.authorized && checkServerIdentity(host, stream.getPeerCertificate()) === undefined;
   return isValid ? "verified" : "encrypted";

@@ -1,10 +1,10 @@
-import { fieldsOf, type SqlDialect } from "../sql-dialect.ts";
+import { formatJsonObjectArguments, type SqlDialect } from "../sql-dialect.ts";
 
 /** PostgreSQL stores times without a time zone. They are in UTC. */
 export const postgresqlDialect: SqlDialect = {
   database: "postgresql",
   jsonArray: (...values) => `json_build_array(${values.join(", ")})`,
-  jsonObject: (fields) => `json_build_object(${fieldsOf(fields)})`,
+  jsonObject: (fields) => `json_build_object(${formatJsonObjectArguments(fields)})`,
   jsonList: (value) => `coalesce(json_agg(${value}), '[]'::json)`,
   json: (text) => `(${text})::json`,
   jsonText: (json) => `(${json})::text`,
@@ -18,7 +18,7 @@ export const postgresqlDialect: SqlDialect = {
   indexedBy: () => "",
   joined: (...texts) => texts.map(({ column }) => `coalesce("${column}", '')`).join(" || chr(31) || "),
   unindexed: (column) => column,
-  sameName: (one, other) => `coalesce(${one}, '') = coalesce(${other}, '')`,
+  sameName: (first, other) => `coalesce(${first}, '') = coalesce(${other}, '')`,
   like: "ILIKE",
-  larger: (one, other) => `greatest(${one}, ${other})`,
+  larger: (first, other) => `greatest(${first}, ${other})`,
 };

@@ -1,7 +1,7 @@
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { describeNetworkFault, findInnermostFault } from "#core/kernel/network-faults.ts";
 import { readTlsFault } from "#core/kernel/tls-faults.ts";
-import { parseAddress, shownAddress } from "./address.ts";
+import { formatDatabaseAddress, parseAddress } from "./address.ts";
 
 /** Quoted for SQL. */
 type Names = { user: string; database: string; schema: string };
@@ -15,12 +15,16 @@ export type Fault = {
 };
 
 const setting = "SNAPKEEP_DATABASE_URL";
-const lasting = (cause: string, advice: (names: Names) => string): Fault => ({
+const createLastingFault = (cause: string, advice: (names: Names) => string): Fault => ({
   cause,
   isLasting: true,
   advice,
 });
-const passing = (cause: string, advice: string): Fault => ({ cause, isLasting: false, advice: () => advice });
+const createTemporaryFault = (cause: string, advice: string): Fault => ({
+  cause,
+  isLasting: false,
+  advice: () => advice,
+});
 
 export const readOnlyCode = "25006";
 export const noTableCode = "42P01";
@@ -29,124 +33,137 @@ export const noSchemaCode = "3F000";
 export const pooledSchemaCode = "pooled schema";
 export const noTls = "The server does not support SSL connections";
 
-const grantSchema = ({ user, database, schema }: Names) =>
+const describeSchemaGrant = ({ user, database, schema }: Names) =>
   `As its owner, run in ${database}: CREATE SCHEMA IF NOT EXISTS ${schema}; GRANT ALL ON SCHEMA ${schema} TO ${user};`;
 const checkPassword = () => `Check the user and the password in ${setting}.`;
 const checkRunning = `Check that PostgreSQL is running, and its address in ${setting}.`;
 
 /** By the code of PostgreSQL or Node. */
 const byCode: Record<string, Fault> = {
-  "28P01": lasting("the user or the password is wrong", checkPassword),
-  "28000": lasting(
+  "28P01": createLastingFault("the user or the password is wrong", checkPassword),
+  "28000": createLastingFault(
     "the server refuses the user",
     () => `Check the user in ${setting}, and pg_hba.conf of the server.`,
   ),
-  "3D000": lasting(
+  "3D000": createLastingFault(
     "it doesn't exist",
     ({ user, database }) =>
       `Create it: CREATE DATABASE ${database} OWNER ${user} ENCODING 'UTF8' TEMPLATE template0;`,
   ),
-  [deniedCode]: lasting("the user has no permission to create tables", grantSchema),
-  [noSchemaCode]: lasting("the schema doesn't exist, or the user has no permission for it", grantSchema),
-  [pooledSchemaCode]: lasting(
+  [deniedCode]: createLastingFault("the user has no permission to create tables", describeSchemaGrant),
+  [noSchemaCode]: createLastingFault(
+    "the schema doesn't exist, or the user has no permission for it",
+    describeSchemaGrant,
+  ),
+  [pooledSchemaCode]: createLastingFault(
     "a pooler such as PgBouncer doesn't keep the schema of the URL",
     ({ user, database, schema }) =>
       `Run this, then restart the pooler: ALTER ROLE ${user} IN DATABASE ${database} SET search_path = ${schema};`,
   ),
-  [readOnlyCode]: lasting(
+  [readOnlyCode]: createLastingFault(
     "the server is read-only",
     ({ database }) =>
       `Name the primary in ${setting}, or all servers with commas between them. If it is the primary, run: ALTER DATABASE ${database} SET default_transaction_read_only = off;`,
   ),
-  "53100": passing("the server's disk is full", "Free up disk space there."),
-  "53300": passing("the server has no free connection", "Snapkeep needs up to 12."),
-  "57P01": passing("the server has ended the connection", checkRunning),
-  "57P03": passing("the server is starting or stopping", checkRunning),
-  ECONNREFUSED: passing("connection refused", checkRunning),
-  ENOTFOUND: passing("the hostname can't be resolved", `Check the host name in ${setting}.`),
+  "53100": createTemporaryFault("the server's disk is full", "Free up disk space there."),
+  "53300": createTemporaryFault("the server has no free connection", "Snapkeep needs up to 12."),
+  "57P01": createTemporaryFault("the server has ended the connection", checkRunning),
+  "57P03": createTemporaryFault("the server is starting or stopping", checkRunning),
+  ECONNREFUSED: createTemporaryFault("connection refused", checkRunning),
+  ENOTFOUND: createTemporaryFault("the hostname can't be resolved", `Check the host name in ${setting}.`),
 };
 
 /** Errors without a code, or whose code has several causes. The first match counts. */
 const byText: [RegExp, Fault][] = [
   [
     /^permission denied for database/,
-    lasting(
+    createLastingFault(
       "the user has no permission to connect",
       ({ user, database }) => `As its owner, run: GRANT CONNECT ON DATABASE ${database} TO ${user};`,
     ),
   ],
   [
     /^permission denied for (?:table|sequence)/,
-    lasting(
+    createLastingFault(
       "the user has no permission for the tables",
       ({ user, database, schema }) =>
         `As their owner, run in ${database}: GRANT ALL ON ALL TABLES IN SCHEMA ${schema} TO ${user}; GRANT ALL ON ALL SEQUENCES IN SCHEMA ${schema} TO ${user}; To upgrade Snapkeep, the user has to own them.`,
     ),
   ],
-  [/client password must be/, lasting("the server asks for a password", checkPassword)],
+  [/client password must be/, createLastingFault("the server asks for a password", checkPassword)],
   // PgBouncer has one code for all of its errors.
   [
     /^server login has been failing|^pgbouncer cannot connect/,
-    passing("PgBouncer can't connect to the server", checkRunning),
+    createTemporaryFault("PgBouncer can't connect to the server", checkRunning),
   ],
   [
     /^no such database/,
-    lasting("PgBouncer doesn't know it", () => "Add it to [databases] in pgbouncer.ini."),
+    createLastingFault("PgBouncer doesn't know it", () => "Add it to [databases] in pgbouncer.ini."),
   ],
-  [/^(?:SASL|password) authentication failed/, lasting("the user or the password is wrong", checkPassword)],
+  [
+    /^(?:SASL|password) authentication failed/,
+    createLastingFault("the user or the password is wrong", checkPassword),
+  ],
   [
     new RegExp(noTls),
-    lasting("the server offers no TLS", () => `Turn on ssl there, or set sslmode=disable in ${setting}.`),
+    createLastingFault(
+      "the server offers no TLS",
+      () => `Turn on ssl there, or set sslmode=disable in ${setting}.`,
+    ),
   ],
   [
     /^the database doesn't respond|^timeout expired|^this process stood still/,
-    passing("it doesn't respond", checkRunning),
+    createTemporaryFault("it doesn't respond", checkRunning),
   ],
-  [/^Connection terminated/, passing("the connection was closed", checkRunning)],
+  [/^Connection terminated/, createTemporaryFault("the connection was closed", checkRunning)],
 ];
 
 const nameCa = `Add the file of its CA to ${setting}: sslrootcert=/path/to/ca.pem, or sslrootcert=system for the CAs of the Snapkeep host.`;
 
-function tlsFault(error: unknown): Fault | null {
+function toTlsFault(error: unknown): Fault | null {
   const tls = readTlsFault(findInnermostFault(error));
   if (tls === null) return null;
   if (tls.problem === "other_name")
-    return lasting(
+    return createLastingFault(
       "the server's certificate is for another name",
       () => `Use a name of the certificate in ${setting}.`,
     );
-  if (tls.problem === "unknown_ca" || tls.problem === "self_signed") return lasting(tls.what, () => nameCa);
+  if (tls.problem === "unknown_ca" || tls.problem === "self_signed")
+    return createLastingFault(tls.what, () => nameCa);
   return { cause: tls.what, isLasting: tls.problem !== "closed" };
 }
 
-export const codeOf = (error: unknown): string =>
+export const getPostgresqlErrorCode = (error: unknown): string =>
   error instanceof Error && "code" in error && typeof error.code === "string" ? error.code : "";
 
 /** An error like those of the server, for a fault that Snapkeep finds before a statement fails. */
-export const foundFault = (code: string): Error => Object.assign(new Error(byCode[code]?.cause), { code });
+export const createPostgresqlError = (code: string): Error =>
+  Object.assign(new Error(byCode[code]?.cause), { code });
 
 export function readFault(error: unknown): Fault {
   if (isAppError(error)) return { cause: "a file that its URL names can't be used", isLasting: true };
   const message = error instanceof Error ? error.message : "";
-  const explanation = byText.find(([text]) => text.test(message))?.[1] ?? byCode[codeOf(error)];
+  const explanation =
+    byText.find(([text]) => text.test(message))?.[1] ?? byCode[getPostgresqlErrorCode(error)];
   if (explanation !== undefined) return explanation;
   // The server's own words can contain names.
   if (error instanceof Error && "severity" in error)
-    return { cause: `the server reports error ${codeOf(error)}`, isLasting: false };
-  return tlsFault(error) ?? { cause: describeNetworkFault(error), isLasting: false };
+    return { cause: `the server reports error ${getPostgresqlErrorCode(error)}`, isLasting: false };
+  return toTlsFault(error) ?? { cause: describeNetworkFault(error), isLasting: false };
 }
 
 /** Whether waiting is useless. During a failover, a server can be read-only for a while. */
 export const needsAdministrator = (error: unknown): boolean =>
-  readFault(error).isLasting && codeOf(error) !== readOnlyCode;
+  readFault(error).isLasting && getPostgresqlErrorCode(error) !== readOnlyCode;
 
 /** For pages and `/readyz`. */
-export const publicWords = (error: unknown): string => `Can't use the database: ${readFault(error).cause}.`;
+export const describeDatabaseFaultPublicly = (error: unknown): string =>
+  `Can't use the database: ${readFault(error).cause}.`;
 
-export const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"`;
+export const quoteIdentifier = (name: string): string => `"${name.replaceAll('"', '""')}"`;
 
 /** Explains why a database can't be used, and what to do. For the log and the command line. */
-export function connectionFault(url: string, cause: unknown): AppError {
+export function toDatabaseConnectionError(url: string, cause: unknown): AppError {
   if (isAppError(cause)) return cause;
   const {
     user = process.env.PGUSER ?? process.env.USER ?? "snapkeep",
@@ -156,9 +173,9 @@ export function connectionFault(url: string, cause: unknown): AppError {
   const schema =
     /^permission denied for schema (.+)/.exec(describeNetworkFault(cause))?.[1] ?? parameters.schema;
   const advice = readFault(cause).advice?.({
-    user: quoted(user),
-    database: quoted(database ?? process.env.PGDATABASE ?? user),
-    schema: quoted(schema ?? "public"),
+    user: quoteIdentifier(user),
+    database: quoteIdentifier(database ?? process.env.PGDATABASE ?? user),
+    schema: quoteIdentifier(schema ?? "public"),
   });
   const isOfServer = cause instanceof Error && "severity" in cause;
   const words = isOfServer
@@ -166,7 +183,7 @@ export function connectionFault(url: string, cause: unknown): AppError {
     : (readTlsFault(findInnermostFault(cause))?.what ?? readFault(cause).cause);
   return new AppError({
     code: "storage_failed",
-    userMessage: `Can't use the database ${shownAddress(url)}: ${words}.${advice === undefined ? "" : ` ${advice}`}`,
+    userMessage: `Can't use the database ${formatDatabaseAddress(url)}: ${words}.${advice === undefined ? "" : ` ${advice}`}`,
     retryable: true,
     cause,
   });

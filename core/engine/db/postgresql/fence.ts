@@ -1,6 +1,6 @@
 import type { PrismaPg } from "@prisma/adapter-pg";
 import type { Lease } from "./lease-keeping.ts";
-import { storingAllTexts } from "./without-null.ts";
+import { sanitizeNullsInQueries } from "./without-null.ts";
 
 type Factory = InstanceType<typeof PrismaPg>;
 type Transaction = Awaited<ReturnType<Awaited<ReturnType<Factory["connect"]>>["startTransaction"]>>;
@@ -23,17 +23,17 @@ RETURNING (extract(epoch FROM "expiresAt") * 1000)::bigint::text, ${limitIdle}`;
  * change between reading and writing in a transaction.
  * @param lease of the instance that must be active; null: a command, which may always write
  */
-export function lockingFirst(factory: Factory, lease: Holding | null): Factory {
+export function addWriterLock(factory: Factory, lease: Holding | null): Factory {
   const connect = factory.connect.bind(factory);
   const lock =
     lease === null ? (transaction: Transaction) => askFence(transaction, null) : createCounting(lease);
   factory.connect = async () => {
-    const adapter = storingAllTexts(await connect());
+    const adapter = sanitizeNullsInQueries(await connect());
     const startTransaction = adapter.startTransaction.bind(adapter);
     const queryRaw = adapter.queryRaw.bind(adapter);
     async function start(): Promise<Transaction> {
       // At a higher level, it wouldn't see what was committed while it waited for the lock.
-      const transaction = storingAllTexts(await startTransaction("READ COMMITTED"));
+      const transaction = sanitizeNullsInQueries(await startTransaction("READ COMMITTED"));
       try {
         await lock(transaction);
         return transaction;
@@ -78,15 +78,15 @@ function createCounting(lease: Holding) {
     }
     // After a failed statement, COMMIT rolls back without an error.
     let hasFailed = false;
-    const noting = <T>(result: Promise<T>): Promise<T> =>
+    const trackFailure = <T>(result: Promise<T>): Promise<T> =>
       result.catch((error: unknown) => {
         hasFailed = true;
         throw error;
       });
     const { queryRaw, executeRaw } = transaction;
-    transaction.queryRaw = (query) => noting(queryRaw.call(transaction, query));
+    transaction.queryRaw = (query) => trackFailure(queryRaw.call(transaction, query));
     transaction.executeRaw = (query) => {
-      const result = noting(executeRaw.call(transaction, query));
+      const result = trackFailure(executeRaw.call(transaction, query));
       if (query.sql === "COMMIT")
         confirmed = result.catch(() => undefined).then(() => (hasFailed ? count - 1 : count));
       return result;

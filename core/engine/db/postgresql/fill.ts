@@ -31,19 +31,19 @@ export async function fillFrom(file: string, client: Connection): Promise<Record
   source.defaultSafeIntegers(true);
   const counts: Record<string, number> = {};
   try {
-    for (const table of await tablesOf(client)) {
+    for (const table of await listTables(client)) {
       const expected = Number(source.prepare(`SELECT count(*) FROM "${table.name}"`).pluck().get());
       await copyTable(source, client, table);
       const { rows } = await client.query(`SELECT count(*) AS "count" FROM "${table.name}"`);
-      const found = Number(rows[0]?.count);
-      if (found !== expected)
+      const rowCount = Number(rows[0]?.count);
+      if (rowCount !== expected)
         throw new AppError({
           code: "conflict",
-          userMessage: `${table.name} has ${expected} rows in ${file}, but ${found} arrived in PostgreSQL.`,
+          userMessage: `${table.name} has ${expected} rows in ${file}, but ${rowCount} arrived in PostgreSQL.`,
         });
-      counts[table.name] = found;
+      counts[table.name] = rowCount;
     }
-    await continueNumbers(client);
+    await resetSequences(client);
     return counts;
   } finally {
     source.close();
@@ -51,7 +51,7 @@ export async function fillFrom(file: string, client: Connection): Promise<Record
 }
 
 /** Tables with the types of their columns. Tables with references to others come last. */
-async function tablesOf(client: Connection): Promise<Table[]> {
+async function listTables(client: Connection): Promise<Table[]> {
   const { rows } = await client.query<{ table: string; column: string; type: string; refers: boolean }>(
     `SELECT "c".table_name AS "table", column_name AS "column", data_type AS "type",
         EXISTS (SELECT 1 FROM pg_constraint WHERE contype = 'f' AND conrelid = format('%I', "c".table_name)::regclass) AS "refers"
@@ -103,7 +103,7 @@ function toPostgresql(value: unknown, type: string): unknown {
 }
 
 /** Sets the sequences of numbered columns to the highest number. */
-async function continueNumbers(client: Connection): Promise<void> {
+async function resetSequences(client: Connection): Promise<void> {
   const { rows } = await client.query<{ table: string; column: string }>(
     `SELECT table_name AS "table", column_name AS "column" FROM information_schema.columns
       WHERE table_schema = current_schema() AND column_default LIKE 'nextval(%'`,

@@ -1,9 +1,9 @@
 import type { Database } from "../database.ts";
 
 /** The object IDs of the database and of a table. A replica has the same ones, but a restored dump or a template doesn't. */
-export async function postgresqlIdentity({ prisma }: Database): Promise<string> {
-  const [found] = await prisma.$queryRaw<{ identity: string }[]>`
+export async function readPostgresqlIdentity({ prisma }: Database): Promise<string> {
+  const [row] = await prisma.$queryRaw<{ identity: string }[]>`
     SELECT "oid" || '/' || CAST(CAST('"Setting"' AS regclass) AS oid) AS "identity"
     FROM pg_catalog.pg_database WHERE "datname" = current_database()`;
-  return found?.identity ?? "";
+  return row?.identity ?? "";
 }

@@ -23,7 +23,7 @@ export function createLeaseConnection(source: Source, timer: Timer) {
   let opening: Promise<Connection> | null = null;
   let opened = 0;
 
-  async function connected(): Promise<Connection> {
+  async function ensureConnection(): Promise<Connection> {
     if (open?.isFree() === true) return open;
     opening ??= connect()
       .then((connection) => {
@@ -64,7 +64,7 @@ export function createLeaseConnection(source: Source, timer: Timer) {
         };
         timer.sleep(answerMs, ended.signal).then(giveUp, () => undefined);
       });
-      const answer = connected().then((connection) => {
+      const answer = ensureConnection().then((connection) => {
         ended.signal.throwIfAborted();
         return connection.query<Row>(text, values);
       });

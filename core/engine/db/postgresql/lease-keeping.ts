@@ -1,6 +1,12 @@
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Timer } from "#core/kernel/timer.ts";
-import { codeOf, connectionFault, needsAdministrator, noTableCode, publicWords } from "./faults.ts";
+import {
+  describeDatabaseFaultPublicly,
+  getPostgresqlErrorCode,
+  needsAdministrator,
+  noTableCode,
+  toDatabaseConnectionError,
+} from "./faults.ts";
 import type { LeaseConnection } from "./lease-connection.ts";
 
 export type Lease = {
@@ -61,17 +67,17 @@ export function keepLease(options: Options): Lease {
   let waiting: (() => void)[] = [];
 
   const hasRunOut = () => timer.monotonicMs() >= renewedMs + lifeMs - marginMs;
-  const fault = () => (failure !== null && hasRunOut() ? publicWords(failure.error) : null);
+  const fault = () => (failure !== null && hasRunOut() ? describeDatabaseFaultPublicly(failure.error) : null);
 
   function wake(): void {
-    for (const one of waiting) one();
+    for (const resume of waiting) resume();
     waiting = [];
   }
-  const nextAttempt = () => new Promise<void>((resolve) => waiting.push(resolve));
-  async function until(isTrue: () => boolean): Promise<void> {
-    while (!isReleased && !isTrue()) await nextAttempt();
+  const waitForNextAttempt = () => new Promise<void>((resolve) => waiting.push(resolve));
+  async function waitUntil(isTrue: () => boolean): Promise<void> {
+    while (!isReleased && !isTrue()) await waitForNextAttempt();
   }
-  const whenHeld = () => until(() => !ended.signal.aborted && failure === null && !hasRunOut());
+  const whenHeld = () => waitUntil(() => !ended.signal.aborted && failure === null && !hasRunOut());
 
   function giveUp(reason: string): void {
     if (ended.signal.aborted) return;
@@ -87,12 +93,16 @@ export function keepLease(options: Options): Lease {
       renewedMs = askedMs;
       failure = null;
     } catch (error) {
-      if (codeOf(error) === noTableCode) return giveUp("Snapkeep's tables were removed from the database.");
-      const words = connectionFault(url, error).userMessage;
+      if (getPostgresqlErrorCode(error) === noTableCode)
+        return giveUp("Snapkeep's tables were removed from the database.");
+      const words = toDatabaseConnectionError(url, error).userMessage;
       // A restart reads the settings again, for example a new password.
       if (needsAdministrator(error) && hasRunOut()) return giveUp(words);
       if (timer.monotonicMs() - renewedMs >= pauseMaxMs) return giveUp(words);
-      if (failure === null || publicWords(failure.error) !== publicWords(error))
+      if (
+        failure === null ||
+        describeDatabaseFaultPublicly(failure.error) !== describeDatabaseFaultPublicly(error)
+      )
         log.warn({ reason: words }, "this instance pauses until the database is back");
       failure = { error };
     }
@@ -106,7 +116,7 @@ export function keepLease(options: Options): Lease {
       wake();
     }
   }
-  const kept = keep();
+  const renewalLoop = keep();
 
   async function persist<T>(work: () => Promise<T>): Promise<T> {
     for (;;) {
@@ -116,7 +126,7 @@ export function keepLease(options: Options): Lease {
         return await work();
       } catch (error) {
         const failedMs = timer.monotonicMs();
-        await until(() => renewedMs > failedMs);
+        await waitUntil(() => renewedMs > failedMs);
         if (connection.opened() === era) throw error;
       }
     }
@@ -142,7 +152,7 @@ export function keepLease(options: Options): Lease {
     whenHeld,
     fault,
     async whenPaused() {
-      while (fault() === null) await nextAttempt();
+      while (fault() === null) await waitForNextAttempt();
     },
     era: connection.opened,
     persist,
@@ -150,7 +160,7 @@ export function keepLease(options: Options): Lease {
     giveUp,
     async release() {
       ended.abort();
-      await kept;
+      await renewalLoop;
       await options
         .giveBack()
         .catch((error: unknown) =>

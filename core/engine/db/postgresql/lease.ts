@@ -3,12 +3,12 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { systemTimer, type Timer } from "#core/kernel/timer.ts";
 import type { Source } from "./connect.ts";
 import {
-  codeOf,
-  connectionFault,
+  describeDatabaseFaultPublicly,
+  getPostgresqlErrorCode,
   needsAdministrator,
   noTableCode,
-  publicWords,
   readFault,
+  toDatabaseConnectionError,
 } from "./faults.ts";
 import { createLeaseConnection, type LeaseConnection, StoodStill } from "./lease-connection.ts";
 import { keepLease, type Lease, lifeMs } from "./lease-keeping.ts";
@@ -142,9 +142,9 @@ async function waitForLease(
       notRefusedMs = askedMs;
     } catch (error) {
       if (!needsAdministrator(error)) notRefusedMs = askedMs;
-      const explained = connectionFault(url, error);
+      const explained = toDatabaseConnectionError(url, error);
       if (isFirst ? readFault(error).isLasting : askedMs - notRefusedMs >= refusedMs) throw explained;
-      const fault = publicWords(error);
+      const fault = describeDatabaseFaultPublicly(error);
       if (!(error instanceof StoodStill)) {
         if (fault !== seen.fault) log.warn(explained.userMessage);
         failedMs = timer.monotonicMs();
@@ -156,7 +156,7 @@ async function waitForLease(
   }
 }
 
-const addressOf = (holder: string): string => holder.slice(0, holder.lastIndexOf("#"));
+const parseHolderAddress = (holder: string): string => holder.slice(0, holder.lastIndexOf("#"));
 
 /**
  * @param mayTake false: it leaves the lease to another instance, also if it has expired
@@ -172,13 +172,13 @@ async function take(
     if (mine === undefined) {
       const [other] = await connection.ask<{ holder: string; isAlive: boolean }>(readHolder);
       if (other === undefined) await connection.ask(createRows);
-      return { address: other?.isAlive === true ? addressOf(other.holder) : null };
+      return { address: other?.isAlive === true ? parseHolderAddress(other.holder) : null };
     }
     if (mine.fence === holder) return null;
     try {
       await connection.ask(moveFence, [holder, mine.fence]);
     } catch (error) {
-      if (codeOf(error) !== lockedCode) throw error;
+      if (getPostgresqlErrorCode(error) !== lockedCode) throw error;
       await connection.ask(endOpenTransaction);
     }
   }
@@ -192,7 +192,7 @@ async function askOrCreate<Row extends Record<string, unknown>>(
   try {
     return await connection.ask<Row>(text, values);
   } catch (error) {
-    if (codeOf(error) !== noTableCode) throw error;
+    if (getPostgresqlErrorCode(error) !== noTableCode) throw error;
     await connection.ask(createTable);
     return [];
   }

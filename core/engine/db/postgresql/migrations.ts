@@ -1,9 +1,9 @@
 import { randomUUID } from "node:crypto";
 import { AppError } from "#core/kernel/errors.ts";
 import { type AppliedRow, assertKnown, readMigrations } from "../migrations.ts";
-import { shownAddress } from "./address.ts";
+import { formatDatabaseAddress } from "./address.ts";
 import type { Connection } from "./connection.ts";
-import { codeOf, deniedCode, quoted, readOnlyCode } from "./faults.ts";
+import { deniedCode, getPostgresqlErrorCode, quoteIdentifier, readOnlyCode } from "./faults.ts";
 
 const oldestVersion = 150_000;
 
@@ -32,19 +32,21 @@ export async function migratePostgresql(
     url: string;
     folder: string;
     mayMigrate: boolean;
-    assertKey?: ((known: string | null) => void) | undefined;
+    assertKey?: ((storedKeyMark: string | null) => void) | undefined;
   },
 ): Promise<string[]> {
-  const address = shownAddress(options.url);
+  const address = formatDatabaseAddress(options.url);
   await assertServer(client, address);
-  const known = readMigrations(options.folder);
+  const knownMigrations = readMigrations(options.folder);
   await client.query("BEGIN");
   try {
-    await client.query(`SET LOCAL search_path = ${quoted(client.schema)}; SET LOCAL statement_timeout = 0`);
-    const applied = await appliedIn(client);
-    assertKnown(applied, known, address);
+    await client.query(
+      `SET LOCAL search_path = ${quoteIdentifier(client.schema)}; SET LOCAL statement_timeout = 0`,
+    );
+    const applied = await listAppliedMigrations(client);
+    assertKnown(applied, knownMigrations, address);
     const done = new Set(applied.map((row) => row.migration_name));
-    const pending = known.filter((migration) => !done.has(migration.name));
+    const pending = knownMigrations.filter((migration) => !done.has(migration.name));
     if (pending.length > 0 && !options.mayMigrate)
       throw new AppError({
         code: "conflict",
@@ -54,13 +56,14 @@ export async function migratePostgresql(
             : `The data in ${address} is from an earlier version of Snapkeep. Start or restart the server with this version first.`,
       });
     if (pending.length > 0) {
-      options.assertKey?.(applied.length === 0 ? null : await keyMarkOf(client));
+      options.assertKey?.(applied.length === 0 ? null : await readKeyMark(client));
       await client.query(migrationsTable);
     }
     for (const { name, sql, checksum } of pending) {
       await client.query(sql).catch((cause: Error) => {
         // These have advice of their own.
-        if (applied.length === 0 && [deniedCode, readOnlyCode].includes(codeOf(cause))) throw cause;
+        if (applied.length === 0 && [deniedCode, readOnlyCode].includes(getPostgresqlErrorCode(cause)))
+          throw cause;
         throw new AppError({
           code: "conflict",
           userMessage: `Migration ${name} failed: ${cause.message}. The database ${address} was not changed.`,
@@ -83,12 +86,12 @@ export async function migratePostgresql(
 /** @throws AppError `conflict` if this program couldn't use the database: it is newer, or has another key. */
 export async function assertUsable(
   client: Connection,
-  options: { url: string; folder: string; assertKey: (known: string | null) => void },
+  options: { url: string; folder: string; assertKey: (storedKeyMark: string | null) => void },
 ): Promise<void> {
-  await assertServer(client, shownAddress(options.url));
-  const applied = await appliedIn(client);
-  assertKnown(applied, readMigrations(options.folder), shownAddress(options.url));
-  if (applied.length > 0) options.assertKey(await keyMarkOf(client));
+  await assertServer(client, formatDatabaseAddress(options.url));
+  const applied = await listAppliedMigrations(client);
+  assertKnown(applied, readMigrations(options.folder), formatDatabaseAddress(options.url));
+  if (applied.length > 0) options.assertKey(await readKeyMark(client));
 }
 
 export async function assertServer(client: Pick<Connection, "query">, address: string): Promise<void> {
@@ -109,18 +112,18 @@ export async function assertServer(client: Pick<Connection, "query">, address: s
     });
 }
 
-async function appliedIn(client: Connection): Promise<AppliedRow[]> {
+async function listAppliedMigrations(client: Connection): Promise<AppliedRow[]> {
   // Another program can have this table in another schema.
-  const table = `${quoted(client.schema)}."_prisma_migrations"`;
+  const table = `${quoteIdentifier(client.schema)}."_prisma_migrations"`;
   const { rows } = await client.query(`SELECT to_regclass($1) IS NOT NULL AS "exists"`, [table]);
   if (rows[0]?.exists !== true) return [];
-  const found = await client.query<AppliedRow>(
+  const appliedResult = await client.query<AppliedRow>(
     `SELECT migration_name, checksum FROM ${table} WHERE rolled_back_at IS NULL ORDER BY migration_name`,
   );
-  return found.rows;
+  return appliedResult.rows;
 }
 
-async function keyMarkOf(client: Connection): Promise<string | null> {
+async function readKeyMark(client: Connection): Promise<string | null> {
   const { rows } = await client.query<{ value: string }>(
     `SELECT "value" FROM "Setting" WHERE "key" = 'key.mark'`,
   );

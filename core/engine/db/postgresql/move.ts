@@ -1,5 +1,5 @@
 import { AppError } from "#core/kernel/errors.ts";
-import { shownAddress } from "./address.ts";
+import { formatDatabaseAddress } from "./address.ts";
 import { longStatementMs, type Source, withConnection } from "./connect.ts";
 import type { Connection } from "./connection.ts";
 import { fillFrom, hasRecords } from "./fill.ts";
@@ -18,40 +18,40 @@ export async function copyToPostgresql(
   file: string,
   source: Source,
 ): Promise<{ counts: Record<string, number>; confirm(): Promise<void> }> {
-  const connected = <T>(work: (client: Connection) => Promise<T>) =>
+  const runWithConnection = <T>(work: (client: Connection) => Promise<T>) =>
     withConnection(source, work, longStatementMs);
-  const together = <T>(work: (client: Connection) => Promise<T>): Promise<T> =>
-    connected(async (client) => {
+  const runInTransaction = <T>(work: (client: Connection) => Promise<T>): Promise<T> =>
+    runWithConnection(async (client) => {
       await client.query("BEGIN");
       const result = await work(client);
       await client.query("COMMIT");
       return result;
     });
-  const counts = await together(async (client) => {
+  const counts = await runInTransaction(async (client) => {
     const { rowCount } = await client.query(findUnusedCopy, [movingKey]);
-    if (rowCount === 1) await empty(client);
+    if (rowCount === 1) await truncateTables(client);
     else if (await hasRecords(client))
       throw new AppError({
         code: "conflict",
-        userMessage: `${shownAddress(source.url)} already contains Snapkeep data. Create an empty database for the move.`,
+        userMessage: `${formatDatabaseAddress(source.url)} already contains Snapkeep data. Create an empty database for the move.`,
       });
     const filled = await fillFrom(file, client);
     await client.query(`INSERT INTO "Setting" ("key", "value") VALUES ($1, $2)`, [movingKey, file]);
     return filled;
   });
   // PostgreSQL does this on its own, but later. Until then, a page of a long history takes four times as long.
-  await connected((client) => client.query("VACUUM (ANALYZE)"));
+  await runWithConnection((client) => client.query("VACUUM (ANALYZE)"));
   return {
     counts,
     confirm: () =>
-      together(
+      runInTransaction(
         async (client) => void (await client.query(`DELETE FROM "Setting" WHERE "key" = $1`, [movingKey])),
       ),
   };
 }
 
 /** Removes the rows of an interrupted copy. */
-async function empty(client: Connection): Promise<void> {
+async function truncateTables(client: Connection): Promise<void> {
   const { rows } = await client.query<{ name: string }>(
     `SELECT format('%I', tablename) AS "name" FROM pg_tables
       WHERE schemaname = current_schema() AND tablename NOT IN ('_prisma_migrations', 'Lease')`,

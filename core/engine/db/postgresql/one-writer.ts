@@ -1,8 +1,8 @@
 import { noteProgress } from "#core/kernel/round-state.ts";
 import type { Prisma, PrismaClient } from "../generated/client.ts";
 import type { Gate } from "../one-at-a-time.ts";
-import { writtenTable } from "../written-table.ts";
-import { numbered } from "./numbered.ts";
+import { findWrittenTable } from "../written-table.ts";
+import { numberPlaceholders } from "./numbered.ts";
 
 type Work<T> = (tx: Prisma.TransactionClient) => Promise<T>;
 type TransactionOptions = Parameters<PrismaClient["$transaction"]>[1];
@@ -16,17 +16,17 @@ export function withOneWriter(prisma: PrismaClient, gate: Gate): PrismaClient {
     query: {
       $allOperations: async ({ model, operation, args, query }) => {
         noteProgress();
-        const table = writtenTable(model, operation, args);
-        const asked = /Unsafe$/.test(operation) ? withNumbers(args) : args;
-        if (table === null) return query(asked);
+        const table = findWrittenTable(model, operation, args);
+        const queryArgs = /Unsafe$/.test(operation) ? withNumbers(args) : args;
+        if (table === null) return query(queryArgs);
         if (gate.current() !== null) {
-          const result = await query(asked);
+          const result = await query(queryArgs);
           gate.note(table);
           return result;
         }
         // Runs a single write in its own transaction, so that it locks the row, too.
         return gate.statement(async () => {
-          const write = query(asked) as Prisma.PrismaPromise<unknown>;
+          const write = query(queryArgs) as Prisma.PrismaPromise<unknown>;
           // Prisma starts no transaction for a list with only one statement.
           const [result] = await prisma.$transaction([write, prisma.$executeRaw`SELECT 1`]);
           gate.note(table);
@@ -68,5 +68,5 @@ export function withOneWriter(prisma: PrismaClient, gate: Gate): PrismaClient {
 
 function withNumbers(args: unknown): unknown {
   const [text, ...values] = args as [string, ...unknown[]];
-  return [numbered(text), ...values];
+  return [numberPlaceholders(text), ...values];
 }

@@ -3,7 +3,7 @@ import type { PrismaClient } from "../generated/client.ts";
 import { createGate } from "../one-at-a-time.ts";
 import { createConnect, longStatementMs, type Source, withConnection } from "./connect.ts";
 import { postgresqlDialect } from "./dialect.ts";
-import { type Holding, lockingFirst } from "./fence.ts";
+import { addWriterLock, type Holding } from "./fence.ts";
 import { loadDriver } from "./load-driver.ts";
 import { assertUsable, migratePostgresql } from "./migrations.ts";
 import { withOneWriter } from "./one-writer.ts";
@@ -17,7 +17,7 @@ const foreverMs = 2 ** 31 - 1;
  * @throws AppError `conflict` if it can't: the database is of a newer version, or encrypted with another key.
  */
 export const checkPostgresql = (
-  options: Source & { migrationsFolder: string; assertKey: (known: string | null) => void },
+  options: Source & { migrationsFolder: string; assertKey: (storedKeyMark: string | null) => void },
 ): Promise<void> =>
   withConnection(options, (client) => assertUsable(client, { ...options, folder: options.migrationsFolder }));
 
@@ -32,7 +32,7 @@ export async function openPostgresql(
     lease: Holding | null;
     /** false: the database must already have this version, because another process uses it. */
     mayMigrate?: boolean;
-    assertKey?: (known: string | null) => void;
+    assertKey?: (storedKeyMark: string | null) => void;
     onWritten?: (tables: ReadonlySet<string>) => void;
     /** The limit of a statement; only for tests. */
     statementMs?: number;
@@ -52,7 +52,7 @@ export async function openPostgresql(
   const pool = await createPool(createConnect(options, options.statementMs), lease?.era ?? (() => 0));
   const PrismaClientClass = getPrismaClientClass();
   const plain = new PrismaClientClass({
-    adapter: lockingFirst(new PrismaPg(pool, { schema, disposeExternalPool: true }), lease),
+    adapter: addWriterLock(new PrismaPg(pool, { schema, disposeExternalPool: true }), lease),
     errorFormat: "minimal",
     transactionOptions: { maxWait: foreverMs, timeout: 30_000 },
   }) as PrismaClient;

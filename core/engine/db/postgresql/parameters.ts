@@ -32,7 +32,7 @@ const usedParameters = [
 ];
 
 /** A warning for each parameter without effect. It has no values, which can be passwords. */
-export function parameterWarnings(url: string): string[] {
+export function describeIgnoredParameters(url: string): string[] {
   const ignored = Object.keys(parseAddress(url).parameters).filter((name) => !usedParameters.includes(name));
   return ignored.map((name) => {
     const similar = closest(name.toLowerCase(), usedParameters);

@@ -19,10 +19,10 @@ export async function createPool(connect: () => Promise<Connection>, eraOf: () =
   let inUse = 0;
   let isEnded = false;
 
-  function drop(one: Pooled): void {
-    clearTimeout(one.timer);
-    if (idle.includes(one)) idle.splice(idle.indexOf(one), 1);
-    one.connection.close();
+  function drop(pooled: Pooled): void {
+    clearTimeout(pooled.timer);
+    if (idle.includes(pooled)) idle.splice(idle.indexOf(pooled), 1);
+    pooled.connection.close();
   }
   function freeSlot(): void {
     const next = waiting.shift();
@@ -34,11 +34,11 @@ export async function createPool(connect: () => Promise<Connection>, eraOf: () =
     if (inUse < connectionsMax) inUse += 1;
     else await new Promise<void>((resolve) => waiting.push(resolve));
     const era = eraOf();
-    for (const one of idle.filter((each) => each.era !== era || !each.connection.isFree())) drop(one);
-    const kept = idle.pop();
-    clearTimeout(kept?.timer);
+    for (const pooled of idle.filter((each) => each.era !== era || !each.connection.isFree())) drop(pooled);
+    const idleConnection = idle.pop();
+    clearTimeout(idleConnection?.timer);
     try {
-      return kept ?? { connection: await connect(), era };
+      return idleConnection ?? { connection: await connect(), era };
     } catch (error) {
       freeSlot();
       throw error;
@@ -46,19 +46,19 @@ export async function createPool(connect: () => Promise<Connection>, eraOf: () =
   }
 
   async function lend() {
-    const one = await take();
+    const pooled = await take();
     let isLent = true;
     // The adapter listens for errors of a connection, but only to log them.
     return Object.assign(new EventEmitter(), {
       query: (statement: QueryConfig) =>
-        isLent ? one.connection.query(statement) : Promise.reject(new Error("the transaction has ended")),
+        isLent ? pooled.connection.query(statement) : Promise.reject(new Error("the transaction has ended")),
       release(error?: unknown): void {
         if (!isLent) return;
         isLent = false;
-        if (error === undefined && !isEnded && one.connection.isFree()) {
-          one.timer = setTimeout(drop, idleMs, one).unref();
-          idle.push(one);
-        } else drop(one);
+        if (error === undefined && !isEnded && pooled.connection.isFree()) {
+          pooled.timer = setTimeout(drop, idleMs, pooled).unref();
+          idle.push(pooled);
+        } else drop(pooled);
         freeSlot();
       },
     });
@@ -80,7 +80,7 @@ export async function createPool(connect: () => Promise<Connection>, eraOf: () =
     },
     async end(): Promise<void> {
       isEnded = true;
-      for (const one of [...idle]) drop(one);
+      for (const pooled of [...idle]) drop(pooled);
     },
   });
 }

@@ -1,5 +1,5 @@
 import type { QueryResultRow } from "pg";
-import { foundFault, noSchemaCode, pooledSchemaCode, quoted } from "./faults.ts";
+import { createPostgresqlError, noSchemaCode, pooledSchemaCode, quoteIdentifier } from "./faults.ts";
 
 type Facts = { pid: number; path: string[]; tablesIn: string | null; isReadOnly: boolean };
 
@@ -32,15 +32,17 @@ export async function prepareSession(
   options: { schema: string | undefined; keepsTables: boolean; pid: number | null; limitMs: number },
 ): Promise<{ schema: string; isReadOnly: boolean }> {
   const [facts] = (await query<Facts>(readFacts)).rows;
-  let named = options.schema;
-  if (named !== undefined && options.keepsTables && facts?.tablesIn === "public")
-    named = (await query(findTables, [named])).rows.length > 0 ? named : undefined;
-  const schema = named ?? facts?.tablesIn ?? facts?.path[0];
-  if (facts === undefined || schema === undefined) throw foundFault(noSchemaCode);
+  let requestedSchema = options.schema;
+  if (requestedSchema !== undefined && options.keepsTables && facts?.tablesIn === "public")
+    requestedSchema =
+      (await query(findTables, [requestedSchema])).rows.length > 0 ? requestedSchema : undefined;
+  const schema = requestedSchema ?? facts?.tablesIn ?? facts?.path[0];
+  if (facts === undefined || schema === undefined) throw createPostgresqlError(noSchemaCode);
   const { pid, path, isReadOnly } = facts;
   // Other schemas can have tables of the same names.
   const isAlone = path.length === 1 && path[0] === schema;
-  if (pid === options.pid) await query(setOwn, [String(options.limitMs), isAlone ? null : quoted(schema)]);
-  else if (named !== undefined && path[0] !== schema) throw foundFault(pooledSchemaCode);
+  if (pid === options.pid)
+    await query(setOwn, [String(options.limitMs), isAlone ? null : quoteIdentifier(schema)]);
+  else if (requestedSchema !== undefined && path[0] !== schema) throw createPostgresqlError(pooledSchemaCode);
   return { schema, isReadOnly };
 }

@@ -9,7 +9,7 @@ import type { Address } from "./address.ts";
 export type TlsAttempt = ConnectionOptions | false;
 
 /** The `sslmode` that a URL asks for, also with node-postgres's own parameters. Undefined: none. */
-function modeOf({ sslmode, ssl, sslrootcert, sslcert, sslnegotiation }: Address["parameters"]) {
+function resolveSslMode({ sslmode, ssl, sslrootcert, sslcert, sslnegotiation }: Address["parameters"]) {
   if (sslmode === "disable") return sslmode;
   if (sslrootcert === "system") return "verify-full";
   if (sslmode !== undefined) return sslmode;
@@ -29,7 +29,12 @@ function readNamed(file: string): Buffer {
 }
 
 /** The files are read for each connection, so that renewed ones are used. */
-function filesOf({ sslrootcert, sslcert, sslkey, sslpassword }: Address["parameters"]): ConnectionOptions {
+function readTlsFiles({
+  sslrootcert,
+  sslcert,
+  sslkey,
+  sslpassword,
+}: Address["parameters"]): ConnectionOptions {
   const caFile = sslrootcert === "system" ? findSystemCaFile() : sslrootcert;
   const ca = readCaFile(caFile);
   return {
@@ -46,10 +51,10 @@ function filesOf({ sslrootcert, sslcert, sslkey, sslpassword }: Address["paramet
  * @param wasVerified whether its certificate has passed the full check before. It then has to pass again, because
  * earlier versions of Snapkeep treated `allow`, `prefer`, `require` and `verify-ca` as `verify-full`.
  */
-export function tlsAttempts(parameters: Address["parameters"], wasVerified: boolean): TlsAttempt[] {
-  const mode = modeOf(parameters);
+export function planTlsAttempts(parameters: Address["parameters"], wasVerified: boolean): TlsAttempt[] {
+  const mode = resolveSslMode(parameters);
   if (mode === "disable") return [false];
-  const full = filesOf(parameters);
+  const full = readTlsFiles(parameters);
   const unchecked = { ...full, rejectUnauthorized: false };
   if (mode === undefined) return [unchecked, false];
   if (mode === "no-verify") return [unchecked];

@@ -8,10 +8,10 @@ export const withoutNull = (text: string): string =>
   text.includes("\0") ? text.replaceAll("\0", "␀") : text;
 
 /** Does this for every value of a statement, so that a key name or header from outside can't make it fail. */
-export function storingAllTexts<Of extends Queries>(queries: Of): Of {
+export function sanitizeNullsInQueries<Of extends Queries>(queries: Of): Of {
   const { queryRaw, executeRaw } = queries;
-  const shown = (value: unknown): unknown => (typeof value === "string" ? withoutNull(value) : value);
-  queries.queryRaw = (query) => queryRaw.call(queries, { ...query, args: query.args.map(shown) });
-  queries.executeRaw = (query) => executeRaw.call(queries, { ...query, args: query.args.map(shown) });
+  const sanitizeValue = (value: unknown): unknown => (typeof value === "string" ? withoutNull(value) : value);
+  queries.queryRaw = (query) => queryRaw.call(queries, { ...query, args: query.args.map(sanitizeValue) });
+  queries.executeRaw = (query) => executeRaw.call(queries, { ...query, args: query.args.map(sanitizeValue) });
   return queries;
 }

@@ -38,11 +38,11 @@ export function readAccess(
     }
     merged = merge(merged, parsed);
   }
-  return complete(merged, typed.signIn === "identity");
+  return completeAccess(merged, typed.signIn === "identity");
 }
 
 /** How `azure://` addresses name an account: by its host, unless it is in the public cloud or in the endpoint's path. */
-export function accountInAddress({ account, endpoint }: AzureAccess): string {
+export function formatAccountForAddress({ account, endpoint }: AzureAccess): string {
   const { host, pathname } = new URL(endpoint);
   return pathname !== "/" || host === `${account}.blob.core.windows.net` ? account : host;
 }
@@ -55,7 +55,7 @@ const merge = (first: AzureAccess, second: AzureAccess): AzureAccess => ({
   sas: first.sas || second.sas,
 });
 
-function complete(merged: AzureAccess, usesIdentity: boolean): AzureAccess | AccessProblem {
+function completeAccess(merged: AzureAccess, usesIdentity: boolean): AzureAccess | AccessProblem {
   const { account, container, accountKey, sas } = merged;
   if (account === "" && merged.endpoint === "")
     return { field: "account", problem: "Enter the name of the storage account" };

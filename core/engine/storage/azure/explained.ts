@@ -1,7 +1,7 @@
 import { type AppError, isAppError } from "#core/kernel/errors.ts";
 import { createForeignError } from "#core/kernel/foreign-text.ts";
 import { formatProxyHint, type Proxies } from "#core/kernel/proxies.ts";
-import { connectionWords } from "../connection-words.ts";
+import { describeConnectionError } from "../connection-words.ts";
 import { azureRole } from "../names.ts";
 import type { AzureAccess } from "./access.ts";
 
@@ -14,7 +14,7 @@ type ServiceError = Error & {
 };
 
 /** The service's own error code, or that of the network if the service didn't respond. */
-export function codeOf(error: unknown): string {
+export function getAzureErrorCode(error: unknown): string {
   if (!(error instanceof Error)) return "";
   const { details, code, statusCode, name } = error as ServiceError;
   return details?.errorCode ?? code ?? (statusCode === undefined ? name : `HTTP ${statusCode}`);
@@ -59,8 +59,8 @@ const identityAdvice: Record<string, string> = {
 const skewMsMax = 15 * 60_000;
 
 /** A wrong key, an expired SAS and a wrong clock have the same code. Returns null if it is none of them. */
-function whyNotLetIn(error: unknown, sas: string): string | null {
-  if (!["AuthenticationFailed", "AuthorizationFailure"].includes(codeOf(error))) return null;
+function explainAuthFailure(error: unknown, sas: string): string | null {
+  if (!["AuthenticationFailed", "AuthorizationFailure"].includes(getAzureErrorCode(error))) return null;
   const { response } = error as ServiceError;
   const theirs = Date.parse(response?.headers.get("date") ?? "");
   if (Math.abs(theirs - Date.now()) > skewMsMax) return "The Snapkeep host's clock is wrong.";
@@ -69,7 +69,7 @@ function whyNotLetIn(error: unknown, sas: string): string | null {
 }
 
 /** @param access everything that the service was given. */
-export function explained(
+export function toAzureError(
   error: unknown,
   verb: string,
   { endpoint, accountKey, sas }: AzureAccess,
@@ -77,15 +77,15 @@ export function explained(
 ): AppError {
   const usesIdentity = accountKey === "" && sas === "";
   if (usesIdentity && isAppError(error)) return error;
-  const code = codeOf(error);
+  const code = getAzureErrorCode(error);
   const [message = ""] = (error instanceof Error ? error.message : String(error)).split("\n");
   // The server may not be Azure, and may respond with a page.
   const words = message.startsWith("<") ? [code] : [code, message];
   const explanation =
-    whyNotLetIn(error, sas) ??
+    explainAuthFailure(error, sas) ??
     (usesIdentity ? identityAdvice[code] : undefined) ??
     advice[code] ??
-    connectionWords(error);
+    describeConnectionError(error);
   const help = formatProxyHint(proxies, endpoint, error);
   return createForeignError(
     {

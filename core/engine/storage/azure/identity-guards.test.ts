@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { changedConfig } from "../config-changes.ts";
-import { configsOfAddress } from "../driver-address.ts";
+import { applyConfigChanges } from "../config-changes.ts";
+import { parseDestinationAddress } from "../driver-address.ts";
 import { driverConfig } from "../driver-config.ts";
 import { canReceiveToken } from "./identity.ts";
 
@@ -31,13 +31,13 @@ it.each([
 
 it("a container that changes to the identity keeps no key", () => {
   const saved = driverConfig.parse({ ...container, key: "sig=a" });
-  expect(changedConfig(saved, { signIn: "identity" })).toMatchObject({ key: "" });
+  expect(applyConfigChanges(saved, { signIn: "identity" })).toMatchObject({ key: "" });
 });
 
 it("a command only uses the identity if its environment asks for that", () => {
   const address = "azure://acme/consul";
-  expect(() => configsOfAddress(address, {})).toThrow("Enter an account key");
-  expect(configsOfAddress(address, { AZURE_STORAGE_AUTH_MODE: "login" })[0]).toMatchObject({
+  expect(() => parseDestinationAddress(address, {})).toThrow("Enter an account key");
+  expect(parseDestinationAddress(address, { AZURE_STORAGE_AUTH_MODE: "login" })[0]).toMatchObject({
     signIn: "identity",
   });
 });

@@ -34,7 +34,7 @@ export function createHostIdentity(endpoint: string, signal: AbortSignal): Token
       try {
         credential ??= (await import("./host-credential.ts")).createHostCredential(process.env);
         signal.throwIfAborted();
-        return await inTime(credential.getToken(storageScope), signal);
+        return await awaitWithTimeout(credential.getToken(storageScope), signal);
       } catch (cause) {
         const message = cause instanceof Error ? cause.message : String(cause);
         // Entra's own words come after a general text of the library.
@@ -49,7 +49,7 @@ export function createHostIdentity(endpoint: string, signal: AbortSignal): Token
 }
 
 /** The library's request for a managed identity has no time limit, and can't be aborted. */
-function inTime<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
+function awaitWithTimeout<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
   return new Promise((resolve, reject) => {
     const giveUp = () => reject(new Error("No response."));
     const timer = setTimeout(giveUp, patienceMs).unref();

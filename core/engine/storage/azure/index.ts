@@ -7,7 +7,7 @@ import type { DriverConfig, RemovableDriver } from "../contract.ts";
 import { azureRights } from "../names.ts";
 import { readAccess } from "./access.ts";
 import { connect } from "./connect.ts";
-import { codeOf, explained } from "./explained.ts";
+import { getAzureErrorCode, toAzureError } from "./explained.ts";
 
 type Config = Extract<DriverConfig, { kind: "azure" }>;
 
@@ -25,14 +25,14 @@ export function createAzureDriver(
   const { container, sas } = access;
   const { prefix, caFile } = config;
   const listedPrefix = asListed(prefix);
-  const explain = (error: unknown, verb: string) => explained(error, verb, access, targets.proxies);
+  const explain = (error: unknown, verb: string) => toAzureError(error, verb, access, targets.proxies);
   const { client, close } = connect(access, {
     targets,
     signal,
     caFile,
     usesIdentity: config.signIn === "identity",
   });
-  const blobOf = (name: string) => client.getBlockBlobClient(`${prefix}${name}`);
+  const getBlobClient = (name: string) => client.getBlockBlobClient(`${prefix}${name}`);
 
   return {
     signal,
@@ -42,7 +42,7 @@ export function createAzureDriver(
       pipeline(source, flow, { signal }).catch(() => undefined);
       try {
         // The blocks are invisible until the last request lists them all. The service removes unused ones after a week.
-        await blobOf(name).uploadStream(flow, blockBytes, blocksAtOnce);
+        await getBlobClient(name).uploadStream(flow, blockBytes, blocksAtOnce);
         return { version: null, lockedUntil: null };
       } catch (error) {
         throw explain(error, `write to ${container}`);
@@ -50,27 +50,27 @@ export function createAzureDriver(
     },
     async open(name) {
       try {
-        const { readableStreamBody } = await blobOf(name).download();
+        const { readableStreamBody } = await getBlobClient(name).download();
         const body = readableStreamBody as Readable;
         const flow = new PassThrough({ highWaterMark: 1024 * 1024 }).once("close", () => body.destroy());
         body.once("error", (error) => flow.destroy(explain(error, `read from ${container}`)));
         return body.pipe(flow);
       } catch (error) {
-        if (codeOf(error) === "BlobNotFound") return null;
+        if (getAzureErrorCode(error) === "BlobNotFound") return null;
         throw explain(error, `read from ${container}`);
       }
     },
     async remove(name) {
       try {
-        await blobOf(name).delete({ deleteSnapshots: "include" });
+        await getBlobClient(name).delete({ deleteSnapshots: "include" });
       } catch (error) {
-        if (codeOf(error) === "BlobNotFound") return;
+        if (getAzureErrorCode(error) === "BlobNotFound") return;
         throw explain(error, `delete from ${container}`);
       }
     },
     async *list(start = "") {
       try {
-        for await (const { name, properties } of blobsUnder(client, `${listedPrefix}${start}`)) {
+        for await (const { name, properties } of listBlobs(client, `${listedPrefix}${start}`)) {
           const { contentLength: bytes = 0, lastModified: changedAt, accessTier } = properties;
           yield {
             name: name.slice(listedPrefix.length),
@@ -86,7 +86,7 @@ export function createAzureDriver(
     async tidyUp({ trialPrefix, before }) {
       try {
         // Blobs that the container still locks stay.
-        for await (const { name, properties } of blobsUnder(client, `${listedPrefix}${trialPrefix}`))
+        for await (const { name, properties } of listBlobs(client, `${listedPrefix}${trialPrefix}`))
           if (properties.lastModified < before)
             await client.deleteBlob(name, { deleteSnapshots: "include" }).catch(() => undefined);
       } catch (error) {
@@ -121,7 +121,7 @@ function asListed(prefix: string): string {
   return decodeURIComponent(pathname.slice(1, -1)).replaceAll("\\", "/");
 }
 
-async function* blobsUnder(client: ContainerClient, prefix: string) {
+async function* listBlobs(client: ContainerClient, prefix: string) {
   // A Data Lake account also lists its folders and marks them in their metadata.
   const pages = client.listBlobsFlat({ prefix, includeMetadata: true }).byPage({ maxPageSize: 1_000 });
   for await (const { segment } of pages)

@@ -8,17 +8,17 @@ const keptFreeBytesMax = 256 * 1024 * 1024;
 const keptFreeShare = 0.05;
 
 /** The disk space that archives can still use. Below zero, other files have used the reserve. */
-export async function freeForArchives(folder: string): Promise<number> {
+export async function readFreeArchiveBytes(folder: string): Promise<number> {
   const { freeBytes, diskBytes } = await readDiskSize(folder);
   return freeBytes - Math.min(keptFreeBytesMax, Math.floor(diskBytes * keptFreeShare));
 }
 
 /** @throws AppError `storage_full` once only the reserve is left. */
 export async function assertDiskSpace(folder: string): Promise<void> {
-  if ((await freeForArchives(folder)) <= 0) throw storageFull();
+  if ((await readFreeArchiveBytes(folder)) <= 0) throw createStorageFullError();
 }
 
-export const storageFull = (cause?: unknown): AppError =>
+export const createStorageFullError = (cause?: unknown): AppError =>
   new AppError({
     code: "storage_full",
     userMessage: "The archive disk is full. Nothing was stored. Free up space, then try again.",

@@ -7,7 +7,7 @@ import { isOutOfSpace } from "#core/kernel/out-of-space.ts";
 import { inheritFolderOwner, isOwnedAs, makeFolder } from "#core/kernel/owner.ts";
 import type { ArchivePart, ArchiveWriter, RemovableStore } from "../contract.ts";
 import { createBatchWriter } from "./batch-writer.ts";
-import { assertDiskSpace, freeForArchives, storageFull } from "./disk-space.ts";
+import { assertDiskSpace, createStorageFullError, readFreeArchiveBytes } from "./disk-space.ts";
 
 const suffixes: Record<ArchivePart, { readonly whole: string; readonly partial: string }> = {
   archive: { whole: ".snap", partial: ".partial" },
@@ -24,46 +24,47 @@ const idPattern = /^[a-z0-9][a-z0-9-]{0,79}$/;
 /** Stores archives as `<folder>/<id>.snap` and their contents as `<id>.contents`, with mode 0600. */
 export function createLocalStore(folder: string): RemovableStore {
   const root = path.resolve(folder);
-  const fileOf = (id: string, suffix: string) => {
+  const toFilePath = (id: string, suffix: string) => {
     if (!idPattern.test(id)) throw new AppError({ code: "not_found", userMessage: "Archive not found." });
     return path.join(root, `${id}${suffix}`);
   };
 
   const openFile = (id: string, part: ArchivePart) =>
-    open(fileOf(id, suffixes[part].whole), "r").catch((error: unknown) => {
+    open(toFilePath(id, suffixes[part].whole), "r").catch((error: unknown) => {
       throw hasCode(error, "ENOENT")
         ? new AppError({ code: "not_found", userMessage: `The archive file of ${id} is missing.` })
-        : storageError(error, "read");
+        : toStorageError(error, "read");
     });
 
   let reads = 0;
 
   async function removeParts(id: string, parts: readonly ArchivePart[]): Promise<void> {
     const removed = parts.map((part) => suffixes[part]);
-    const files = removed.flatMap(({ whole, partial }) => [fileOf(id, whole), fileOf(id, partial)]);
+    const files = removed.flatMap(({ whole, partial }) => [toFilePath(id, whole), toFilePath(id, partial)]);
     try {
       for (const file of files) await rm(file, { force: true });
       await syncFolder(root);
     } catch (error) {
-      throw storageError(error, "remove");
+      throw toStorageError(error, "remove");
     }
   }
 
   return {
     label: "local disk",
     create: (id, part = "archive") =>
-      createWriter(root, fileOf(id, suffixes[part].partial), fileOf(id, suffixes[part].whole)),
+      createWriter(root, toFilePath(id, suffixes[part].partial), toFilePath(id, suffixes[part].whole)),
 
-    pathOf: (id) => fileOf(id, archiveSuffix),
-    link: (id, file) => linkWriter(root, file, fileOf(id, ".partial"), fileOf(id, archiveSuffix)),
+    getArchivePath: (id) => toFilePath(id, archiveSuffix),
+    link: (id, file) =>
+      createHardLinkWriter(root, file, toFilePath(id, ".partial"), toFilePath(id, archiveSuffix)),
 
     async stat(id, part = "archive") {
       try {
-        const { size, ctimeMs } = await stat(fileOf(id, suffixes[part].whole));
+        const { size, ctimeMs } = await stat(toFilePath(id, suffixes[part].whole));
         return { bytes: size, changedAtMs: ctimeMs };
       } catch (error) {
         if (hasCode(error, "ENOENT")) return null;
-        throw storageError(error, "read");
+        throw toStorageError(error, "read");
       }
     },
 
@@ -94,14 +95,14 @@ export function createLocalStore(folder: string): RemovableStore {
     removeContents: (id) => removeParts(id, ["contents"]),
 
     async list() {
-      const names = await readdir(root).catch(emptyWhenMissing);
+      const names = await readdir(root).catch(treatMissingAsEmpty);
       return names
         .filter((name) => name.endsWith(archiveSuffix))
         .map((name) => name.slice(0, -archiveSuffix.length));
     },
 
     async removePartials(elsewhere = new Set()) {
-      const names = await readdir(root).catch(emptyWhenMissing);
+      const names = await readdir(root).catch(treatMissingAsEmpty);
       const present = new Set(names);
       const stray = names.filter((name) => isStray(name, present, elsewhere));
       for (const name of stray) await rm(path.join(root, name), { force: true });
@@ -110,17 +111,17 @@ export function createLocalStore(folder: string): RemovableStore {
     },
 
     async freeBytes() {
-      return Math.max(0, await freeForArchives(await nearestFolder(root)));
+      return Math.max(0, await readFreeArchiveBytes(await findNearestExistingFolder(root)));
     },
 
-    diskBytes: async () => (await readDiskSize(await nearestFolder(root))).diskBytes,
+    diskBytes: async () => (await readDiskSize(await findNearestExistingFolder(root))).diskBytes,
 
     async mark() {
       try {
         return (await readFile(path.join(root, markFile), "utf8")).trim();
       } catch (error) {
         if (hasCode(error, "ENOENT")) return null;
-        throw storageError(error, "read");
+        throw toStorageError(error, "read");
       }
     },
     async setMark(mark) {
@@ -130,7 +131,7 @@ export function createLocalStore(folder: string): RemovableStore {
         inheritFolderOwner(path.join(root, markFile));
         await syncFolder(root);
       } catch (error) {
-        throw storageError(error, "write");
+        throw toStorageError(error, "write");
       }
     },
   };
@@ -154,7 +155,7 @@ async function createWriter(root: string, partial: string, final: string): Promi
       return opened;
     })
     .catch((error: unknown) => {
-      throw storageError(error, "write");
+      throw toStorageError(error, "write");
     });
   let bytes = 0;
   let onGrown: (bytes: number) => void = () => undefined;
@@ -176,12 +177,12 @@ async function createWriter(root: string, partial: string, final: string): Promi
       },
       finish: () =>
         writer.finish().catch((error: unknown) => {
-          throw storageError(error, "write");
+          throw toStorageError(error, "write");
         }),
     },
     write: (chunk) =>
       writer.write(chunk).catch((error: unknown) => {
-        throw storageError(error, "write");
+        throw toStorageError(error, "write");
       }),
     async commit() {
       try {
@@ -192,7 +193,7 @@ async function createWriter(root: string, partial: string, final: string): Promi
         await syncFolder(root);
         state = "committed";
       } catch (error) {
-        throw storageError(error, "write");
+        throw toStorageError(error, "write");
       }
     },
     async abort() {
@@ -207,7 +208,7 @@ async function createWriter(root: string, partial: string, final: string): Promi
 }
 
 /** Adds a second name for the same file. Other users' access to it would also apply to the new name. */
-async function linkWriter(
+async function createHardLinkWriter(
   root: string,
   file: string,
   partial: string,
@@ -232,7 +233,7 @@ async function linkWriter(
         await rename(partial, final);
         await syncFolder(root);
       } catch (error) {
-        throw storageError(error, "write");
+        throw toStorageError(error, "write");
       }
     },
     abort: () => rm(partial, { force: true }),
@@ -243,13 +244,13 @@ async function linkWriter(
  * The folder may not exist yet. Checking its disk space must not create it, because a volume may be mounted there
  * later.
  */
-async function nearestFolder(folder: string): Promise<string> {
+async function findNearestExistingFolder(folder: string): Promise<string> {
   const isThere = await stat(folder).then(
     () => true,
     () => false,
   );
   const parent = path.dirname(folder);
-  return isThere || parent === folder ? folder : nearestFolder(parent);
+  return isThere || parent === folder ? folder : findNearestExistingFolder(parent);
 }
 
 async function syncFolder(folder: string): Promise<void> {
@@ -265,9 +266,9 @@ async function syncFolder(folder: string): Promise<void> {
   }
 }
 
-function emptyWhenMissing(error: unknown): string[] {
+function treatMissingAsEmpty(error: unknown): string[] {
   if (hasCode(error, "ENOENT")) return [];
-  throw storageError(error, "read");
+  throw toStorageError(error, "read");
 }
 
 function hasCode(error: unknown, ...codes: string[]): boolean {
@@ -281,9 +282,9 @@ const folderParts = {
   remove: "an archive",
 } as const;
 
-function storageError(error: unknown, verb: keyof typeof folderParts): AppError {
+function toStorageError(error: unknown, verb: keyof typeof folderParts): AppError {
   if (isAppError(error)) return error;
-  if (isOutOfSpace(error)) return storageFull(error);
+  if (isOutOfSpace(error)) return createStorageFullError(error);
   const words = error instanceof Error ? error.message : String(error);
   return new AppError({
     code: "storage_failed",

@@ -1,9 +1,14 @@
 import { describe, expect, it } from "vitest";
-import { driverConfig, locationWords, retypedConfig, storedConfig } from "../contract.ts";
-import { addressOf } from "./address.ts";
+import {
+  driverConfig,
+  formatDestinationLocation,
+  keepSavedAddressingStyle,
+  storedConfig,
+} from "../contract.ts";
+import { resolveBucketAddress } from "./address.ts";
 
 const of = (endpoint: string, bucket = "acme", addressingStyle: "auto" | "path" | "virtual" = "auto") =>
-  addressOf({ endpoint, bucket, addressingStyle });
+  resolveBucketAddress({ endpoint, bucket, addressingStyle });
 
 describe("the address of a bucket", () => {
   it.each([
@@ -71,8 +76,8 @@ describe("a bucket that a former version has filled", () => {
   it("keeps its copies in place if a user enters the same settings again", () => {
     const stored = storedBefore(typed);
     expect(stored).toMatchObject({ addressingStyle: "path" });
-    expect(retypedConfig(stored, driverConfig.parse(typed))).toEqual(stored);
-    expect(locationWords(stored)).not.toBe(locationWords(driverConfig.parse(typed)));
+    expect(keepSavedAddressingStyle(stored, driverConfig.parse(typed))).toEqual(stored);
+    expect(formatDestinationLocation(stored)).not.toBe(formatDestinationLocation(driverConfig.parse(typed)));
   });
 
   it("is accessed in the service's preferred way if nothing could be written before", () => {

@@ -16,7 +16,7 @@ const virtualToo =
  * The address of a bucket: `https://endpoint/bucket` or `https://bucket.endpoint`. If the endpoint was copied with the
  * bucket's name, the name is removed. Otherwise, all copies would go to a folder with that name.
  */
-export function addressOf({ bucket, endpoint, addressingStyle }: Named): {
+export function resolveBucketAddress({ bucket, endpoint, addressingStyle }: Named): {
   endpoint: string;
   isVirtual: boolean;
 } {
@@ -34,16 +34,20 @@ export function addressOf({ bucket, endpoint, addressingStyle }: Named): {
 }
 
 /** The host of a bucket's service, for users. */
-export function serviceOf(bucket: Named): string {
-  const { endpoint } = addressOf(bucket);
+export function formatS3ServiceHost(bucket: Named): string {
+  const { endpoint } = resolveBucketAddress(bucket);
   return endpoint === "" ? "AWS" : new URL(endpoint).host;
 }
 
 /** Before there were styles, the bucket was always in the path. Existing copies stay there. */
-export function styleBefore({ bucket, endpoint }: Omit<Named, "addressingStyle">): AddressingStyle {
+export function inferLegacyAddressingStyle({
+  bucket,
+  endpoint,
+}: Omit<Named, "addressingStyle">): AddressingStyle {
   const isAsTyped =
     endpoint === "" ||
-    addressOf({ bucket, endpoint, addressingStyle: "auto" }).endpoint === endpoint.replace(/\/$/, "");
+    resolveBucketAddress({ bucket, endpoint, addressingStyle: "auto" }).endpoint ===
+      endpoint.replace(/\/$/, "");
   return isAsTyped ? "auto" : "path";
 }
 
@@ -51,4 +55,4 @@ export function styleBefore({ bucket, endpoint }: Omit<Named, "addressingStyle">
  * The prefix to ask for in a listing. MinIO stores `.snapkeep-database/…`, but refuses to list `.`, which it takes for a
  * whole name. The listing can then have other names, too.
  */
-export const listablePrefix = (prefix: string): string => prefix.replace(/(?<=^|[/\\])\s*\.\.?$/, "");
+export const toListablePrefix = (prefix: string): string => prefix.replace(/(?<=^|[/\\])\s*\.\.?$/, "");

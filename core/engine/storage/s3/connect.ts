@@ -6,7 +6,7 @@ import { noProxies } from "#core/kernel/proxies.ts";
 import { parseIpLiteral, type TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { DriverConfig } from "../contract.ts";
 import { createHttpAgent } from "../http-agent.ts";
-import { addressOf } from "./address.ts";
+import { resolveBucketAddress } from "./address.ts";
 import { sendContentMd5 } from "./content-md5.ts";
 
 // The SDK warns that its later versions need a newer Node. That doesn't affect this version.
@@ -18,25 +18,25 @@ const patienceMs = 60_000;
 export function connect(config: Extract<DriverConfig, { kind: "s3" }>, targets: TargetPolicy): S3Client {
   ensureHome();
   const { region, accessKeyId, secretAccessKey, sessionToken } = config;
-  const { endpoint, isVirtual } = addressOf(config);
+  const { endpoint, isVirtual } = resolveBucketAddress(config);
   assertTarget(endpoint, targets);
   const ca = readCaFile(config.caFile);
   const credentials = { accessKeyId, secretAccessKey, ...(sessionToken === "" ? {} : { sessionToken }) };
   const client = new S3Client({
     region,
     ...(endpoint === "" ? {} : { endpoint, forcePathStyle: !isVirtual }),
-    credentials: accessKeyId === "" ? hostIdentity(region, targets, ca) : credentials,
+    credentials: accessKeyId === "" ? createHostCredentialsProvider(region, targets, ca) : credentials,
     // Other services respond with 501 to unknown checksums. Snapkeep reads copies back and verifies them anyway.
     requestChecksumCalculation: "WHEN_REQUIRED",
     responseChecksumValidation: "WHEN_REQUIRED",
     maxAttempts: 4,
-    requestHandler: connectionsOf(targets, ca),
+    requestHandler: createConnectionOptions(targets, ca),
   });
   sendContentMd5(client);
   return client;
 }
 
-const connectionsOf = (targets: TargetPolicy, ca: string | undefined) => ({
+const createConnectionOptions = (targets: TargetPolicy, ca: string | undefined) => ({
   httpAgent: createHttpAgent("http:", { targets, ca }),
   httpsAgent: createHttpAgent("https:", { targets, ca }),
   connectionTimeout: 10_000,
@@ -44,10 +44,10 @@ const connectionsOf = (targets: TargetPolicy, ca: string | undefined) => ({
 });
 
 /** The SDK asks STS over the connections of its client, so the host's identity comes from a client without a proxy. */
-function hostIdentity(region: string, targets: TargetPolicy, ca: string | undefined) {
+function createHostCredentialsProvider(region: string, targets: TargetPolicy, ca: string | undefined) {
   const direct = new S3Client({
     region,
-    requestHandler: connectionsOf({ ...targets, proxies: noProxies }, ca),
+    requestHandler: createConnectionOptions({ ...targets, proxies: noProxies }, ca),
   });
   return () => direct.config.credentials().finally(() => direct.destroy());
 }

@@ -1,7 +1,7 @@
 import type { AppError } from "#core/kernel/errors.ts";
 import { createForeignError } from "#core/kernel/foreign-text.ts";
 import { formatProxyHint, type Proxies } from "#core/kernel/proxies.ts";
-import { connectionWords } from "../connection-words.ts";
+import { describeConnectionError } from "../connection-words.ts";
 
 const needsHost =
   "The service requires the bucket in the hostname. Set the addressing style to virtual-hosted.";
@@ -38,7 +38,7 @@ const lockedWords = "The object is locked. Nobody can change or delete it until 
 /** A service that reads the endpoint's path as the bucket stores objects, but takes a listing for the name of one. */
 const listedAsObject =
   "The service responded with NoSuchKey. If the endpoint contains a bucket or a folder, enter those as the bucket and the prefix instead.";
-const adviceFor = (name: string, verb: string): string | undefined =>
+const findAdvice = (name: string, verb: string): string | undefined =>
   name === "NoSuchKey" && verb.startsWith("list") ? listedAsObject : advice[name];
 
 /** Stands for the endpoint that the SDK derives from the region. */
@@ -47,11 +47,11 @@ const awsEndpoint = "https://s3.amazonaws.com";
 type Access = { endpoint: string; accessKeyId: string; secretAccessKey: string; sessionToken: string };
 
 /** @param config everything that the service was given. */
-export function explained(error: unknown, verb: string, config: Access, proxies: Proxies): AppError {
+export function toS3Error(error: unknown, verb: string, config: Access, proxies: Proxies): AppError {
   const { name = "", message = String(error) } = error instanceof Error ? error : {};
   const isLocked =
     lockedName.test(name) || lockedText.test(`${message} ${Reflect.get(Object(error), "Details")}`);
-  const explanation = isLocked ? lockedWords : (adviceFor(name, verb) ?? connectionWords(error));
+  const explanation = isLocked ? lockedWords : (findAdvice(name, verb) ?? describeConnectionError(error));
   const help = formatProxyHint(proxies, config.endpoint || awsEndpoint, error);
   return createForeignError(
     {

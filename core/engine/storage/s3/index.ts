@@ -14,7 +14,7 @@ import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { DriverConfig, DriverLock, RemovableDriver } from "../contract.ts";
 import { connect } from "./connect.ts";
 import { hasMd5 } from "./content-md5.ts";
-import { explained } from "./explained.ts";
+import { toS3Error } from "./explained.ts";
 import { abortOldUploads, removeOldTrials } from "./leftovers.ts";
 import { listHidden } from "./list-hidden.ts";
 import { listObjects } from "./list-objects.ts";
@@ -33,16 +33,16 @@ export function createS3Driver(
 ): RemovableDriver {
   const { bucket: Bucket, endpoint, prefix, kmsKeyId, lockBy, lockDays, lockMode } = config;
   const hasLocks = lockBy === "rules" || lockDays > 0;
-  const explain = (error: unknown, verb: string) => explained(error, verb, config, targets.proxies);
+  const explain = (error: unknown, verb: string) => toS3Error(error, verb, config, targets.proxies);
   const client = connect(config, targets);
   const untilStopped = { abortSignal: signal };
-  const keyOf = (name: string): string => `${prefix}${name}`;
-  const whereIs = (name: string, version: string | null) => ({
+  const toObjectKey = (name: string): string => `${prefix}${name}`;
+  const toObjectParams = (name: string, version: string | null) => ({
     Bucket,
-    Key: keyOf(name),
+    Key: toObjectKey(name),
     ...(version === null ? {} : { VersionId: version }),
   });
-  const whereListed = async () => ({
+  const resolveListParams = async () => ({
     Bucket,
     signal,
     prefix: await findListedPrefix(client, { Bucket, prefix, signal }),
@@ -51,7 +51,7 @@ export function createS3Driver(
     kmsKeyId === "" ? {} : { ServerSideEncryption: "aws:kms" as const, SSEKMSKeyId: kmsKeyId };
   const needsCrc = !hasMd5 && (hasLocks || endpoint === "");
 
-  const lockedTo = (date: Date) => ({
+  const toLockParams = (date: Date) => ({
     ObjectLockMode: lockMode,
     ObjectLockRetainUntilDate: date,
   });
@@ -60,19 +60,19 @@ export function createS3Driver(
    * with a separate request.
    */
   async function readLock(name: string, version: string | null): Promise<DriverLock | null> {
-    const where = whereIs(name, version);
+    const where = toObjectParams(name, version);
     const head = await client.send(new HeadObjectCommand(where), untilStopped);
     const isFinal = head.ObjectLockMode === "COMPLIANCE";
     if (head.ObjectLockRetainUntilDate !== undefined)
       return { until: head.ObjectLockRetainUntilDate, isFinal };
     const response = await client
       .send(new GetObjectRetentionCommand(where), untilStopped)
-      .catch(nullWithoutLock);
+      .catch(ignoreMissingLock);
     const { RetainUntilDate: until, Mode } = response?.Retention ?? {};
     return until === undefined ? null : { until, isFinal: Mode === "COMPLIANCE" };
   }
   /** Also finds a lock that the bucket's default created. Only versions can be locked. */
-  async function lockOf(name: string, version: string | null): Promise<DriverLock | null> {
+  async function readEffectiveLock(name: string, version: string | null): Promise<DriverLock | null> {
     if (hasLocks) return readLock(name, version);
     // Snapkeep asked for no lock, so no error of this extra request may fail a copy that is already written.
     return version === null ? null : readLock(name, version).catch(() => null);
@@ -83,12 +83,12 @@ export function createS3Driver(
       if (error instanceof Error && error.name === "NotFound") error.name = "NoSuchBucket";
       throw error;
     });
-  const removeAt = (name: string, version: string | null) =>
-    client.send(new DeleteObjectCommand(whereIs(name, version)), untilStopped);
+  const deleteVersion = (name: string, version: string | null) =>
+    client.send(new DeleteObjectCommand(toObjectParams(name, version)), untilStopped);
   /** In a bucket with versions, deleting a name only hides the object. @returns null if the name doesn't exist. */
-  async function versionAt(name: string): Promise<{ version: string | null } | null> {
+  async function fetchCurrentVersion(name: string): Promise<{ version: string | null } | null> {
     const head = await client
-      .send(new HeadObjectCommand(whereIs(name, null)), untilStopped)
+      .send(new HeadObjectCommand(toObjectParams(name, null)), untilStopped)
       .catch((error: unknown) => {
         if (error instanceof Error && error.name === "NotFound") return null;
         throw error;
@@ -103,15 +103,15 @@ export function createS3Driver(
       const until = (lockBy === "rules" && lockUntil) || new Date(Date.now() + days * dayMs);
       const object = {
         Bucket,
-        Key: keyOf(name),
+        Key: toObjectKey(name),
         ...encrypted,
         ...(needsCrc ? { ChecksumAlgorithm: "CRC32" as const } : {}),
-        ...(hasLocks && lock !== "none" ? lockedTo(until) : {}),
+        ...(hasLocks && lock !== "none" ? toLockParams(until) : {}),
       };
       const parts = { partBytes: Math.max(partBytes, Math.ceil(bytes / 9_000)), signal };
       try {
         const { VersionId: version = null } = await putInParts(client, object, source, parts);
-        const objectLock = lock === "none" ? null : await lockOf(name, version);
+        const objectLock = lock === "none" ? null : await readEffectiveLock(name, version);
         return { version, lockedUntil: objectLock?.until ?? null };
       } catch (error) {
         throw explain(error, `write to ${Bucket}`);
@@ -119,7 +119,7 @@ export function createS3Driver(
     },
     async open(name, version = null) {
       try {
-        const { Body } = await client.send(new GetObjectCommand(whereIs(name, version)), untilStopped);
+        const { Body } = await client.send(new GetObjectCommand(toObjectParams(name, version)), untilStopped);
         return (Body as Readable | undefined) ?? null;
       } catch (error) {
         if (error instanceof Error && ["NoSuchKey", "NoSuchVersion"].includes(error.name)) return null;
@@ -146,9 +146,9 @@ export function createS3Driver(
     },
     async remove(name, version = null) {
       try {
-        const target = version === null ? await versionAt(name) : { version };
+        const target = version === null ? await fetchCurrentVersion(name) : { version };
         if (target === null) await assertBucket();
-        else await removeAt(name, target.version);
+        else await deleteVersion(name, target.version);
       } catch (error) {
         throw explain(error, `delete from ${Bucket}`);
       }
@@ -156,27 +156,27 @@ export function createS3Driver(
     async endTrial(name, { version, lockedUntil }) {
       if (hasLocks && lockedUntil === null) {
         // The object may have a lock that the key can't see. It can only be hidden then.
-        await removeAt(name, version)
-          .catch(() => removeAt(name, null))
+        await deleteVersion(name, version)
+          .catch(() => deleteVersion(name, null))
           .catch(() => undefined);
         const userMessage = `${Bucket} shows no lock on the test object. The key needs s3:GetObjectRetention, or the service doesn't lock objects.`;
         throw new AppError({ code: "storage_failed", userMessage });
       }
       try {
-        if (lockedUntil === null) return void (await removeAt(name, version));
+        if (lockedUntil === null) return void (await deleteVersion(name, version));
         // A locked object can only be hidden for now. The delete marker is a version, too, so this tests both
         // permissions.
-        const { VersionId: hiding } = await removeAt(name, null);
+        const { VersionId: hiding } = await deleteVersion(name, null);
         if (hiding === undefined) return;
-        await removeAt(name, hiding);
-        await removeAt(name, null);
+        await deleteVersion(name, hiding);
+        await deleteVersion(name, null);
       } catch (error) {
         throw explain(error, `delete from ${Bucket}`);
       }
     },
     async tidyUp(leftovers) {
       try {
-        const where = await whereListed();
+        const where = await resolveListParams();
         const count = await abortOldUploads(client, where, leftovers);
         await removeOldTrials(client, where, leftovers);
         return count;
@@ -186,7 +186,7 @@ export function createS3Driver(
     },
     async *list(start = "") {
       try {
-        yield* listObjects(client, await whereListed(), start);
+        yield* listObjects(client, await resolveListParams(), start);
       } catch (error) {
         throw explain(error, `list ${Bucket}`);
       }
@@ -194,7 +194,7 @@ export function createS3Driver(
     versions: {
       async isHidden(name, version) {
         try {
-          const current = await versionAt(name);
+          const current = await fetchCurrentVersion(name);
           // A service that names no version here gives no reason to doubt the one of `put`.
           return current === null || (current.version ?? version) !== version;
         } catch (error) {
@@ -203,7 +203,7 @@ export function createS3Driver(
       },
       async *listHidden(start) {
         try {
-          yield* listHidden(client, await whereListed(), start);
+          yield* listHidden(client, await resolveListParams(), start);
         } catch (error) {
           throw explain(error, `list the versions in ${Bucket}`);
         }
@@ -217,7 +217,7 @@ export function createS3Driver(
         const currentMode = before?.isFinal ? "COMPLIANCE" : "GOVERNANCE";
         const Retention = { Mode: before === null ? lockMode : currentMode, RetainUntilDate: until } as const;
         await client.send(
-          new PutObjectRetentionCommand({ ...whereIs(name, version), Retention }),
+          new PutObjectRetentionCommand({ ...toObjectParams(name, version), Retention }),
           untilStopped,
         );
         return (await readLock(name, version))?.until ?? null;
@@ -239,7 +239,7 @@ export function createS3Driver(
 /** The errors of a bucket if an object has no lock, if it doesn't support locks, and if the key can't read them. */
 const noLock = ["NoSuchObjectLockConfiguration", "InvalidRequest", "AccessDenied", "NotImplemented"];
 
-function nullWithoutLock(error: unknown): null {
+function ignoreMissingLock(error: unknown): null {
   if (error instanceof Error && noLock.includes(error.name)) return null;
   throw error;
 }

@@ -4,7 +4,7 @@ import {
   type S3Client,
 } from "@aws-sdk/client-s3";
 import type { HiddenObject } from "../contract.ts";
-import { listablePrefix } from "./address.ts";
+import { toListablePrefix } from "./address.ts";
 
 /**
  * Lists the last version of each deleted name. S3 lists the versions of a name together and newest first, also across
@@ -15,7 +15,7 @@ export async function* listHidden(
   { Bucket, prefix, signal }: { Bucket: string; prefix: string; signal: AbortSignal },
   start: string,
 ): AsyncGenerator<HiddenObject> {
-  let request: ListObjectVersionsCommandInput = { Bucket, Prefix: listablePrefix(`${prefix}${start}`) };
+  let request: ListObjectVersionsCommandInput = { Bucket, Prefix: toListablePrefix(`${prefix}${start}`) };
   let previousKey: string | null = null;
   for (;;) {
     const page = await client.send(new ListObjectVersionsCommand(request), { abortSignal: signal });

@@ -1,5 +1,5 @@
 import { HeadObjectCommand, ListObjectsV2Command, type S3Client } from "@aws-sdk/client-s3";
-import { listablePrefix } from "./address.ts";
+import { toListablePrefix } from "./address.ts";
 
 type Where = { Bucket: string; prefix: string; signal: AbortSignal };
 
@@ -12,13 +12,13 @@ export async function findListedPrefix(client: S3Client, { Bucket, prefix, signa
   const bare = prefix.replace(/^\/+/, "");
   if (bare === prefix) return prefix;
   const untilStopped = { abortSignal: signal };
-  const firstIn = async (start: string) => {
-    const request = new ListObjectsV2Command({ Bucket, Prefix: listablePrefix(start), MaxKeys: 1 });
+  const fetchFirstObject = async (start: string) => {
+    const request = new ListObjectsV2Command({ Bucket, Prefix: toListablePrefix(start), MaxKeys: 1 });
     return (await client.send(request, untilStopped)).Contents?.[0];
   };
-  if ((await firstIn(prefix))?.Key?.startsWith(prefix)) return prefix;
+  if ((await fetchFirstObject(prefix))?.Key?.startsWith(prefix)) return prefix;
   try {
-    const listed = await firstIn(bare);
+    const listed = await fetchFirstObject(bare);
     if (!listed?.Key?.startsWith(bare)) return prefix;
     const Key = `${prefix}${listed.Key.slice(bare.length)}`;
     const { ETag } = await client.send(new HeadObjectCommand({ Bucket, Key }), untilStopped);

@@ -2,9 +2,9 @@ import { ListObjectsV2Command } from "@aws-sdk/client-s3";
 import { z } from "zod";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { DriverConfig } from "../contract.ts";
-import { listablePrefix } from "./address.ts";
+import { toListablePrefix } from "./address.ts";
 import { connect } from "./connect.ts";
-import { explained } from "./explained.ts";
+import { toS3Error } from "./explained.ts";
 
 /** It becomes a part of the host name. */
 const region = z.string().regex(/^[\w-]{1,64}$/);
@@ -24,13 +24,18 @@ export async function findRegion(
   const client = connect(config, targets);
   try {
     await client.send(
-      new ListObjectsV2Command({ Bucket: config.bucket, Prefix: listablePrefix(config.prefix), MaxKeys: 1 }),
+      new ListObjectsV2Command({
+        Bucket: config.bucket,
+        Prefix: toListablePrefix(config.prefix),
+        MaxKeys: 1,
+      }),
     );
     return config.region;
   } catch (error) {
-    const named = namedRegion.safeParse(error).data ?? config.region;
-    if (named === config.region) throw explained(error, `list ${config.bucket}`, config, targets.proxies);
-    return named;
+    const reportedRegion = namedRegion.safeParse(error).data ?? config.region;
+    if (reportedRegion === config.region)
+      throw toS3Error(error, `list ${config.bucket}`, config, targets.proxies);
+    return reportedRegion;
   } finally {
     client.destroy();
   }

@@ -1,5 +1,5 @@
 import { findLastHolders, type KeyPath, rootFolder } from "#core/engine/archive/changes/index.ts";
-import { type ContentsIndex, keyBytesOfId } from "#core/engine/archive/contents-index/index.ts";
+import { type ContentsIndex, decodeKeyId } from "#core/engine/archive/contents-index/index.ts";
 import { comparedSnapshotsMax, missingWithinMs } from "#core/inspect/contents/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { FoundKey } from "../contract.ts";
@@ -100,7 +100,7 @@ export function createDatacenterSearch(
         await matchesInLatest();
         hasSearchedNext &&= next.id === latest.id;
       }
-      const prefixes = (hasSearchedNext ? keyPaths : [rootFolder]).map(({ keyId }) => keyBytesOfId(keyId));
+      const prefixes = (hasSearchedNext ? keyPaths : [rootFolder]).map(({ keyId }) => decodeKeyId(keyId));
       if (prefixes.length === 0 || isFull()) return [];
       const matches = await newMatches(source, prefixes);
       if (matches === null) return null;

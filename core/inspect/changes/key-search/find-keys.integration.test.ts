@@ -1,7 +1,11 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { toKeyName } from "#core/engine/archive/contents-index/index.ts";
-import { kvRecord, makeIndex, testFacts } from "#core/engine/archive/contents-index/index-for-tests.ts";
+import {
+  createTestKvRecord,
+  makeIndex,
+  testFacts,
+} from "#core/engine/archive/contents-index/index-for-tests.ts";
 import { openStored } from "#core/inspect/contents/archive-contents.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { ago, dc1, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
@@ -29,7 +33,7 @@ async function withSnapshots(states: string[][], { everyMs = minuteMs, stepMs = 
   await fixture.addSnapshots(Object.fromEntries(rows));
   const indexFile = (at: number) => fixture.archiveFile(`s-${at}`, "contents");
   for (const [at, keys] of states.entries())
-    writeFileSync(indexFile(at), makeIndex(keys.map((key) => kvRecord(key))));
+    writeFileSync(indexFile(at), makeIndex(keys.map((key) => createTestKvRecord(key))));
   function monotonicMs(): number {
     fixture.pass(stepMs);
     return fixture.clock.monotonicMs();

@@ -1,12 +1,12 @@
 import type { KeyPath } from "#core/engine/archive/changes/index.ts";
 import {
   type ContentsIndex,
+  decodeKeyId,
   type KvEntry,
   type KvSearchPage,
-  keyBytesOfId,
-  keysBelow,
   parseKeyId,
   toKeyName,
+  toPrefixRange,
 } from "#core/engine/archive/contents-index/index.ts";
 
 /** Few, because the rest of a page is dropped after a matching folder. */
@@ -27,7 +27,7 @@ export async function* searchKeyPaths(
       const match = toMatch(entry, q);
       yield match;
       if (!match.isFolder) continue;
-      const { to } = keysBelow(keyBytesOfId(match.keyId));
+      const { to } = toPrefixRange(decodeKeyId(match.keyId));
       position = to && { from: to };
       break;
     }
@@ -44,6 +44,6 @@ function toMatch({ keyId, isUtf8 }: KvEntry, q: string): KeyPath {
 }
 
 export async function hasMatch({ kv }: ContentsIndex, { keyId, isFolder }: KeyPath): Promise<boolean> {
-  const name = keyBytesOfId(keyId);
+  const name = decodeKeyId(keyId);
   return isFolder ? (await kv.stats(name)).keys > 0 : (await kv.find(name)) !== null;
 }

@@ -1,7 +1,7 @@
-import { createNameSet, type NameSet, recordsOf } from "#core/engine/archive/changes/index.ts";
+import { createNameSet, type NameSet, readIndexRecords } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { isFields } from "#core/engine/archive/index.ts";
-import { jsonItems, type ListedResource, readJsonTexts } from "#core/engine/consul/index.ts";
+import { type ListedResource, readJsonTexts, splitJsonItems } from "#core/engine/consul/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { type RecordKind, readNamedRecords, toPresentNames } from "../losses/record-names.ts";
 import type { LossKind } from "../names.ts";
@@ -60,7 +60,7 @@ export async function findWanted(
       );
     if (tables !== undefined) continue;
     tables = new Map();
-    for await (const { identity, fields } of recordsOf(index, "index"))
+    for await (const { identity, fields } of readIndexRecords(index, "index"))
       if (!identity.includes(".")) tables.set(identity, Number(fields.Value));
   }
   const getMinimumIndex = (kind: ListedKind) =>
@@ -96,7 +96,7 @@ export async function readRecordNames(
 ): Promise<number> {
   let count = 0;
   // The services are one object with a field for each name.
-  for await (const item of jsonItems(kind === "service" ? asList(body) : body, itemBytesMax)) {
+  for await (const item of splitJsonItems(kind === "service" ? asList(body) : body, itemBytesMax)) {
     const fields: unknown = JSON.parse(item);
     if (!isFields(fields)) continue;
     const itemNames =

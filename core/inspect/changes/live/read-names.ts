@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { createNameSet, type NameSet } from "#core/engine/archive/changes/index.ts";
 import {
   type ConsulClient,
-  consulSays,
+  hasConsulErrorText,
   type ListRequest,
   openStaleList,
   readFullyReadable,
@@ -59,7 +59,7 @@ export async function readNames(
     const request = { datacenter, leastIndex: least, signal: reading.signal };
     const read = kind === "kv" ? readKeys(reading, request) : readRecords(reading, kind, paths, request);
     const listed = await read.catch((error: unknown) => {
-      if (consulSays("unknownConfigKind", error)) isTooOld = true;
+      if (hasConsulErrorText("unknownConfigKind", error)) isTooOld = true;
       else if (!isDenied(error)) throw error;
       return null;
     });

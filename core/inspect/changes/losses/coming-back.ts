@@ -3,11 +3,11 @@ import {
   createNameSet,
   findMissingKeys,
   isAmong,
-  keyNamesIn,
+  readIndexKeyNames,
   readManagementLinks,
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { ownerOf } from "#core/engine/archive/index.ts";
+import { findRecordOwner } from "#core/engine/archive/index.ts";
 import type { ComingBack, Loss, MissingPart } from "../contract.ts";
 import { lossKinds } from "../names.ts";
 import { countOfParts } from "./lost-counts.ts";
@@ -44,7 +44,7 @@ export async function findComingBack(
   keysOf: (lossId: string) => Promise<Buffer | undefined>,
 ): Promise<ComingBack> {
   const { picked, latest, live } = sides;
-  const present = live.get("kv") ?? (await keyNamesIn(latest));
+  const present = live.get("kv") ?? (await readIndexKeyNames(latest));
   // Each key and each record type counts once, in the first part that has it.
   const counted = createNameSet();
   const missing = findMissingKeys(picked, (key) => !isAmong(present, key) && !isAmong(counted, key));
@@ -97,7 +97,7 @@ async function findMissingRecordParts(
     const { identity, names, fields } = record;
     of += 1;
     if (names.some((name) => present.has(Buffer.from(name)))) continue;
-    const isWithheld = ownerOf(record) === "issuer" || isManagement(fields);
+    const isWithheld = findRecordOwner(record) === "issuer" || isManagement(fields);
     (isWithheld ? withheld : selectable).push({ identity, name: names.at(-1) ?? identity });
   }
   const toRecordPart = (

@@ -2,14 +2,14 @@
 
 import {
   countKeyGrowth,
-  keyNamesIn,
   type NameSet,
   type RecordCounts,
-  recordsOf,
+  readIndexKeyNames,
+  readIndexRecords,
 } from "#core/engine/archive/changes/index.ts";
 import type { Primary } from "#core/engine/archive/compare/index.ts";
 import type { ContentsIndex, IndexedRecord } from "#core/engine/archive/contents-index/index.ts";
-import { ownerOf } from "#core/engine/archive/index.ts";
+import { findRecordOwner } from "#core/engine/archive/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { LossKind } from "../names.ts";
@@ -56,11 +56,11 @@ export function createSnapshotInventory(index: ContentsIndex, primary: Primary |
   async function countIssued(counts: (token: IndexedRecord) => boolean): Promise<number> {
     let issued = 0;
     for await (const token of readNamedRecords(index, "acl-token"))
-      if (ownerOf(token) === "issuer" && counts(token)) issued += 1;
+      if (findRecordOwner(token) === "issuer" && counts(token)) issued += 1;
     return issued;
   }
   return {
-    names: memoize((kind) => (kind === "kv" ? keyNamesIn(index) : readRecordNameSet(index, kind))),
+    names: memoize((kind) => (kind === "kv" ? readIndexKeyNames(index) : readRecordNameSet(index, kind))),
     turnover: memoize(async (kind) => (kind === "acl-token" ? countIssued(() => true) : index.count(kind))),
     foreign: memoize((kind) =>
       kind === "acl-token"
@@ -113,7 +113,7 @@ export async function estimateLiveCounts(
     if (listed === undefined) continue;
     const name = kind === "config-entry" ? "config" : "acl";
     let count = (counts[name] ?? before[name] ?? 0) + listed;
-    for await (const { identity } of recordsOf(base, kind)) if (!identity.startsWith("[")) count -= 1;
+    for await (const { identity } of readIndexRecords(base, kind)) if (!identity.startsWith("[")) count -= 1;
     counts[name] = count;
   }
   return counts;

@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { type ActContext, operation, type Tx } from "#core/engine/db/index.ts";
+import { type ActContext, defineOperation, type Tx } from "#core/engine/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
 import { savedRef } from "#core/platform/approvals/contract.ts";
@@ -14,7 +14,7 @@ type Deps = { store: LossStore; approvals: Pick<ApprovalService, "hold">; clock:
 type Input = z.output<typeof markIntendedInput>;
 
 export const createMarkOperations = (deps: Deps) => ({
-  "losses.markIntended": operation({
+  "losses.markIntended": defineOperation({
     api: ["POST /losses/{id}/intended", "Mark a loss as intended"],
     input: markIntendedInput,
     auditAction: "loss.intended",

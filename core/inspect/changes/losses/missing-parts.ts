@@ -1,5 +1,5 @@
 import type { KeyPath, MissingKeyFinder, NameSet } from "#core/engine/archive/changes/index.ts";
-import { keyBytesOfId, sharedFolder, toKeyName } from "#core/engine/archive/contents-index/index.ts";
+import { decodeKeyId, findSharedFolder, toKeyName } from "#core/engine/archive/contents-index/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { MissingPart } from "../contract.ts";
 import { type LossKind, lossKinds } from "../names.ts";
@@ -63,11 +63,11 @@ export const toFolder = (text: string): KeyPath => ({ ...toKeyName(Buffer.from(t
 
 /** The innermost folder that contains all of them and that a plan takes as a prefix. */
 export function findCommonFolder(keyPaths: readonly KeyPath[]): KeyPath {
-  const [first = Buffer.alloc(0), ...others] = keyPaths.map(({ keyId }) => keyBytesOfId(keyId));
-  const shared = others.reduce(sharedFolder, first);
+  const [first = Buffer.alloc(0), ...others] = keyPaths.map(({ keyId }) => decodeKeyId(keyId));
+  const shared = others.reduce(findSharedFolder, first);
   // A plan can't name a folder behind a byte that isn't UTF-8.
   const text = shared.toString("utf8").slice(0, prefixCharsMax);
-  return toFolder(sharedFolder(shared, Buffer.from(text)).toString("utf8"));
+  return toFolder(findSharedFolder(shared, Buffer.from(text)).toString("utf8"));
 }
 
 /** One path for each folder of two levels, so that `a/b/` isn't listed as its twenty subfolders. */

@@ -1,11 +1,11 @@
-import { operation } from "#core/engine/db/index.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
 import { touches } from "#core/platform/access/contract.ts";
 import { lossesAnswer, lossesInput } from "../contract.ts";
 import type { LossReports } from "./reports.ts";
 
 export function createLossOperations({ losses }: { losses: Pick<LossReports, "all"> }) {
   return {
-    "losses.list": operation({
+    "losses.list": defineOperation({
       api: ["GET /losses", "List what is missing in each datacenter now"],
       input: lossesInput,
       output: lossesAnswer,

@@ -1,5 +1,5 @@
 // A datacenter only loses what it owns. Its snapshots also have the services of peers and the records of its primary.
-import { isLasting, recordsOf } from "#core/engine/archive/changes/index.ts";
+import { isLasting, readIndexRecords } from "#core/engine/archive/changes/index.ts";
 import { explainReplicated, type Primary } from "#core/engine/archive/compare/index.ts";
 import type { ContentsIndex, IndexedRecord } from "#core/engine/archive/contents-index/index.ts";
 import { lossKinds } from "../names.ts";
@@ -20,7 +20,7 @@ export async function countForeign(
   let count = 0;
   for (const kind of lossKinds.filter((candidate) => candidate !== "kv" && toCountName(candidate) === name)) {
     if ((kind === "node" || kind === "service") && !(await hasPeerMention(index, kind))) continue;
-    for await (const record of recordsOf(index, kind))
+    for await (const record of readIndexRecords(index, kind))
       if (isForeign(record, primary) && isLasting(record)) count += 1;
   }
   return count;

@@ -1,17 +1,22 @@
-import { createNameSet, isLasting, type NameSet, recordsOf } from "#core/engine/archive/changes/index.ts";
+import {
+  createNameSet,
+  isLasting,
+  type NameSet,
+  readIndexRecords,
+} from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex, IndexedRecord } from "#core/engine/archive/contents-index/index.ts";
 import {
-  entryItemKind,
-  entryItemName,
-  entryItemNames,
-  fieldsOf,
+  findRecordOwner,
+  getListField,
+  getMapField,
+  getTextField,
   isFields,
-  listIn,
-  namesOf,
-  ownerOf,
+  listEntryItemNames,
   type RecordFields,
-  recordName,
-  textOf,
+  toEntryItemKind,
+  toEntryItemName,
+  toRecordIdAndName,
+  toRecordName,
 } from "#core/engine/archive/index.ts";
 import type { LossKind } from "../names.ts";
 
@@ -21,22 +26,22 @@ type NamedRecord = IndexedRecord & { names: string[] };
 
 /** An index leaves out very large fields. Such an entry has this name, too, and may still have all its items. */
 const toUnknownItemsName = (entry: RecordFields): string =>
-  `${recordName("config-entry", entry)} with unknown items`;
+  `${toRecordName("config-entry", entry)} with unknown items`;
 
 /**
  * The routes and listeners of an entry that lead to a service. Consul allows only one service in a TCP route or a TCP
  * listener. So `pg-1` isn't lost when port 5432 is pointed at `pg-2`, but it is when the listener is removed.
  */
 function extractRoutes(fields: RecordFields): { name: string; isTcp: boolean; items: string[] }[] {
-  const entry = fieldsOf(fields, "Entry") ?? fields;
+  const entry = getMapField(fields, "Entry") ?? fields;
   const isRoute = fields.Kind === "tcp-route";
-  return (isRoute ? [entry] : listIn(entry, "Listeners").filter(isFields))
+  return (isRoute ? [entry] : getListField(entry, "Listeners").filter(isFields))
     .map((route) => ({
-      name: `${recordName("config-entry", fields)} with a service${isRoute ? "" : ` on port ${route.Port}`}`,
+      name: `${toRecordName("config-entry", fields)} with a service${isRoute ? "" : ` on port ${route.Port}`}`,
       isTcp: isRoute || route.Protocol === "tcp",
-      items: listIn(route, "Services")
+      items: getListField(route, "Services")
         .filter(isFields)
-        .map((service) => entryItemName(fields, service)),
+        .map((service) => toEntryItemName(fields, service)),
     }))
     .filter(({ items }) => items.length > 0);
 }
@@ -46,23 +51,23 @@ export function extractEntryItems(
   entry: RecordFields,
 ): { kind: "intention" | "config-entry"; names: string[] }[] {
   const tcpRoutes = extractRoutes(entry).filter(({ isTcp }) => isTcp);
-  return entryItemNames(entry).map((item) => {
+  return listEntryItemNames(entry).map((item) => {
     const routes = tcpRoutes.filter(({ items }) => items.includes(item)).map(({ name }) => name);
-    return { kind: entryItemKind(entry), names: [toUnknownItemsName(entry), ...routes, item] };
+    return { kind: toEntryItemKind(entry), names: [toUnknownItemsName(entry), ...routes, item] };
   });
 }
 
 /** All names that exist because a record does. */
 export function toPresentNames(kind: RecordKind, fields: RecordFields): string[] {
-  const names = namesOf(kind, fields);
+  const names = toRecordIdAndName(kind, fields);
   // The losses of 1.1.0 name a rule without its variable.
-  if (kind === "acl-binding-rule") return [...names, recordName(kind, { ...fields, BindVars: null })];
+  if (kind === "acl-binding-rule") return [...names, toRecordName(kind, { ...fields, BindVars: null })];
   if (kind !== "config-entry") return names;
   const isCut = ["Sources", "Services", "Listeners"].some(
-    (name) => fieldsOf(fieldsOf(fields, "Entry"), name)?.cut === true,
+    (name) => getMapField(getMapField(fields, "Entry"), name)?.cut === true,
   );
   const routes = extractRoutes(fields).map(({ name }) => name);
-  return [...names, ...entryItemNames(fields), ...routes, ...(isCut ? [toUnknownItemsName(fields)] : [])];
+  return [...names, ...listEntryItemNames(fields), ...routes, ...(isCut ? [toUnknownItemsName(fields)] : [])];
 }
 
 /** A binding rule links to a role or policy by its name. */
@@ -72,19 +77,21 @@ export const toBindingTargetId = (kind: string, name: string): string => `${kind
 export async function readLinkedAclIds(index: ContentsIndex): Promise<ReadonlySet<string>> {
   const ids = new Set<string>();
   for (const kind of ["acl-token", "acl-role"] as const)
-    for await (const { fields } of recordsOf(index, kind))
-      for (const link of [...listIn(fields, "Policies"), ...listIn(fields, "Roles")].filter(isFields))
-        ids.add(textOf(link, "ID"));
-  for await (const { fields } of recordsOf(index, "acl-binding-rule"))
-    ids.add(toBindingTargetId(`acl-${textOf(fields, "BindType")}`, textOf(fields, "BindName")));
+    for await (const { fields } of readIndexRecords(index, kind))
+      for (const link of [...getListField(fields, "Policies"), ...getListField(fields, "Roles")].filter(
+        isFields,
+      ))
+        ids.add(getTextField(link, "ID"));
+  for await (const { fields } of readIndexRecords(index, "acl-binding-rule"))
+    ids.add(toBindingTargetId(`acl-${getTextField(fields, "BindType")}`, getTextField(fields, "BindName")));
   return ids;
 }
 
 /** The records whose loss matters, without those of peers and of Enterprise's other namespaces and partitions. */
 export async function* readNamedRecords(index: ContentsIndex, kind: RecordKind): AsyncGenerator<NamedRecord> {
-  for await (const record of recordsOf(index, kind))
-    if (ownerOf(record) !== "elsewhere" && isLasting(record))
-      yield { ...record, names: namesOf(kind, record.fields) };
+  for await (const record of readIndexRecords(index, kind))
+    if (findRecordOwner(record) !== "elsewhere" && isLasting(record))
+      yield { ...record, names: toRecordIdAndName(kind, record.fields) };
 }
 
 export async function readRecordNameSet(index: ContentsIndex, kind: RecordKind): Promise<NameSet> {
@@ -93,8 +100,8 @@ export async function readRecordNameSet(index: ContentsIndex, kind: RecordKind):
     for (const name of toPresentNames(kind, fields)) nameSet.add(Buffer.from(name));
   if (kind !== "intention") return nameSet;
   // Consul 1.9 turns intentions into config entries. An upgrade must not look like a loss.
-  for await (const { fields } of recordsOf(index, "config-entry"))
-    if (entryItemKind(fields) === kind)
-      for (const name of entryItemNames(fields)) nameSet.add(Buffer.from(name));
+  for await (const { fields } of readIndexRecords(index, "config-entry"))
+    if (toEntryItemKind(fields) === kind)
+      for (const name of listEntryItemNames(fields)) nameSet.add(Buffer.from(name));
   return nameSet;
 }

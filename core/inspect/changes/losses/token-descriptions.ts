@@ -1,7 +1,7 @@
-import { recordsOf } from "#core/engine/archive/changes/index.ts";
+import { readIndexRecords } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { textOf } from "#core/engine/archive/index.ts";
-import { shortDescription } from "#core/engine/archive/names.ts";
+import { getTextField } from "#core/engine/archive/index.ts";
+import { shortenTokenDescription } from "#core/engine/archive/names.ts";
 import type { MissingPart } from "../contract.ts";
 
 /**
@@ -20,7 +20,9 @@ export async function withDescriptions<Part extends MissingPart>(
     ),
   );
   if (index !== null)
-    for await (const { identity, fields } of recordsOf(index, "acl-token", (id) => part.names.includes(id)))
-      byAccessorId.set(identity, shortDescription(textOf(fields, "Description")));
+    for await (const { identity, fields } of readIndexRecords(index, "acl-token", (id) =>
+      part.names.includes(id),
+    ))
+      byAccessorId.set(identity, shortenTokenDescription(getTextField(fields, "Description")));
   return { ...part, descriptions: part.names.map((name) => byAccessorId.get(name) ?? "") };
 }

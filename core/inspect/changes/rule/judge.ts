@@ -1,6 +1,6 @@
 // The rule for losses. It reads nothing itself, so tests and the bench run it on made-up facts.
 import { addKey, createNameSet, type KeyPath, type ListedKey } from "#core/engine/archive/changes/index.ts";
-import { keyBytesOfId } from "#core/engine/archive/contents-index/index.ts";
+import { decodeKeyId } from "#core/engine/archive/contents-index/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { PathChange } from "../contract.ts";
 import {
@@ -182,7 +182,7 @@ function createUnusualLossTest(
 
 function createKeyPathMatcher(keyPaths: readonly KeyPath[]): (key: Named) => boolean {
   const paths = keyPaths.map(({ keyId, isFolder }) => ({
-    path: keyBytesOfId(keyId).toString("latin1"),
+    path: decodeKeyId(keyId).toString("latin1"),
     isFolder,
   }));
   return ({ name }) => paths.some(({ path, isFolder }) => (isFolder ? name.startsWith(path) : name === path));

@@ -1,6 +1,6 @@
-import { versionOf } from "#core/engine/archive/changes/index.ts";
+import { toRecordVersion } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { ownerOf } from "#core/engine/archive/index.ts";
+import { findRecordOwner } from "#core/engine/archive/index.ts";
 import { createSnapshotInventory, type Inventory } from "../losses/inventory.ts";
 import { checkRecordPresence, isLinkable, type MissingRecord } from "../losses/missing.ts";
 import { isForeign } from "../losses/owners.ts";
@@ -30,13 +30,13 @@ export async function findAbsentRecords(
     if (present === null) return [];
     const absent: AbsentRecord[] = [];
     for await (const record of readNamedRecords(index, kind)) {
-      if (ownerOf(record) === "issuer" || isForeign(record, primary)) continue;
+      if (findRecordOwner(record) === "issuer" || isForeign(record, primary)) continue;
       const { identity, names, fields } = record;
       const candidates = (kind === "config-entry" ? extractEntryItems(fields) : []).map(
         (item): AbsentRecord => ({ ...item, identity, isNeeded: true, isItem: true, createIndex: 0 }),
       );
       if (!present.has(Buffer.from(names[0] ?? ""))) {
-        const whole = { kind, identity, names, createIndex: versionOf(fields).created };
+        const whole = { kind, identity, names, createIndex: toRecordVersion(fields).created };
         candidates.push({ ...whole, ...(await judgeIfEssential(whole, before, inventory)) });
       }
       for (const candidate of candidates)

@@ -3,9 +3,9 @@ import {
   createNameSet,
   findMissingKeys,
   isAmong,
-  keyNamesIn,
   type ListedKey,
   listKeys,
+  readIndexKeyNames,
   rootFolder,
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
@@ -110,7 +110,7 @@ async function* streamAddedRecords(
     primary,
   });
   yield records.filter(hasAge).map(({ kind, identity }) => ({ kind, name: identity }));
-  const before = await keyNamesIn(base);
+  const before = await readIndexKeyNames(base);
   for await (const keys of findMissingKeys(snapshot.index, (key) => !isAmong(before, key)).list([rootFolder]))
     yield keys.map((key) => ({ kind: "kv", name: toRawKeyName(key) }));
 }

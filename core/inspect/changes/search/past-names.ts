@@ -1,5 +1,5 @@
 // Looks up in earlier snapshots since when a name has existed.
-import { isAmong, type KeyTest, keyNamesIn } from "#core/engine/archive/changes/index.ts";
+import { isAmong, type KeyTest, readIndexKeyNames } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { createSnapshotInventory } from "../losses/inventory.ts";
 import { wasLargeAtTime } from "../losses/loss.ts";
@@ -41,7 +41,7 @@ export async function readWeekAgo(
 }
 
 async function readPastPresence({ keyPaths, records }: Absent, index: ContentsIndex): Promise<WeekAgo> {
-  const keys = await keyNamesIn(index, keyPaths);
+  const keys = await readIndexKeyNames(index, keyPaths);
   const then = createSnapshotInventory(index);
   const existed = new Set<string>();
   for (const record of records) {

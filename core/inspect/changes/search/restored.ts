@@ -4,11 +4,11 @@ import {
   createNameSet,
   findMissingKeys,
   isAmong,
-  keyNamesIn,
   type ListedKey,
   type NameSet,
+  readIndexKeyNames,
   rootFolder,
-  versionOf,
+  toRecordVersion,
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
@@ -71,7 +71,7 @@ export async function learnFromRestores(
 
 /** A new CreateIndex shows a record that was deleted and restored without a snapshot in between. */
 async function* streamRestoredKeys(source: ContentsIndex, { before, after }: Around) {
-  const [offered, had] = [await keyNamesIn(source), await keyNamesIn(before)];
+  const [offered, had] = [await readIndexKeyNames(source), await readIndexKeyNames(before)];
   yield* findMissingKeys(after, (key) => key.createIndex > before.facts.lastIndex || !isAmong(had, key))
     .where((key) => isAmong(offered, key))
     .list([rootFolder]);
@@ -83,7 +83,7 @@ async function* streamRestoredRecords(source: ContentsIndex, { before, after }: 
     for await (const { names, fields } of readNamedRecords(after, kind))
       for (const record of [{ kind, names }, ...(kind === "config-entry" ? extractEntryItems(fields) : [])]) {
         const name = Buffer.from(record.names.at(-1) ?? "");
-        if (offered.has(name) && (versionOf(fields).created > before.facts.lastIndex || !had.has(name)))
+        if (offered.has(name) && (toRecordVersion(fields).created > before.facts.lastIndex || !had.has(name)))
           yield record;
       }
   }

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { openContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import {
+  createTestIndexSource,
+  createTestRecord,
   makeIndex,
-  otherRecord,
-  sourceOf,
   testFacts,
 } from "#core/engine/archive/contents-index/index-for-tests.ts";
 import { createSnapshotInventory } from "../losses/inventory.ts";
@@ -15,11 +15,13 @@ import { findShortfalls } from "./shortfalls.ts";
 function indexWith(own: number, imported: number) {
   const instances = (count: number, qualifier: string) =>
     [...Array(count).keys()].map((at) =>
-      otherRecord("service", `${qualifier}n/web-${at}`, { Node: "n", Service: { Service: "web" } }),
+      createTestRecord("service", `${qualifier}n/web-${at}`, { Node: "n", Service: { Service: "web" } }),
     );
   const facts = { ...testFacts, inspection: { loadFaults: [] } };
   return openContentsIndex(
-    sourceOf(makeIndex([...instances(own, ""), ...instances(imported, "[peer=eu] ")], { facts })),
+    createTestIndexSource(
+      makeIndex([...instances(own, ""), ...instances(imported, "[peer=eu] ")], { facts }),
+    ),
   );
 }
 

@@ -1,6 +1,6 @@
-import { agentNodesOf } from "#core/engine/archive/changes/index.ts";
+import { listAgentNodes } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { recordName } from "#core/engine/archive/index.ts";
+import { toRecordName } from "#core/engine/archive/index.ts";
 import {
   createSnapshotInventory,
   type Inventory,
@@ -33,14 +33,14 @@ export async function findShortfalls(
 /** Instances are only known by the name of their service. If no name is gone, all of them say who registers them. */
 async function describeShortfall(kind: TurnoverKind, index: ContentsIndex, inventory: Inventory) {
   const present = await inventory.names(kind);
-  const agentNodes = new Set((await agentNodesOf(index)).map((node) => node.toLowerCase()));
+  const agentNodes = new Set((await listAgentNodes(index)).map((node) => node.toLowerCase()));
   const names = new Set<string>();
   const gone = { agents: 0, others: 0 };
   const left = { agents: 0, others: 0 };
   for await (const { fields } of readNamedRecords(index, kind)) {
-    const name = recordName(kind, fields);
+    const name = toRecordName(kind, fields);
     const tally = present?.has(Buffer.from(name)) ? left : gone;
-    tally[agentNodes.has(recordName("node", fields)) ? "agents" : "others"] += 1;
+    tally[agentNodes.has(toRecordName("node", fields)) ? "agents" : "others"] += 1;
     if (tally === gone && names.size < namesShown) names.add(name);
   }
   const { agents, others } = names.size > 0 ? gone : left;

@@ -1,4 +1,4 @@
-import { type ConsulClient, moreTelling, readAgentSelf } from "#core/engine/consul/index.ts";
+import { type ConsulClient, pickMoreUsefulError, readAgentSelf } from "#core/engine/consul/index.ts";
 import { type AppError, type ErrorCode, isAppError } from "#core/kernel/errors.ts";
 import type { ConnectionCheck, ConnectionReport } from "../contract.ts";
 import { failedReading } from "../read-health.ts";
@@ -103,7 +103,7 @@ async function runChecks({
 }
 
 function notReached(failures: readonly AppError[]): ConnectionCheck {
-  const { code } = failures.reduce(moreTelling);
+  const { code } = failures.reduce(pickMoreUsefulError);
   const problems = new Set(failures.map((failure) => failedReading(failure).problem));
   return block("reached", respondedTitles[code] ?? "Can't connect", [...problems].join(" "));
 }

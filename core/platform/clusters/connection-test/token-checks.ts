@@ -1,7 +1,7 @@
 import {
   assertMayTakeSnapshots,
   type ConsulClient,
-  consulSays,
+  hasConsulErrorText,
   readAuthorized,
   readPrimary,
   readTokenSelf,
@@ -39,7 +39,7 @@ export async function checkToken(client: ConsulClient, hasToken: boolean): Promi
     );
   } catch (error) {
     if (isAppError(error) && error.code === "consul_denied") {
-      if (hasToken && consulSays("aclNotFound", error))
+      if (hasToken && hasConsulErrorText("aclNotFound", error))
         return block(
           "token",
           "Unknown token",

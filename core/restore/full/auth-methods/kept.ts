@@ -6,10 +6,10 @@ import {
   authMethod,
   authMethodName,
   createAuthRoute,
+  createUnknownAgentWarning,
+  describeWriteNotArrived,
   listAuthMethods,
-  notArrivedText,
   readAuthMethod,
-  unknownAgentWarning,
   writeAuthMethod,
 } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
@@ -34,7 +34,7 @@ async function warningOf(route: AuthRoute, datacenter: string): Promise<string |
   if (destination.state === "safe") return null;
   if (destination.state === "wrong")
     return `Snapkeep can't recreate auth methods, because ${destination.reason}.`;
-  const { detail, todo } = unknownAgentWarning(datacenter);
+  const { detail, todo } = createUnknownAgentWarning(datacenter);
   return `${detail} ${todo}`;
 }
 
@@ -141,7 +141,9 @@ export function createKeptMethods(deps: {
         await write(method);
         // Each further write could replace another method in the agent's own datacenter.
         if (warning !== null && written.includes(method.Name) && !(await readNames()).has(method.Name))
-          throw createConflictError(`Could not recreate ${method.Name}. ${notArrivedText(row.datacenter)}`);
+          throw createConflictError(
+            `Could not recreate ${method.Name}. ${describeWriteNotArrived(row.datacenter)}`,
+          );
       }
       if (refused.length > 0)
         throw createConflictError(

@@ -1,6 +1,10 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { verifyStored } from "#core/backup/snapshots/index.ts";
-import { type Outline, outlineOf, outlineWithoutWorkloads } from "#core/engine/archive/changes/index.ts";
+import {
+  loadIndexOutline,
+  type Outline,
+  readOutlineWithoutWorkloads,
+} from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { assertUnchanged } from "#core/engine/consul/index.ts";
 import { waitForAll } from "#core/kernel/all-ended.ts";
@@ -52,7 +56,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
     const [impact, snapshot] = await waitForAll([
       compared.then(() => impactOf(id, index, context.signal)),
       Promise.race([outlined, compared]).then(
-        () => live && (isEmpty(live) ? outlineWithoutWorkloads(index) : outlineOf(index)),
+        () => live && (isEmpty(live) ? readOutlineWithoutWorkloads(index) : loadIndexOutline(index)),
       ),
     ]);
     return {

@@ -1,5 +1,5 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { consulSays } from "#core/engine/consul/index.ts";
+import { hasConsulErrorText } from "#core/engine/consul/index.ts";
 import type { ErrorReason } from "#core/kernel/errors.ts";
 import { formatCount, pluralize } from "#core/kernel/words.ts";
 import type { Impact } from "../contract.ts";
@@ -88,7 +88,7 @@ export function damagedLine(detail: string): CheckResult {
 /** @param problem why the preflight's own snapshot of the target has failed */
 export function unreadableLine(problem: string, reason?: ErrorReason): CheckResult {
   // Raft stores a restored archive among its own snapshots, too, and panics if it can't open it there.
-  if (consulSays("snapshotOvertaken", problem))
+  if (hasConsulErrorText("snapshotOvertaken", problem))
     return block("impact", "The leader can't open its own snapshots, so a restore would crash it", {
       detail: problem,
       todo: "Wait until a snapshot succeeds, then start the restore again.",

@@ -1,4 +1,4 @@
-import { recordsOf } from "#core/engine/archive/changes/index.ts";
+import { readIndexRecords } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { oneAuthMethodText as fault, keepsOneAuthMethod } from "#core/engine/archive/loadable/index.ts";
 import { type ConsulClient, listAuthMethods } from "#core/engine/consul/index.ts";
@@ -39,7 +39,7 @@ export async function authMethodLines(question: {
     ];
   if (live.length === 0) return [];
   const kept = new Set<string>();
-  for await (const { fields } of recordsOf(index, "acl-auth-method")) kept.add(text(fields.Name));
+  for await (const { fields } of readIndexRecords(index, "acl-auth-method")) kept.add(text(fields.Name));
   const lost = live.map(({ name }) => name).filter((name) => !kept.has(name));
   if (lost.length === 0)
     return [

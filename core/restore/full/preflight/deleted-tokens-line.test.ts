@@ -1,25 +1,25 @@
 import { expect, it } from "vitest";
-import { outlineOf } from "#core/engine/archive/changes/index.ts";
+import { loadIndexOutline } from "#core/engine/archive/changes/index.ts";
 import { openContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import {
+  createTestIndexSource,
+  createTestRecord,
   makeIndex,
-  otherRecord,
-  sourceOf,
   testFacts,
 } from "#core/engine/archive/contents-index/index-for-tests.ts";
 import { deletedTokenLines } from "./deleted-tokens-line.ts";
 
-type Records = ReturnType<typeof otherRecord>[];
+type Records = ReturnType<typeof createTestRecord>[];
 
 const facts = { ...testFacts, inspection: { loadFaults: [] } };
 const token = (AccessorID: string, fields: Record<string, string> = {}) =>
-  otherRecord("acl-token", AccessorID, { AccessorID, ...fields });
+  createTestRecord("acl-token", AccessorID, { AccessorID, ...fields });
 const bootstrapped = [token("anonymous"), token("bootstrap")];
 const inUse = [...bootstrapped, token("web")];
 
 async function linesOf(snapshot: Records, live: Records) {
   const outline = (records: Records) =>
-    openContentsIndex(sourceOf(makeIndex(records, { facts }))).then(outlineOf);
+    openContentsIndex(createTestIndexSource(makeIndex(records, { facts }))).then(loadIndexOutline);
   return deletedTokenLines({
     snapshot: await outline(snapshot),
     live: await outline(live),
@@ -35,7 +35,7 @@ it.each<[number, string, Records, Records]>([
   [0, "it has expired", [token("old", { ExpirationTime: "2026-12-31T00:00:00Z" })], inUse],
   [0, "a login has issued it", [token("old", { AuthMethod: "kubernetes" })], inUse],
   [0, "the servers are empty", [token("old")], bootstrapped],
-  [0, "the target has no ACLs", [token("old")], [otherRecord("prepared-query", "db", {})]],
+  [0, "the target has no ACLs", [token("old")], [createTestRecord("prepared-query", "db", {})]],
 ])("has %i warnings if %s", async (count, _, snapshot, live) => {
   expect(await linesOf(snapshot, live)).toHaveLength(count);
 });

@@ -1,6 +1,6 @@
 import type { Outline } from "#core/engine/archive/changes/index.ts";
 import { isIssuedToken } from "#core/engine/archive/identity/index.ts";
-import { tokenLabel } from "#core/engine/archive/names.ts";
+import { formatAclTokenLabel } from "#core/engine/archive/names.ts";
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import type { ExplainedStep } from "#core/restore/verdict/contract.ts";
 import { isEmpty } from "./empty-target.ts";
@@ -32,7 +32,7 @@ export function deletedTokenLines(
     .filter((token) => !existing.has(token.identity))
     .filter((token) => !isIssuedToken(token) && !hasExpired(token.fields, nowMs))
     .map(({ fields }) => ({
-      label: tokenLabel(text(fields.AccessorID), text(fields.Description)),
+      label: formatAclTokenLabel(text(fields.AccessorID), text(fields.Description)),
       isManagement: managementIds.has(text(fields.AccessorID)),
     }));
   if (tokens.length === 0) return [];

@@ -1,4 +1,4 @@
-import { recordsOf } from "#core/engine/archive/changes/index.ts";
+import { readIndexRecords } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { FieldValue, RecordFields, RecordKind } from "#core/engine/archive/contract.ts";
 import { type ConsulVersion, isOlder } from "#core/kernel/consul-version.ts";
@@ -135,7 +135,7 @@ export async function droppedBy(target: ConsulVersion, index: ContentsIndex): Pr
     const paths = rows.filter(([since]) => isOlder(target, since)).map(([, path]) => path);
     if (paths.length === 0 && !(kind === "service" && losesPorts)) continue;
     let recordCount = 0;
-    for await (const { fields: of } of recordsOf(index, kind)) {
+    for await (const { fields: of } of readIndexRecords(index, kind)) {
       for (const path of paths)
         if (!fields.has(`${kind} ${path}`) && isSetAt(startOf(kind, of), path.split(".")))
           fields.add(`${kind} ${path}`);
@@ -150,7 +150,7 @@ export async function droppedBy(target: ConsulVersion, index: ContentsIndex): Pr
 /** Counts tokens that lose all permissions if only policies, roles and identities are supported. */
 export async function tokensByRules(index: ContentsIndex): Promise<number> {
   let tokenCount = 0;
-  for await (const { fields } of recordsOf(index, "acl-token")) if (isByRules(fields)) tokenCount += 1;
+  for await (const { fields } of readIndexRecords(index, "acl-token")) if (isByRules(fields)) tokenCount += 1;
   return tokenCount;
 }
 

@@ -1,4 +1,4 @@
-import { outlineOf } from "#core/engine/archive/changes/index.ts";
+import { loadIndexOutline } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { needsEnterprise } from "#core/engine/archive/loadable/index.ts";
 import type { Fingerprinter } from "#core/engine/archive/redaction/index.ts";
@@ -49,7 +49,8 @@ export async function contentLines(
   const sameCluster = await originLine(fit, route);
   const isInPlace = sameCluster.result === "pass";
   // Most snapshots have no peering, and an outline reads their whole catalog.
-  if (facts.inspection.counts.peerings > 0) lines.push(...peeringLines(await outlineOf(index), isInPlace));
+  if (facts.inspection.counts.peerings > 0)
+    lines.push(...peeringLines(await loadIndexOutline(index), isInPlace));
   return [
     ...lines,
     sameCluster,

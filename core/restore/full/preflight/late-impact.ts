@@ -1,5 +1,5 @@
 // A preflight can be half an hour old, and a rollback has none. Only the safety snapshot shows what a restore has replaced.
-import { type Outline, outlineOf } from "#core/engine/archive/changes/index.ts";
+import { loadIndexOutline, type Outline } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { deletedTokenLines } from "./deleted-tokens-line.ts";
 import type { CheckResult } from "./line.ts";
@@ -17,7 +17,7 @@ export async function findLateImpact(
   index: ContentsIndex,
   nowMs: number,
 ): Promise<LateImpact> {
-  const sides = { live: safety, snapshot: await outlineOf(index) };
+  const sides = { live: safety, snapshot: await loadIndexOutline(index) };
   // Finding the management tokens reads all ACL records, and they only matter if a token was deleted.
   const hasDeletedTokens = deletedTokenLines({ ...sides, administrators: [], nowMs }).length > 0;
   const administrators = hasDeletedTokens ? await findAdministrators(index, nowMs) : [];

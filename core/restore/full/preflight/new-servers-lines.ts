@@ -1,6 +1,6 @@
-import { recordsOf } from "#core/engine/archive/changes/index.ts";
+import { readIndexRecords } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { nodeOfRecord } from "#core/engine/archive/identity/index.ts";
+import { toNodeIdentity } from "#core/engine/archive/identity/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import {
   type Archived,
@@ -33,7 +33,7 @@ export function nodeSourceOf(lines: readonly CheckResult[]): NodeRepairPlan["sou
 export async function readArchived(index: ContentsIndex): Promise<Archived> {
   const archived = createArchived();
   for (const kind of archivedKinds)
-    for await (const record of recordsOf(index, kind)) archived.take(kind, record);
+    for await (const record of readIndexRecords(index, kind)) archived.take(kind, record);
   if (archived.result().sessions.size > 0)
     for await (const entries of index.kv.scan()) for (const entry of entries) archived.lock(entry);
   return archived.result();
@@ -43,13 +43,13 @@ export async function readArchived(index: ContentsIndex): Promise<Archived> {
 async function readReplaced(where: Where, index: ContentsIndex) {
   const { take, result } = createArchived();
   for (const kind of archivedKinds)
-    if (kind !== "service") for await (const record of recordsOf(index, kind)) take(kind, record);
+    if (kind !== "service") for await (const record of readIndexRecords(index, kind)) take(kind, record);
   // If the nodes can't be read, the check `nodes` says so.
   const { members = null, replaced = [] } = (await findReplaced(where, result()).catch(nullIfExpected)) ?? {};
   const names = new Set(replaced.map(({ name }) => name.toLowerCase()));
   const matters = (id: string) =>
-    id.endsWith("/consul") || names.has(nodeOfRecord("service", id).toLowerCase());
-  for await (const record of recordsOf(index, "service", matters)) take("service", record);
+    id.endsWith("/consul") || names.has(toNodeIdentity("service", id).toLowerCase());
+  for await (const record of readIndexRecords(index, "service", matters)) take("service", record);
   return { archived: result(), members, replaced: replacedAmong(replaced, result()) };
 }
 

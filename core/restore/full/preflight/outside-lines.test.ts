@@ -1,12 +1,12 @@
 import { readFileSync } from "node:fs";
 import { Readable } from "node:stream";
 import { expect, it } from "vitest";
-import { outlineArchive, outlineOf } from "#core/engine/archive/changes/index.ts";
+import { loadIndexOutline, readArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import { openContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import {
+  createTestIndexSource,
+  createTestRecord,
   makeIndex,
-  otherRecord,
-  sourceOf,
   testFacts,
 } from "#core/engine/archive/contents-index/index-for-tests.ts";
 import { alwaysRequired } from "../names.ts";
@@ -15,10 +15,10 @@ import type { CheckResult } from "./line.ts";
 import { caProviderLines, lostPeeringLines, peeringLines } from "./outside-lines.ts";
 
 const facts = { ...testFacts, inspection: { loadFaults: [] } };
-const indexWith = async (others: ReturnType<typeof otherRecord>[]) =>
-  openContentsIndex(sourceOf(makeIndex(others, { facts })));
+const indexWith = async (others: ReturnType<typeof createTestRecord>[]) =>
+  openContentsIndex(createTestIndexSource(makeIndex(others, { facts })));
 const withPeering = async (ID: string, State = 3) =>
-  outlineOf(await indexWith([otherRecord("peering", "billing", { ID, Name: "billing", State })]));
+  loadIndexOutline(await indexWith([createTestRecord("peering", "billing", { ID, Name: "billing", State })]));
 const stepsAfter = (lines: CheckResult[]) =>
   nextStepsOf(
     {
@@ -40,7 +40,7 @@ it.each([
   [false, /take over the peering/, /turn off peering here.*establish it again$/],
 ])("warns of the peering in a snapshot of Consul 2.1 (in place: %s)", async (isInPlace, detail, steps) => {
   const archive = readFileSync("testing/consul-snapshots/2.1/full.snap");
-  const outline = await outlineArchive(Readable.from([archive]), () => "");
+  const outline = await readArchiveOutline(Readable.from([archive]), () => "");
   const lines = outline === null ? [] : peeringLines(outline, isInPlace);
   expect(lines).toMatchObject([
     { title: expect.stringMatching(/peerings?: \w/), detail: expect.stringMatching(detail) },
@@ -60,7 +60,7 @@ it.each([
 
 it("names a CA provider only if it is external", async () => {
   const linesOf = async (Provider: string) =>
-    caProviderLines(await indexWith([otherRecord("ca-config", "", { Provider })]), false);
+    caProviderLines(await indexWith([createTestRecord("ca-config", "", { Provider })]), false);
   expect(await linesOf("consul")).toEqual([]);
   const lines = await linesOf("vault");
   expect(lines).toMatchObject([{ title: expect.stringMatching(/: vault$/) }]);

@@ -1,7 +1,7 @@
 // A snapshot has the credentials for its cluster's peers and its external CA. A restore reverts these credentials, but not
 // the state of those systems.
 
-import { type Outline, recordsOf } from "#core/engine/archive/changes/index.ts";
+import { type Outline, readIndexRecords } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import { type CheckResult, warning } from "./line.ts";
@@ -63,7 +63,7 @@ export function lostPeeringLines({ snapshot, live }: { snapshot: Outline; live: 
 }
 
 export async function caProviderLines(index: ContentsIndex, isInPlace: boolean): Promise<CheckResult[]> {
-  for await (const { fields } of recordsOf(index, "ca-config")) {
+  for await (const { fields } of readIndexRecords(index, "ca-config")) {
     const provider = text(fields.Provider);
     if (provider === "" || provider === "consul") continue;
     const words = isInPlace

@@ -1,6 +1,6 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
-import { outlineOf } from "#core/engine/archive/changes/index.ts";
+import { loadIndexOutline } from "#core/engine/archive/changes/index.ts";
 import { needsEnterprise } from "#core/engine/archive/loadable/index.ts";
 import { readReportedPrimary, readServerBuild } from "#core/engine/consul/index.ts";
 import { waitForAll } from "#core/kernel/all-ended.ts";
@@ -83,7 +83,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
   /** An archive that only exists as copies isn't downloaded for this. */
   async function isEmptySnapshot(id: string): Promise<boolean> {
     if (isRemoteOnly(await snapshots.get(id))) return false;
-    return isEmpty(await outlineOf(await contents.indexOf(await snapshots.stored(id))));
+    return isEmpty(await loadIndexOutline(await contents.indexOf(await snapshots.stored(id))));
   }
 
   /** The time of the snapshot that Snapkeep would restore instead, if that is newer. */

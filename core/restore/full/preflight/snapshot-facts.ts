@@ -1,4 +1,4 @@
-import { agentNodesOf, readManagementLinks, recordsOf } from "#core/engine/archive/changes/index.ts";
+import { listAgentNodes, readIndexRecords, readManagementLinks } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import {
   type FieldValue,
@@ -40,21 +40,21 @@ export async function readSnapshotFacts(index: ContentsIndex, nowMs: number): Pr
     lockedKeys: kv.locked,
     tokens: counts.aclTokens,
     administrators: await findAdministrators(index, nowMs),
-    agentNodes: (await agentNodesOf(index)).toSorted(compareNames),
+    agentNodes: (await listAgentNodes(index)).toSorted(compareNames),
     configKinds: configEntriesByKind.names.map(({ name }) => name),
   };
 }
 
 /** The accessor of the token with this fingerprint; null where the snapshot has no such token. */
 export async function findTokenBySecret(index: ContentsIndex, fingerprint: string): Promise<string | null> {
-  for await (const { fields } of recordsOf(index, "acl-token")) {
+  for await (const { fields } of readIndexRecords(index, "acl-token")) {
     if (fingerprintOf(fields.SecretID) === fingerprint) return text(fields.AccessorID);
   }
   return null;
 }
 
 export async function hasToken(index: ContentsIndex, accessorId: string): Promise<boolean> {
-  for await (const { fields } of recordsOf(index, "acl-token")) {
+  for await (const { fields } of readIndexRecords(index, "acl-token")) {
     if (text(fields.AccessorID) === accessorId) return true;
   }
   return false;
@@ -66,7 +66,7 @@ export async function hasValidToken(
   accessorId: string,
   nowMs: number,
 ): Promise<boolean> {
-  for await (const { fields } of recordsOf(index, "acl-token")) {
+  for await (const { fields } of readIndexRecords(index, "acl-token")) {
     if (text(fields.AccessorID) === accessorId) return !hasExpired(fields, nowMs);
   }
   return false;
@@ -75,7 +75,7 @@ export async function hasValidToken(
 export async function findAdministrators(index: ContentsIndex, nowMs: number): Promise<AdministratorToken[]> {
   const hasManagementLink = await readManagementLinks(index);
   const administrators: AdministratorToken[] = [];
-  for await (const { fields } of recordsOf(index, "acl-token")) {
+  for await (const { fields } of readIndexRecords(index, "acl-token")) {
     const isByPolicy = hasManagementLink(fields);
     if ((isByPolicy || text(fields.Type) === "management") && !hasExpired(fields, nowMs)) {
       const accessorId = text(fields.AccessorID);

@@ -1,7 +1,7 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { newestOf } from "#core/engine/archive/loadable/index.ts";
+import { findNewestConsulVersion } from "#core/engine/archive/loadable/index.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
 /** The Consul version from the history, otherwise from the registered servers. */
 export const versionOf = ({ consulVersion }: SnapshotDetail, { inspection }: SnapshotFacts): string | null =>
-  consulVersion ?? newestOf(inspection.serverVersions.names);
+  consulVersion ?? findNewestConsulVersion(inspection.serverVersions.names);

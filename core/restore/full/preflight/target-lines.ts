@@ -1,4 +1,9 @@
-import { type ConsulClient, consulSays, readAgentNodes, readRights } from "#core/engine/consul/index.ts";
+import {
+  type ConsulClient,
+  hasConsulErrorText,
+  readAgentNodes,
+  readRights,
+} from "#core/engine/consul/index.ts";
 import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatCount, formatShortList, pluralize } from "#core/kernel/words.ts";
@@ -31,7 +36,7 @@ export function healthLines(health: DatacenterHealth, label: string): CheckResul
       return [
         block("target", `${label} is unreachable`, {
           detail: problem ?? "No response.",
-          todo: consulSays("unknownDatacenter", problem)
+          todo: hasConsulErrorText("unknownDatacenter", problem)
             ? "If the datacenter was renamed, choose its new name as the target."
             : "Check the cluster's addresses, then run the checks again.",
         }),

@@ -2,8 +2,8 @@ import { z } from "zod";
 import { tokenRulesGone } from "#core/engine/archive/loadable/index.ts";
 import {
   type ConsulClient,
-  consulSays,
-  firstTokenHelp,
+  describeFirstTokenHelp,
+  hasConsulErrorText,
   parseAs,
   type ReportedPrimary,
   readRights,
@@ -55,7 +55,7 @@ export async function readTokenInUse(
     };
   } catch (error) {
     const { userMessage: problem } = toAppError(error);
-    if (consulSays("aclsDisabled", problem))
+    if (hasConsulErrorText("aclsDisabled", problem))
       return { acl: false, ...nobody, mayRestore: true, problem: null };
     const isDenied = isAppError(error) && error.code === "consul_denied";
     return { acl: true, ...nobody, mayRestore: isDenied ? false : null, problem };
@@ -89,7 +89,7 @@ export function tokenLines(token: TokenInUse, survivor: string | null, facts: To
     return [
       block("token", "ACL token required", {
         detail: "ACLs are enabled in the target, but no token is set.",
-        todo: `Set a management token for the cluster, or enter one for this restore. ${firstTokenHelp(facts.primary)}`,
+        todo: `Set a management token for the cluster, or enter one for this restore. ${describeFirstTokenHelp(facts.primary)}`,
       }),
     ];
   if (token.mayRestore === false)

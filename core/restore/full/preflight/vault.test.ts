@@ -1,6 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { openContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { kvRecord, makeIndex, sourceOf } from "#core/engine/archive/contents-index/index-for-tests.ts";
+import {
+  createTestIndexSource,
+  createTestKvRecord,
+  makeIndex,
+} from "#core/engine/archive/contents-index/index-for-tests.ts";
 import { findVault, vaultLines } from "./vault.ts";
 
 const signal = new AbortController().signal;
@@ -9,7 +13,9 @@ const many = Array.from({ length: 20_000 }, (_, at) => `app/core/seen-${String(a
 const late = "zz/team/store/";
 
 async function look(keys: readonly string[], budgetMs: number, wanted = signal) {
-  const index = await openContentsIndex(sourceOf(makeIndex([...keys].sort().map((key) => kvRecord(key)))));
+  const index = await openContentsIndex(
+    createTestIndexSource(makeIndex([...keys].sort().map((key) => createTestKvRecord(key)))),
+  );
   return findVault(index, { budgetMs, signal: wanted });
 }
 

@@ -1,7 +1,7 @@
-import { keptFactsOf } from "#core/engine/archive/changes/index.ts";
+import { getIndexFacts } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { vaultMarks, vaultStorageOf } from "#core/engine/archive/index.ts";
-import { vaultWarning } from "#core/engine/consul/index.ts";
+import { parseVaultStoragePath, vaultMarks } from "#core/engine/archive/index.ts";
+import { createVaultWarning } from "#core/engine/consul/index.ts";
 import { formatCount } from "#core/kernel/words.ts";
 import { type CheckResult, warning } from "./line.ts";
 
@@ -26,7 +26,7 @@ export async function findVault(
   { kv, facts }: Pick<ContentsIndex, "kv" | "facts">,
   { budgetMs, signal }: { budgetMs: number; signal: AbortSignal },
 ): Promise<VaultSearch> {
-  if (keptFactsOf({ facts }).hasVault === false) return { path: null, isWhole: true };
+  if (getIndexFacts({ facts }).hasVault === false) return { path: null, isWhole: true };
   const usual = await findUsual(kv);
   if (usual !== null) return { path: usual, isWhole: true };
   const untilMs = performance.now() + budgetMs;
@@ -36,7 +36,7 @@ export async function findVault(
     const leftMs = Math.max(0, Math.min(pageMs, untilMs - performance.now()));
     const page = await kv.search({ pattern: markPattern, limit: pageKeys, after, budgetMs: leftMs });
     const path = page.items
-      .map(({ text }) => vaultStorageOf(text))
+      .map(({ text }) => parseVaultStoragePath(text))
       .find((storagePath) => storagePath !== null);
     if (path !== undefined) return { path, isWhole: true };
     if (page.next === null) return { path: null, isWhole: true };
@@ -61,7 +61,7 @@ export function vaultLines(
   isLocked: boolean | null,
 ): CheckResult[] {
   if (path === null) return isWhole ? [] : [searchTimedOutLine(keys)];
-  const { title, ...words } = vaultWarning(path, isLocked);
+  const { title, ...words } = createVaultWarning(path, isLocked);
   return [warning("vault", title, { reason: "found", ...words })];
 }
 

@@ -1,6 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { openContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { makeIndex, otherRecord, sourceOf } from "#core/engine/archive/contents-index/index-for-tests.ts";
+import {
+  createTestIndexSource,
+  createTestRecord,
+  makeIndex,
+} from "#core/engine/archive/contents-index/index-for-tests.ts";
 import type { Inspection, RecordFields } from "#core/engine/archive/contract.ts";
 import { type VersionQuestion, versionLines } from "./version-lines.ts";
 
@@ -19,7 +23,7 @@ async function look({ from, into, types = [0], kinds = [], edition = "community"
     configKinds: kinds,
     inspection: { edition } as Inspection,
   } satisfies VersionQuestion["facts"];
-  const index = await openContentsIndex(sourceOf(makeIndex(records)));
+  const index = await openContentsIndex(createTestIndexSource(makeIndex(records)));
   const [editionLine, versionLine] = await versionLines({
     facts,
     index,
@@ -31,7 +35,7 @@ async function look({ from, into, types = [0], kinds = [], edition = "community"
 }
 
 const service = (id: string, more: RecordFields) =>
-  otherRecord("service", `n/${id}`, { Node: "n", Service: { ID: id, ...more } });
+  createTestRecord("service", `n/${id}`, { Node: "n", Service: { ID: id, ...more } });
 
 describe("unknown versions", () => {
   it("never block if Consul restores its own snapshot or an older one", async () => {
@@ -64,11 +68,11 @@ describe("a downgrade", () => {
     const records = [
       service("multi-1", { Port: 0, Ports: [{ Name: "http", Port: 80, Default: true }] }),
       service("plain-1", { Port: 80, Ports: null, Proxy: { EnvoyExtensions: [] } }),
-      otherRecord("config-entry", "service-intentions/web", {
+      createTestRecord("config-entry", "service-intentions/web", {
         Kind: "service-intentions",
         Entry: { Sources: [{ Permissions: [{ HTTP: { Header: [{ Name: "x", Contains: "y" }] } }] }] },
       }),
-      otherRecord("config-entry", "service-resolver/web", {
+      createTestRecord("config-entry", "service-resolver/web", {
         Kind: "service-resolver",
         Entry: { Failover: { "*": { Targets: [{ Peer: "east" }] } }, LoadBalancer: { Policy: "" } },
       }),
@@ -87,8 +91,12 @@ describe("a downgrade", () => {
 describe("an upgrade over 1.15", () => {
   it("counts the tokens that lose their permissions because they only have rules from before 1.4", async () => {
     const records = [
-      otherRecord("acl-token", "old", { AccessorID: "old", Rules: 'key "" { policy = "read" }' }),
-      otherRecord("acl-token", "both", { AccessorID: "both", Type: "management", Policies: [{ ID: "1" }] }),
+      createTestRecord("acl-token", "old", { AccessorID: "old", Rules: 'key "" { policy = "read" }' }),
+      createTestRecord("acl-token", "both", {
+        AccessorID: "both",
+        Type: "management",
+        Policies: [{ ID: "1" }],
+      }),
     ];
     expect((await look({ from: "1.8.7", into: "1.21.4", records })).version?.detail).toMatch(
       /1 token from before Consul 1\.4 loses its permissions/,
@@ -118,7 +126,7 @@ describe("records of Enterprise in a community target", () => {
 
 it("a downgrade from 2.1 names its new fields, and that an inverted header match is reversed", async () => {
   const entry = (Kind: string, Entry: RecordFields) =>
-    otherRecord("config-entry", `${Kind}/x`, { Kind, Entry });
+    createTestRecord("config-entry", `${Kind}/x`, { Kind, Entry });
   const records = [
     service("model", { AI: { Role: "model" } }),
     entry("api-gateway", { ExtAuthz: { Enabled: true } }),

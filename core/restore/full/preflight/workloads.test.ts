@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
-import { outlineOf } from "#core/engine/archive/changes/index.ts";
+import { loadIndexOutline } from "#core/engine/archive/changes/index.ts";
 import { openContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import {
+  createTestIndexSource,
+  createTestRecord,
   makeIndex,
-  otherRecord,
-  sourceOf,
   testFacts,
 } from "#core/engine/archive/contents-index/index-for-tests.ts";
 import { findWorkloadImpact } from "./workloads.ts";
@@ -16,10 +16,10 @@ const facts = { ...testFacts, inspection: { loadFaults: [] } };
 const formats = {
   "a config entry": (actions: Actions) => {
     const Sources = Object.entries(actions).map(([Name, Action]) => ({ Name, Action }));
-    return [otherRecord("config-entry", "service-intentions/db", { Entry: { Sources } })];
+    return [createTestRecord("config-entry", "service-intentions/db", { Entry: { Sources } })];
   },
   "records from before Consul 1.9": (actions: Actions) =>
-    Object.entries(actions).map(([name, Action]) => otherRecord("intention", name, { Action })),
+    Object.entries(actions).map(([name, Action]) => createTestRecord("intention", name, { Action })),
 };
 
 it.each<[string, Actions, boolean]>([
@@ -30,7 +30,9 @@ it.each<[string, Actions, boolean]>([
 ])("knows whether intentions come back if %s", async (_, live, hasIntentionsBack) => {
   for (const [format, toRecords] of Object.entries(formats)) {
     const outlineWith = (actions: Actions) =>
-      openContentsIndex(sourceOf(makeIndex(toRecords(actions), { facts }))).then(outlineOf);
+      openContentsIndex(createTestIndexSource(makeIndex(toRecords(actions), { facts }))).then(
+        loadIndexOutline,
+      );
     const sides = {
       live: await outlineWith(live),
       snapshot: await outlineWith({ web: "allow", cart: "allow" }),

@@ -1,4 +1,4 @@
-import { operation } from "#core/engine/db/index.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
 import {
   nodeRepairPlan,
   planNodeRepairInput,
@@ -22,7 +22,7 @@ export function createRepairOperations(restores: RestoreService, targetOf: (id: 
   const { repairs, row } = restores;
   const common = { uses: "answer", seenWith: "restore.read" } as const;
   return {
-    "restores.planNodeRepair": operation({
+    "restores.planNodeRepair": defineOperation({
       api: [
         "POST /restores/{id}/nodes/plan",
         "List the nodes with old addresses and the sessions of their dead hosts",
@@ -36,7 +36,7 @@ export function createRepairOperations(restores: RestoreService, targetOf: (id: 
       target: (_, input) => targetOf(input.id),
       run: async (_, input) => repairs.planNodes(await row(input.id), secretsFrom(input).token),
     }),
-    "restores.repairNodes": operation({
+    "restores.repairNodes": defineOperation({
       api: ["POST /restores/{id}/nodes/repair", "Update the IDs and addresses of replaced nodes"],
       ...common,
       input: repairNodesInput,
@@ -51,7 +51,7 @@ export function createRepairOperations(restores: RestoreService, targetOf: (id: 
       run: async (_, input) =>
         repairs.repairNodes(await row(input.id), secretsFrom(input).token, input.endSessions),
     }),
-    "restores.dismissRepairs": operation({
+    "restores.dismissRepairs": defineOperation({
       api: [
         "DELETE /restores/{id}/repairs",
         "Dismiss the open repairs of a restore whose servers no longer answer",
@@ -68,7 +68,7 @@ export function createRepairOperations(restores: RestoreService, targetOf: (id: 
         return input;
       },
     }),
-    "restores.usePreviousToken": operation({
+    "restores.usePreviousToken": defineOperation({
       api: [
         "POST /restores/{id}/previous-token",
         "Switch the cluster to the ACL token that took the restored snapshot",

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type Outline, outlineOf } from "#core/engine/archive/changes/index.ts";
+import { loadIndexOutline, type Outline } from "#core/engine/archive/changes/index.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { PreflightDeps } from "../preflight/deps.ts";
 import { findLateImpact, type LateImpact } from "../preflight/late-impact.ts";
@@ -21,7 +21,7 @@ export async function readLateImpact(
   if (safetySnapshotId === null) return undefined;
   const indexOf = async (id: string) => contents.indexOf(await snapshots.stored(id));
   try {
-    const safety = safetyOutline ?? (await outlineOf(await indexOf(safetySnapshotId)));
+    const safety = safetyOutline ?? (await loadIndexOutline(await indexOf(safetySnapshotId)));
     return await findLateImpact(safety, await indexOf(snapshotId), clock.nowMs());
   } catch (error) {
     log.warn({ err: error, snapshotId }, "workloads and tokens of a restore could not be compared");

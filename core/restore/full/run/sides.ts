@@ -1,6 +1,6 @@
 import type { TemporaryToKeep } from "#core/backup/snapshots/index.ts";
-import { recordsOf } from "#core/engine/archive/changes/index.ts";
-import { idOfRecord, isIssuedToken, mayEnd } from "#core/engine/archive/identity/index.ts";
+import { readIndexRecords } from "#core/engine/archive/changes/index.ts";
+import { isIssuedToken, mayEnd, toKindAndIdentityKey } from "#core/engine/archive/identity/index.ts";
 import { extractServers } from "#core/kernel/consul-servers.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Side } from "#core/restore/verdict/index.ts";
@@ -17,9 +17,9 @@ export function sideOf({ snapshots, contents }: Pick<RunDeps, "snapshots" | "con
       const index = await contents.indexOf(await snapshots.stored(id));
       const recordIds: string[] = [];
       for (const kind of ["acl-token", "prepared-query", "ca-root"] as const) {
-        for await (const record of recordsOf(index, kind))
+        for await (const record of readIndexRecords(index, kind))
           if (mayEnd(record, endsBeforeMs) || isIssuedToken(record))
-            recordIds.push(idOfRecord(record.kind, record.identity));
+            recordIds.push(toKindAndIdentityKey(record.kind, record.identity));
       }
       return recordIds;
     },

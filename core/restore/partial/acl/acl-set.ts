@@ -1,4 +1,9 @@
-import { allowsAclWrite, globalManagementId, ownerOf, recordName } from "#core/engine/archive/index.ts";
+import {
+  findRecordOwner,
+  globalManagementId,
+  hasAclWriteRule,
+  toRecordName,
+} from "#core/engine/archive/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { RestorableKind } from "../contract.ts";
 import type { WantedRecord } from "../planning/plan-archive.ts";
@@ -10,7 +15,7 @@ export const nameOf = ({ fields }: { fields: PlainFields }): string => textIn(fi
 
 /** Looks up the ACL records of a snapshot. */
 export function toAclSet(records: readonly WantedRecord[]) {
-  const localRecords = records.filter((record) => ownerOf(record) !== "elsewhere");
+  const localRecords = records.filter((record) => findRecordOwner(record) !== "elsewhere");
   const byKind = groupBy(localRecords, ({ kind }) => kind);
   const of = (kind: RestorableKind): readonly WantedRecord[] => byKind.get(kind) ?? [];
   const linkable = [...of("acl-policy"), ...of("acl-role")];
@@ -28,9 +33,9 @@ export function toAclSet(records: readonly WantedRecord[]) {
     named: (kind: RestorableKind, name: string) => byName.get(`${kind}:${name}`),
     /** Finds the same record in this set, given its version from another snapshot: by ID, and then by name. */
     same: ({ kind, identity, fields }: WantedRecord) =>
-      byId.get(`${kind}:${identity}`) ?? byName.get(`${kind}:${recordName(kind, fields)}`),
+      byId.get(`${kind}:${identity}`) ?? byName.get(`${kind}:${toRecordName(kind, fields)}`),
   };
 }
 
 export const isManagementPolicy = ({ identity, fields }: WantedRecord): boolean =>
-  identity === globalManagementId || allowsAclWrite(textIn(fields, "Rules"));
+  identity === globalManagementId || hasAclWriteRule(textIn(fields, "Rules"));

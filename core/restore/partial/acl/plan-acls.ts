@@ -1,4 +1,4 @@
-import { ownerOf, recordName } from "#core/engine/archive/index.ts";
+import { findRecordOwner, toRecordName } from "#core/engine/archive/index.ts";
 import { readDatacenters } from "#core/engine/consul/index.ts";
 import { isAppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
@@ -32,7 +32,9 @@ const isLocal = ({ fields }: WantedRecord): boolean => fields.Local === true;
 export async function createAclPlanner(sources: AclSources, choice: Choice, wanted: Wanted) {
   const { reading, nowMs } = sources;
   // A token that can only read may create the plan, so the rest is planned without the live records.
-  const read = wanted.records.some((record) => isAclKind(record.kind) && ownerOf(record) !== "elsewhere")
+  const read = wanted.records.some(
+    (record) => isAclKind(record.kind) && findRecordOwner(record) !== "elsewhere",
+  )
     ? await sources.readLiveAcls().catch((error: unknown) => {
         if (!isAppError(error) || !error.code.startsWith("consul_") || reading.signal.aborted) throw error;
         return error.userMessage;
@@ -52,7 +54,7 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
       return `${nameOf(namesake)} was renamed and now has its name. Restore that record first`;
     if (isLinkable(record) && names.get(identity) !== nameOf(record))
       return `it is now called ${names.get(identity)}, and another record has its old name. Rename or delete that record first`;
-    if (kind === "acl-binding-rule" && effects.size === effects.add(recordName(kind, body)).size)
+    if (kind === "acl-binding-rule" && effects.size === effects.add(toRecordName(kind, body)).size)
       return sameRule;
     if (kind !== "acl-token") return null;
     if (live === null) return `the live tokens can't be read: ${read}`;
@@ -113,7 +115,7 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
       const targets = records.filter(
         (record) =>
           isLinkable(record) &&
-          ownerOf(record) !== "elsewhere" &&
+          findRecordOwner(record) !== "elsewhere" &&
           (created.has(record.identity) || live.named(record.kind, nameOf(record)) !== undefined),
       );
       const linking = {

@@ -1,6 +1,6 @@
 import {
-  consulSays,
   describeNetworkFault,
+  hasConsulErrorText,
   isBeforeWork,
   isNeverConnected,
   isRateLimited,
@@ -54,7 +54,7 @@ export function toOtherAnswer({ status, text }: { status: number; text: string }
   const message = cleanText(text) || `Consul responded with ${status} and no message`;
   if (status === 413 || isNameRefused(message)) return { kind: "apart", text: message };
   const isRefusal =
-    (status >= 400 && status < 500 && status !== 429) || consulSays("unknownDatacenter", message);
+    (status >= 400 && status < 500 && status !== 429) || hasConsulErrorText("unknownDatacenter", message);
   // Without a leader, nothing can have been written.
   if (!isRefusal && (isRateLimited({ status, text }) || isBeforeWork({ status, text })))
     return { kind: "unsent", text: message };

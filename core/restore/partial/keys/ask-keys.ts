@@ -1,4 +1,4 @@
-import { consulSays } from "#core/engine/consul/index.ts";
+import { hasConsulErrorText } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { type Answer, toLost, toOtherAnswer, toOutcome } from "./answers.ts";
 import { needsOwnRequest } from "./chunks.ts";
@@ -34,7 +34,7 @@ function toAnswer(chunk: readonly KeyChange[], response: { status: number; text:
     const outcomes = answer.errors.flatMap(({ at, what }) => {
       const change = chunk[at];
       if (change === undefined) return [];
-      const isStale = consulSays("indexStale", what);
+      const isStale = hasConsulErrorText("indexStale", what);
       return [toOutcome(change, isStale ? "stale" : "refused", isStale ? "" : cleanText(what))];
     });
     return outcomes.length > 0

@@ -1,5 +1,5 @@
 import { isUtf8 } from "node:buffer";
-import { consulSays } from "#core/engine/consul/index.ts";
+import { hasConsulErrorText } from "#core/engine/consul/index.ts";
 
 // Chooses between Consul's two ways to write a key. A transaction contains keys as JSON, so they must be UTF-8. A path
 // can contain any bytes, but Consul's HTTP server normalizes paths: `a//b` and `a/../b` would become other keys.
@@ -9,7 +9,7 @@ import { consulSays } from "#core/engine/consul/index.ts";
 // always since 2.0, and then the whole transaction fails. The rule differs between versions, so Snapkeep asks Consul
 // instead of repeating it here.
 
-export const isNameRefused = (text: string): boolean => consulSays("keyNameInvalid", text);
+export const isNameRefused = (text: string): boolean => hasConsulErrorText("keyNameInvalid", text);
 
 /** Larger values are written by path: a transaction's body is limited to 512 KiB, and base64 adds a third. */
 export const transactionValueBytesMax = 350 * 1024;

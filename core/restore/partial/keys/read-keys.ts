@@ -1,4 +1,9 @@
-import { type ConsulClient, consulSays, fromAnswer, isBareStatus } from "#core/engine/consul/index.ts";
+import {
+  type ConsulClient,
+  fromAnswer,
+  hasConsulErrorText,
+  isBareStatus,
+} from "#core/engine/consul/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { transactionOpsMax } from "../contract.ts";
 import { isNameRefused, isPathKey, isTransactionKey, toKeyPath } from "./keys.ts";
@@ -74,8 +79,9 @@ async function readBatch(
     for (const { at, what } of answer.errors) {
       const key = remaining[at];
       if (key === undefined) continue;
-      if (!consulSays("keyNotFound", what) && !consulSays("denied", what)) throw unclear(what);
-      readings.set(key.toString("latin1"), consulSays("keyNotFound", what) ? "absent" : "hidden");
+      if (!hasConsulErrorText("keyNotFound", what) && !hasConsulErrorText("denied", what))
+        throw unclear(what);
+      readings.set(key.toString("latin1"), hasConsulErrorText("keyNotFound", what) ? "absent" : "hidden");
     }
     if (answer.errors.length === 0) throw unclear("409 without a reason");
     remaining = remaining.filter((key) => !readings.has(key.toString("latin1")));
@@ -98,11 +104,11 @@ async function readByPath({ client, datacenter, token, signal }: Reading, key: B
 
 /** Whether Consul doesn't take a name as a path. If it has unprintable characters, Consul responds with 400 and no text. */
 export const isPathRefused = (error: unknown): boolean =>
-  consulSays("keyNameInvalid", error) || isBareStatus(error, 400);
+  hasConsulErrorText("keyNameInvalid", error) || isBareStatus(error, 400);
 
 /** Whether Consul knows the token but denies the permission. */
 export function isHidden(error: unknown): boolean {
-  return isAppError(error) && error.code === "consul_denied" && consulSays("denied", error);
+  return isAppError(error) && error.code === "consul_denied" && hasConsulErrorText("denied", error);
 }
 
 function unclear(what: string): AppError {

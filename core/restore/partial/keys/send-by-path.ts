@@ -1,4 +1,4 @@
-import { consulSays, withoutForwarding } from "#core/engine/consul/index.ts";
+import { hasConsulErrorText, withoutForwarding } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { type Answer, toLost, toOtherAnswer } from "./answers.ts";
@@ -26,7 +26,7 @@ export async function sendByPath(reading: Reading, change: KeyChange): Promise<A
           });
     const word = response.text.trim();
     // An error about the path only concerns this key, and so does a missing permission.
-    if (response.status === 400 || consulSays("denied", response.text))
+    if (response.status === 400 || hasConsulErrorText("denied", response.text))
       return { kind: "apart", text: cleanText(withoutForwarding(response.text)) || pathText };
     if (response.status !== 200 || (word !== "true" && word !== "false")) return toOtherAnswer(response);
     if (word === "false")

@@ -1,5 +1,5 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { shortKey } from "#core/engine/archive/contents-index/index.ts";
+import { shortenLongKey } from "#core/engine/archive/contents-index/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import type { LatestSnapshotCheck } from "../contract.ts";
@@ -33,7 +33,7 @@ export async function checkLatestSnapshot(
     // A record that was last written before the snapshot, and not again until the restore, is in the snapshot.
     let hasReplacedValue = item.before !== null && item.index > 0 && item.index <= (raftIndex ?? 0);
     if (item.kind === "kv" && index !== null) {
-      const entries = await index.kv.findAll(shortKey(Buffer.from(item.id, "base64url")));
+      const entries = await index.kv.findAll(shortenLongKey(Buffer.from(item.id, "base64url")));
       hasReplacedValue =
         item.before !== null && entries.some(({ modifyIndex }) => modifyIndex === item.index);
       lacksKeys ||= entries.length === 0 && item.want !== null;

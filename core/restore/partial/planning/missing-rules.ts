@@ -1,4 +1,4 @@
-import { consulSays, type Right, readRights } from "#core/engine/consul/index.ts";
+import { hasConsulErrorText, type Right, readRights } from "#core/engine/consul/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { Reading } from "../keys/read-keys.ts";
@@ -11,7 +11,7 @@ function toRule({ Resource, Segment, Access }: Right): string {
 
 /** Adds the rules to a denial that doesn't name them. */
 export function withRules(text: string, lacking: readonly Right[]): string {
-  if (!consulSays("deniedWithoutRule", text) || lacking.length === 0) return text;
+  if (!hasConsulErrorText("deniedWithoutRule", text) || lacking.length === 0) return text;
   return `${ensureFullStop(text.trim())} The ACL token needs ${[...new Set(lacking.map(toRule))].join(" and ")}.`;
 }
 
@@ -21,7 +21,7 @@ export async function withMissingRules(
   text: string,
   needed: readonly Right[],
 ): Promise<string> {
-  if (!consulSays("deniedWithoutRule", text)) return text;
+  if (!hasConsulErrorText("deniedWithoutRule", text)) return text;
   const allowed = await readRights(reading.client, reading, needed).catch(nullIfExpected);
   return withRules(
     text,

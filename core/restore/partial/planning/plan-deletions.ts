@@ -1,5 +1,5 @@
 import { toShortName } from "#core/engine/archive/contents-index/index.ts";
-import { credentialRule } from "#core/engine/archive/redaction/index.ts";
+import { findCredentialRule } from "#core/engine/archive/redaction/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { formatShortList } from "#core/kernel/words.ts";
 import { plannedBytesMax, transactionOpsMax } from "../contract.ts";
@@ -80,7 +80,7 @@ async function* keyItems(
           id,
           label,
           parts: [],
-          closed: credentialRule(label),
+          closed: findCredentialRule(label),
           index: live.index,
           liveBytes: live.value.length,
           before: { at: plan.add(live.value), flags: live.flags },

@@ -1,4 +1,9 @@
-import { entryItemKind, entryItemNames, ownerOf, recordName } from "#core/engine/archive/index.ts";
+import {
+  findRecordOwner,
+  listEntryItemNames,
+  toEntryItemKind,
+  toRecordName,
+} from "#core/engine/archive/index.ts";
 import type { WriteTarget } from "#core/engine/consul/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
@@ -156,12 +161,12 @@ const isEntry = ({ kind, isEntryItem }: WantedRecord): boolean => kind === "conf
 /** A record and its items, as selections name them. */
 const keysOf = (record: WantedRecord): string[] => [
   toKindAndIdentity(record.kind, record.identity),
-  ...entryItemNames(record.fields).map((name) => toKindAndIdentity(entryItemKind(record.fields), name)),
+  ...listEntryItemNames(record.fields).map((name) => toKindAndIdentity(toEntryItemKind(record.fields), name)),
 ];
 
 const isUnattended = ({ kind, identity, fields, isEntryItem }: WantedRecord, choice: Choice): boolean =>
   isEntryItem
-    ? choice.isUnattended("config-entry", recordName("config-entry", fields))
+    ? choice.isUnattended("config-entry", toRecordName("config-entry", fields))
     : choice.isUnattended(kind, identity);
 
 /** Restores a lost config entry without the sources and services that were deleted separately from that loss. */
@@ -184,7 +189,7 @@ async function compare(
   const { kind, identity } = record;
   const mayChange = choice.mayChangeRecord(kind, identity);
   const exists = acls.exists(record);
-  const owner = ownerOf(record);
+  const owner = findRecordOwner(record);
   if (!mayChange && (exists === true || owner === "consul")) return null;
   if (forwarding !== null && !isLocal(record))
     return leftOutBecause(whyForwarded(forwarding), await isInPlace(reading, record, body));

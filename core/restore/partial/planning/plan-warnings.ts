@@ -1,6 +1,6 @@
 import { keepsOneAuthMethod, oneAuthMethodText } from "#core/engine/archive/loadable/index.ts";
-import { shortDescription, tokenLabel } from "#core/engine/archive/names.ts";
-import { unknownAgentWarning } from "#core/engine/consul/index.ts";
+import { formatAclTokenLabel, shortenTokenDescription } from "#core/engine/archive/names.ts";
+import { createUnknownAgentWarning } from "#core/engine/consul/index.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
 import { parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
@@ -130,7 +130,7 @@ async function unknownAgent({ reading, records }: PlanFacts): Promise<Words> {
   );
   if (!isRouted || (await authRouteOf(reading).destination()).state !== "unknown") return null;
   return {
-    ...unknownAgentWarning(reading.datacenter),
+    ...createUnknownAgentWarning(reading.datacenter),
     accept: `The agent is in ${reading.datacenter}, or its Consul version is recent enough`,
   };
 }
@@ -159,11 +159,11 @@ function deletedTokens({ records }: PlanFacts): Words {
     .filter(({ kind, live }) => kind === "acl-token" && live === null)
     .map(({ identity, wanted }) => ({
       accessorId: identity,
-      description: shortDescription(textIn(wanted.body, "Description")),
+      description: shortenTokenDescription(textIn(wanted.body, "Description")),
     }))
     .sort((a, b) => compareNames(a.description, b.description));
   if (tokens.length === 0) return null;
-  const labels = tokens.map(({ accessorId, description }) => tokenLabel(accessorId, description));
+  const labels = tokens.map(({ accessorId, description }) => formatAclTokenLabel(accessorId, description));
   return {
     title: `${pluralize(tokens.length, "deleted token becomes", "deleted tokens become")} valid again`,
     detail: `${formatShortList(labels, 10)}. Everyone who has the old secret gets access. A token may have been deleted because it leaked.`,

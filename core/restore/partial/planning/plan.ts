@@ -1,5 +1,5 @@
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
-import { credentialRule } from "#core/engine/archive/redaction/index.ts";
+import { findCredentialRule } from "#core/engine/archive/redaction/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { Route } from "#core/restore/origin/index.ts";
@@ -175,7 +175,7 @@ function toKeyItem(name: string, wanted: Wanted, live: LiveKeys): NewItem | null
     kind: "kv" as const,
     id: key.toString("base64url"),
     label: text,
-    closed: credentialRule(text),
+    closed: findCredentialRule(text),
   };
   const snapshotBytes = want.bytes;
   if (match === undefined) {

@@ -1,6 +1,6 @@
 // What an intention, or a service of a gateway, does also depends on what surrounds it: the other fields of its config
 // entry, and the wildcard intentions. If those have changed, it comes back with another effect than it had.
-import { entryItemNames } from "#core/engine/archive/index.ts";
+import { listEntryItemNames } from "#core/engine/archive/index.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import type { StoredRecord, Surroundings } from "../plan-files/plan-item.ts";
 import { configEntry } from "../records/config-entry.ts";
@@ -31,7 +31,7 @@ async function changedSettings(reading: Reading, entry: PlainFields): Promise<Ch
     const now = listIn(live, "Listeners").find(({ Port }) => Port === listener.Port) ?? listener;
     return differingSettings(listener, now).map((field) => `${field} of port ${listener.Port}`);
   });
-  const [item = ""] = entryItemNames(entry);
+  const [item = ""] = listEntryItemNames(entry);
   return [...differingSettings(entry, live), ...ofListeners].map((name) => ({ item, type: "setting", name }));
 }
 

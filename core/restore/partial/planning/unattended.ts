@@ -1,6 +1,6 @@
 // Programs apply the selections of `GET /losses` without reading warnings. So their plan leaves out an intention or service
 // whose surroundings have changed, instead of warning about it.
-import { entryItemNames } from "#core/engine/archive/index.ts";
+import { listEntryItemNames } from "#core/engine/archive/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { formatAndList } from "#core/kernel/words.ts";
 import { filterItems } from "../records/entry-items.ts";
@@ -35,7 +35,7 @@ export function withoutWarnedItems(compared: Compared) {
     wanted: { ...wanted, body, surroundings: { ...surroundings, changes: [] } },
   };
   return {
-    rest: entryItemNames(body).length === 0 ? null : rest,
+    rest: listEntryItemNames(body).length === 0 ? null : rest,
     warned: [...byItem].map(([item, changes]) => ({ label: `Intention ${item}`, why: whyLeftOut(changes) })),
   };
 }

@@ -1,4 +1,4 @@
-import { isVaultActive, vaultWarning } from "#core/engine/consul/index.ts";
+import { createVaultWarning, isVaultActive } from "#core/engine/consul/index.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import type { Words } from "./overwrite-warnings.ts";
 import type { Wanted } from "./plan-archive.ts";
@@ -23,10 +23,10 @@ export async function vaultStorage(facts: {
 }): Promise<Words> {
   const { reading, wanted, keys } = facts;
   const paths = wanted.vaults.filter((path) => writesInto(path, keys));
-  const warnings: ReturnType<typeof vaultWarning>[] = [];
+  const warnings: ReturnType<typeof createVaultWarning>[] = [];
   for (const path of paths)
     warnings.push(
-      vaultWarning(path, await isVaultActive(reading.client, reading.datacenter, path, reading.token)),
+      createVaultWarning(path, await isVaultActive(reading.client, reading.datacenter, path, reading.token)),
     );
   if (warnings[0] === undefined) return null;
   const tableTexts = paths.flatMap((path) => describeTables(path, keys));

@@ -1,4 +1,4 @@
-import { consulSays, sendAuthMethod } from "#core/engine/consul/index.ts";
+import { hasConsulErrorText, sendAuthMethod } from "#core/engine/consul/index.ts";
 import { aclRights, getIfExists } from "./acl.ts";
 import { rulesPathOf } from "./acl-binding-rule.ts";
 import { getList, indexOf } from "./ask.ts";
@@ -42,7 +42,7 @@ export const aclAuthMethod: KindEndpoint = withRouteChecks({
   // Consul checks the fields before the name, and creates no method without one.
   tryOut: async (reading, body) => {
     const response = await sendAuthMethod(authRouteOf(reading), { ...body, Name: "", Config: {} });
-    return consulSays("authMethodWithoutName", response.text) ? accepted : response;
+    return hasConsulErrorText("authMethodWithoutName", response.text) ? accepted : response;
   },
   put: (reading, body, live) => sendAuthMethod(authRouteOf(reading), { ...live?.unknown, ...body }),
   remove: async (reading, live) =>

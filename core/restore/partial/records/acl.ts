@@ -1,5 +1,5 @@
 import { globalManagementId } from "#core/engine/archive/index.ts";
-import { consulSays, isBareStatus, type Right } from "#core/engine/consul/index.ts";
+import { hasConsulErrorText, isBareStatus, type Right } from "#core/engine/consul/index.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import { getOne } from "./ask.ts";
 import { isFields, listIn, type PlainFields, pick, textIn } from "./kind.ts";
@@ -56,7 +56,7 @@ export async function getIfExists(reading: Reading, path: string): Promise<Plain
   try {
     return await getOne(reading, path);
   } catch (error) {
-    if (!isBareStatus(error, 404) && !consulSays("aclNotFound", error)) throw error;
+    if (!isBareStatus(error, 404) && !hasConsulErrorText("aclNotFound", error)) throw error;
     await getOne(reading, `/v1/acl/policy/${globalManagementId}`);
     return null;
   }

@@ -1,6 +1,6 @@
 // What the endpoints of auth methods and binding rules have in common: an old agent writes them into its own datacenter.
 
-import { type AuthRoute, createAuthRoute, notArrivedText } from "#core/engine/consul/index.ts";
+import { type AuthRoute, createAuthRoute, describeWriteNotArrived } from "#core/engine/consul/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import {
@@ -45,7 +45,7 @@ export function withRouteChecks(endpoint: KindEndpoint): KindEndpoint {
       .find(reading, body, before?.ref ?? "")
       .then((now) => hasVersion(now, before?.index ?? 0), nullIfExpected);
     // As with a lost response, the result is unknown. A refusal would say that nothing was written.
-    return isUnchanged ? { status: 0, text: notArrivedText(reading.datacenter) } : response;
+    return isUnchanged ? { status: 0, text: describeWriteNotArrived(reading.datacenter) } : response;
   }
   return {
     ...endpoint,

@@ -1,4 +1,4 @@
-import { consulSays, type Right } from "#core/engine/consul/index.ts";
+import { hasConsulErrorText, type Right } from "#core/engine/consul/index.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import { getOne, indexOf, send } from "./ask.ts";
 import {
@@ -92,7 +92,7 @@ export const configEntry: KindEndpoint = {
       // Consul updates the status of gateways and routes whenever another one changes.
       return "Status" in stored ? { ...live, mark: markOf(entry) } : live;
     } catch (error) {
-      if (consulSays("configEntryNotFound", error)) return null;
+      if (hasConsulErrorText("configEntryNotFound", error)) return null;
       throw error;
     }
   },

@@ -1,12 +1,12 @@
-import { canonicalField } from "#core/engine/archive/compare/index.ts";
-import { entryItemName } from "#core/engine/archive/index.ts";
+import { toCanonicalField } from "#core/engine/archive/compare/index.ts";
+import { toEntryItemName } from "#core/engine/archive/index.ts";
 import { isFields, type Json, listIn, type PlainFields } from "./kind.ts";
 
 /** The names of the fields that differ between two records, by the rules of every comparison of snapshots. */
 export function differingFields(a: PlainFields, b: PlainFields): string[] {
   const [left, right] = toComparable(a, b);
   const meaningOf = (name: string, record: PlainFields): string =>
-    canonicalField(record[name] ?? null, { path: ["Entry", name], names: "fields" }, null);
+    toCanonicalField(record[name] ?? null, { path: ["Entry", name], names: "fields" }, null);
   return Object.keys({ ...left, ...right })
     .filter((name) => meaningOf(name, left) !== meaningOf(name, right))
     .sort();
@@ -24,7 +24,7 @@ export function toComparable(a: PlainFields, b: PlainFields): [PlainFields, Plai
 
 /** The order of sources, services and listeners only shows which one was written first. */
 function withSortedItems(body: PlainFields): PlainFields {
-  const nameOf = (item: PlainFields) => `${item.Port} ${entryItemName(body, item)}`;
+  const nameOf = (item: PlainFields) => `${item.Port} ${toEntryItemName(body, item)}`;
   const sorted = { ...body };
   for (const list of ["Sources", "Services", "Listeners"].filter((name) => Array.isArray(body[name])))
     sorted[list] = listIn(body, list)

@@ -1,4 +1,4 @@
-import { entryItemKind, entryItemNames } from "#core/engine/archive/index.ts";
+import { listEntryItemNames, toEntryItemKind } from "#core/engine/archive/index.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import type { WantedRecord } from "../planning/plan-archive.ts";
 import { configEntry, entryIn } from "./config-entry.ts";
@@ -17,19 +17,19 @@ import {
 } from "./kind.ts";
 import { usesOldApi, writableEntry } from "./old-intentions.ts";
 
-const nameOf = (body: PlainFields): string => entryItemNames(body)[0] ?? "";
+const nameOf = (body: PlainFields): string => listEntryItemNames(body)[0] ?? "";
 const findEntry = (reading: Reading, body: PlainFields) => configEntry.find(reading, body, "");
 
 /** One item of a snapshot's config entry as a record of its own. */
 export const toEntryItem = ({ identity, fields }: WantedRecord, name: string): WantedRecord => ({
-  kind: entryItemKind(fields),
+  kind: toEntryItemKind(fields),
   identity: `${identity}/${name}`,
   fields: { ...fields, Entry: filterItems(entryIn(fields), (itemName) => itemName === name) },
   isEntryItem: true,
 });
 
 function itemIn(entry: LiveRecord | null, name: string): LiveRecord | null {
-  if (entry === null || !entryItemNames(entry.body).includes(name)) return null;
+  if (entry === null || !listEntryItemNames(entry.body).includes(name)) return null;
   const body = onlyItem(entry.body, name);
   return { body, index: entry.index, mark: markOf(body), ref: entry.ref };
 }
@@ -83,7 +83,7 @@ export const entryItem: KindEndpoint = {
   kind: "config-entry",
   toBody: (fields, names) => onlyItem(configEntry.toBody(fields, names), nameOf(fields)),
   atCreation: (fields) => ({ ListenerSettings: listIn(configEntry.toBody(fields, new Map()), "Listeners") }),
-  label: (body) => `${entryItemKind(body) === "intention" ? "Intention" : "Service"} ${nameOf(body)}`,
+  label: (body) => `${toEntryItemKind(body) === "intention" ? "Intention" : "Service"} ${nameOf(body)}`,
   rights: configEntry.rights,
   find: async (reading, body) => itemIn(await findEntry(reading, body), nameOf(body)),
   writable: async (reading, body) => writableEntry(body, await findEntry(reading, body)),
@@ -100,7 +100,7 @@ export const entryItem: KindEndpoint = {
   remove: (reading, live) =>
     change(reading, live.body, live, (entry) => {
       const rest = filterItems(entry.body, (name) => name !== nameOf(live.body));
-      const isLastSource = entryItemKind(rest) === "intention" && entryItemNames(rest).length === 0;
+      const isLastSource = toEntryItemKind(rest) === "intention" && listEntryItemNames(rest).length === 0;
       return isLastSource ? configEntry.remove(reading, entry) : configEntry.put(reading, rest, entry);
     }),
   newIdText: "",

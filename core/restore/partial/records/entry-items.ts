@@ -1,5 +1,5 @@
 // Takes config entries apart by their items: the sources of intentions, and the services of gateways and exports.
-import { entryItemName, entryItemNames } from "#core/engine/archive/index.ts";
+import { listEntryItemNames, toEntryItemName } from "#core/engine/archive/index.ts";
 import { formatShortList } from "#core/kernel/words.ts";
 import { differingFields } from "./differences.ts";
 import { listIn, type PlainFields, pick } from "./kind.ts";
@@ -14,7 +14,7 @@ export function filterItems(entry: PlainFields, isKept: (name: string) => boolea
   function filtered(holder: PlainFields): PlainFields {
     const result = { ...holder };
     for (const list of itemLists.filter((name) => name in holder))
-      result[list] = listIn(holder, list).filter((item) => isKept(entryItemName(entry, item)));
+      result[list] = listIn(holder, list).filter((item) => isKept(toEntryItemName(entry, item)));
     return result;
   }
   if (!("Listeners" in entry)) return filtered(entry);
@@ -47,18 +47,18 @@ export function withItems(entry: PlainFields, added: PlainFields): PlainFields {
 
 /** The items that writing a whole entry over the live one deletes. */
 export function deletedItemNames(wanted: PlainFields, live: PlainFields): string[] {
-  const kept = new Set(entryItemNames(wanted));
-  return entryItemNames(live).filter((name) => !kept.has(name));
+  const kept = new Set(listEntryItemNames(wanted));
+  return listEntryItemNames(live).filter((name) => !kept.has(name));
 }
 
 /** `Adds web to db. Deletes billing to db.` */
 export function itemChangeWords(wanted: PlainFields, live: PlainFields): string {
-  const existing = new Set(entryItemNames(live));
+  const existing = new Set(listEntryItemNames(live));
   const isChanged = (name: string) =>
     differingFields(onlyItem(wanted, name), onlyItem(live, name)).length > 0;
   const changes = {
     Adds: deletedItemNames(live, wanted),
-    Changes: entryItemNames(wanted).filter((name) => existing.has(name) && isChanged(name)),
+    Changes: listEntryItemNames(wanted).filter((name) => existing.has(name) && isChanged(name)),
     Deletes: deletedItemNames(wanted, live),
   };
   return Object.entries(changes)

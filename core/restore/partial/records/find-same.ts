@@ -1,4 +1,4 @@
-import { recordName } from "#core/engine/archive/index.ts";
+import { toRecordName } from "#core/engine/archive/index.ts";
 import type { RestorableKind } from "../contract.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import { getList } from "./ask.ts";
@@ -6,7 +6,7 @@ import { differingFields } from "./differences.ts";
 import { type PlainFields, pick, textIn } from "./kind.ts";
 
 export function hasSameName(kind: RestorableKind, a: PlainFields, b: PlainFields): boolean {
-  if (recordName(kind, a) !== recordName(kind, b)) return false;
+  if (toRecordName(kind, a) !== toRecordName(kind, b)) return false;
   // Several teams can have a query without a name for one service, and none must overwrite another.
   const settingsOf = (query: PlainFields) => pick(query, ["Token", "Template", "Service", "DNS"]);
   const isUnnamed = kind === "prepared-query" && textIn(a, "Name") === "";

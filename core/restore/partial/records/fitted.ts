@@ -1,8 +1,8 @@
 import {
-  consulSays,
   fromAnswer,
+  hasConsulErrorText,
   isBeforeWork,
-  unknownFieldsIn,
+  parseUnknownFields,
   withoutForwarding,
 } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
@@ -27,7 +27,7 @@ export async function fitted(
 ): Promise<{ body: PlainFields } | { refusal: string }> {
   const response = await endpoint.tryOut(reading, body);
   const smaller = structuredClone(body);
-  const { paths, name } = unknownFieldsIn(response.text);
+  const { paths, name } = parseUnknownFields(response.text);
   const gone = paths.filter((path) => removeAt(smaller, path.split(/[.[\]]+/)));
   if (gone.length > 0 || (name !== undefined && removeNamed(smaller, name)))
     return fitted(endpoint, reading, smaller);
@@ -43,11 +43,15 @@ export async function fitted(
 
 /** @throws AppError if the response isn't about the record. */
 function isAcceptable(response: ConsulResponse): boolean {
-  if (response.status === 200 || consulSays("nothingToUpdate", response.text)) return true;
+  if (response.status === 200 || hasConsulErrorText("nothingToUpdate", response.text)) return true;
   const error = fromAnswer(response);
   // Another token may be used for applying the plan.
   if (error.code === "consul_denied") return true;
-  if (error.code !== "consul_error" || isBeforeWork(response) || consulSays("serverLost", response.text))
+  if (
+    error.code !== "consul_error" ||
+    isBeforeWork(response) ||
+    hasConsulErrorText("serverLost", response.text)
+  )
     throw error;
   return false;
 }

@@ -1,4 +1,4 @@
-import { consulSays } from "#core/engine/consul/index.ts";
+import { hasConsulErrorText } from "#core/engine/consul/index.ts";
 import { isHidden, type Reading } from "../keys/read-keys.ts";
 import { getList, getOne, indexOf, send, unusedId } from "./ask.ts";
 import { type KindEndpoint, listIn, markOf, type PlainFields, pick, textIn } from "./kind.ts";
@@ -57,7 +57,8 @@ export const intention: KindEndpoint = {
     if (live === null) {
       const response = await send(reading, "POST", "/v1/connect/intentions", body);
       // An intention with an ID can't be added to a config entry with intentions from the new API.
-      const mayHaveNoId = response.status !== 200 && consulSays("legacyIntentionRefused", response.text);
+      const mayHaveNoId =
+        response.status !== 200 && hasConsulErrorText("legacyIntentionRefused", response.text);
       return mayHaveNoId ? send(reading, "PUT", exactPath(body), body) : response;
     }
     const isExact = live.ref.startsWith("/");

@@ -1,4 +1,4 @@
-import { agentsFor } from "#core/engine/consul/index.ts";
+import { fetchRespondingAgents } from "#core/engine/consul/index.ts";
 import type { Reading } from "../keys/read-keys.ts";
 
 const addressCache = new WeakMap<Reading, Promise<string | null>>();
@@ -14,7 +14,7 @@ export function localAgentOf(reading: Reading): Promise<string | null> {
 }
 
 async function find(reading: Reading): Promise<string | null> {
-  for await (const { address, datacenter } of agentsFor(reading.client, reading))
+  for await (const { address, datacenter } of fetchRespondingAgents(reading.client, reading))
     if (datacenter === reading.datacenter) return address;
   return null;
 }

@@ -1,4 +1,4 @@
-import { consulSays } from "#core/engine/consul/index.ts";
+import { hasConsulErrorText } from "#core/engine/consul/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import { getList, getOne, indexOf, send, unusedId } from "./ask.ts";
@@ -60,6 +60,6 @@ export const preparedQuery: KindEndpoint = {
 async function assertNotHidden(reading: Reading, idsOrNames: readonly string[]): Promise<void> {
   for (const idOrName of idsOrNames.filter((text) => text !== ""))
     await getOne(reading, `/v1/query/${encodeURIComponent(idOrName)}/explain`).catch((error: unknown) => {
-      if (!consulSays("queryNotFound", error)) throw error;
+      if (!hasConsulErrorText("queryNotFound", error)) throw error;
     });
 }

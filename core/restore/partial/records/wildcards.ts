@@ -1,7 +1,7 @@
 // Of the intentions that match a connection, Consul only applies the most specific one. So a restored `web to db` decides
 // instead of a `web to *` that someone has added since the snapshot.
-import { entryItemName, recordName } from "#core/engine/archive/index.ts";
-import { consulSays } from "#core/engine/consul/index.ts";
+import { toEntryItemName, toRecordName } from "#core/engine/archive/index.ts";
+import { hasConsulErrorText } from "#core/engine/consul/index.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import { getOne } from "./ask.ts";
 import { differingFields } from "./differences.ts";
@@ -24,11 +24,11 @@ export function intentionsIn(body: PlainFields): Intention[] {
   if ("SourceName" in body) {
     const peer = textIn(body, "SourcePeer") || textIn(body, "SourceSamenessGroup");
     const [source, destination] = [textIn(body, "SourceName"), textIn(body, "DestinationName")];
-    const name = `${peer && `${peer}/`}${recordName("intention", body)}`;
+    const name = `${peer && `${peer}/`}${toRecordName("intention", body)}`;
     return [{ name, peer, source, destination, effect: effectOf(body) }];
   }
   return listIn(body, "Sources").map((item) => ({
-    name: entryItemName(body, item),
+    name: toEntryItemName(body, item),
     peer: textIn(item, "Peer") || textIn(item, "SamenessGroup"),
     source: textIn(item, "Name"),
     destination: textIn(body, "Name"),
@@ -85,7 +85,7 @@ export async function readIntentionsTo(reading: Reading, destination: string): P
     const path = `/v1/connect/intentions/match?by=destination&name=${encodeURIComponent(destination)}`;
     return listIn(await getOne(reading, path), destination).flatMap(intentionsIn);
   } catch (error) {
-    if (consulSays("connectDisabled", error)) return [];
+    if (hasConsulErrorText("connectDisabled", error)) return [];
     throw error;
   }
 }

@@ -1,6 +1,6 @@
 import { createNameSet, hasKey } from "#core/engine/archive/changes/index.ts";
 import { isCutInIndex } from "#core/engine/archive/contents-index/index.ts";
-import { entryItemNames, type OtherRecord } from "#core/engine/archive/index.ts";
+import { listEntryItemNames, type OtherRecord } from "#core/engine/archive/index.ts";
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
@@ -53,7 +53,7 @@ export type LossRecords = {
 const matchAllOrNone = (answer: boolean, ...notes: string[]): LossRecords => ({
   hasKey: () => answer,
   hasRecord: () => answer,
-  itemsOf: ({ fields }) => (answer ? entryItemNames(fields) : []),
+  itemsOf: ({ fields }) => (answer ? listEntryItemNames(fields) : []),
   records: [],
   keysToFind: 0,
   hasIssuedTokens: answer,
@@ -93,7 +93,7 @@ function toLossRecords(loss: StoredLossRecords, snapshotId: string): LossRecords
       const lostNames = new Set(lost.flatMap(({ isItem, names }) => (isItem ? names.slice(-1) : [])));
       // A loss can't list the items of a very large entry.
       const hasAll = lost.length > 0 && lostNames.size === 0 && isCutInIndex(fields);
-      return entryItemNames(fields).filter((name) => hasAll || lostNames.has(name));
+      return listEntryItemNames(fields).filter((name) => hasAll || lostNames.has(name));
     },
     records: missing.records,
     keysToFind: loss.snapshotId === snapshotId ? 0 : keys.size(),

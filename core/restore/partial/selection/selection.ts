@@ -1,5 +1,10 @@
-import { isLongKey, keyBytesOfId, shortKey, toKeyName } from "#core/engine/archive/contents-index/index.ts";
-import { type OtherRecord, ownerOf } from "#core/engine/archive/index.ts";
+import {
+  decodeKeyId,
+  isLongKey,
+  shortenLongKey,
+  toKeyName,
+} from "#core/engine/archive/contents-index/index.ts";
+import { findRecordOwner, type OtherRecord } from "#core/engine/archive/index.ts";
 import { isOneOfSeveral } from "#core/inspect/contents/names.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { isAclKind, type PlannedSelection, type Selection } from "../contract.ts";
@@ -9,10 +14,10 @@ import { allRecords, type Entry, type LossRecords } from "./loss-records.ts";
 export const nameOfKey = (key: Uint8Array): string =>
   (Buffer.isBuffer(key) ? key : Buffer.from(key)).toString("latin1");
 export const keyOfName = (name: string): Buffer => Buffer.from(name, "latin1");
-export const labelOfName = (name: string): string => toKeyName(shortKey(keyOfName(name))).text;
+export const labelOfName = (name: string): string => toKeyName(shortenLongKey(keyOfName(name))).text;
 /** Lists shorten a long name, so a selection from a list has only that. */
 export const listedName = (name: string): string =>
-  isLongKey(name.length) ? nameOfKey(shortKey(keyOfName(name))) : name;
+  isLongKey(name.length) ? nameOfKey(shortenLongKey(keyOfName(name))) : name;
 
 type SelectedRecord = Pick<OtherRecord, "kind" | "identity" | "fields">;
 
@@ -113,7 +118,7 @@ export function toChoice(
 }
 
 const isIn = (loss: LossRecords, record: SelectedRecord): boolean =>
-  ownerOf(record) === "issuer" ? loss.hasIssuedTokens : loss.hasRecord(record.kind, record.identity);
+  findRecordOwner(record) === "issuer" ? loss.hasIssuedTokens : loss.hasRecord(record.kind, record.identity);
 
 const itemsOf = (parts: readonly Part[], entry: Entry): Set<string> =>
   new Set(
@@ -206,7 +211,7 @@ function toKey(keyId: string): Buffer {
         "This key exists in several namespaces or partitions. Partial restores don't support such keys.",
     });
   try {
-    return keyBytesOfId(keyId);
+    return decodeKeyId(keyId);
   } catch (cause) {
     const userMessage = "Invalid key ID.";
     throw new AppError({ code: "invalid_input", field: "selections", userMessage, cause });

@@ -1,4 +1,4 @@
-import { type ActContext, operation } from "#core/engine/db/index.ts";
+import { type ActContext, defineOperation } from "#core/engine/db/index.ts";
 import { chooseDisclosure, formatKeyLabel, judgeValues } from "#core/inspect/contents/index.ts";
 import { itemValues, itemValuesInput, plannedValues, revealItemInput } from "../contract.ts";
 import { createTargets, type TargetDeps } from "../targets.ts";
@@ -18,7 +18,7 @@ export function createValueOperations(deps: TargetDeps) {
     detail: ({ item }: { item: string }) => `${itemLabel(item)}, before and after`,
   };
   return {
-    "recoveries.value": operation({
+    "recoveries.value": defineOperation({
       api: [
         "GET /recoveries/{id}/value",
         "Get an item of a plan before and after the restore",
@@ -35,7 +35,7 @@ export function createValueOperations(deps: TargetDeps) {
       run: async ({ caller }, { id, item, masked }) =>
         partialRestores.values.read(await partialRestores.row(id), item, chooseDisclosure(caller, masked)),
     }),
-    "recoveries.reveal": operation({
+    "recoveries.reveal": defineOperation({
       api: ["POST /recoveries/{id}/value/reveal", "Reveal a redacted key of a plan; requires a reason"],
       ...common,
       input: revealItemInput,

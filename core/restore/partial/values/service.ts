@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { credentialRule } from "#core/engine/archive/redaction/index.ts";
+import { findCredentialRule } from "#core/engine/archive/redaction/index.ts";
 import { createFingerprinter } from "#core/engine/archive/thread/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import { type Disclosure, toKeyValue } from "#core/inspect/contents/index.ts";
@@ -69,7 +69,7 @@ export function createPlanValues(deps: Deps) {
     disclosure: Disclosure,
   ): Promise<PlannedValues> {
     // The rules can be newer than the plan.
-    const closed = item.closed ?? credentialRule(item.label);
+    const closed = item.closed ?? findCredentialRule(item.label);
     const sideOf = async ({ at, flags }: StoredValue) => {
       const bytes = await values.read(at);
       return toKeyValue({ valueBytes: bytes.length, flags, closed }, bytes, fingerprintKey, disclosure);

@@ -1,4 +1,4 @@
-import { consulSays, withoutForwarding } from "#core/engine/consul/index.ts";
+import { hasConsulErrorText, withoutForwarding } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { OtherServersError } from "#core/platform/clusters/index.ts";
@@ -229,7 +229,7 @@ function toLostResponse(error: unknown): ConsulResponse {
 
 /** Consul also responds with 500 to invalid records. Without a response from the leader, the result is unknown. */
 function toFailedResult({ status, text }: ConsulResponse, otherwise: "unknown"): ItemResult {
-  if (status === 0 || consulSays("serverLost", text))
+  if (status === 0 || hasConsulErrorText("serverLost", text))
     return { result: otherwise, index: 0, text: cleanText(text) };
   const words = cleanText(withoutForwarding(text)) || `Consul responded with ${status} and no message`;
   return { result: "refused", index: 0, text: words };

@@ -1,4 +1,4 @@
-import { notArrivedText } from "#core/engine/consul/index.ts";
+import { describeWriteNotArrived } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import {
@@ -53,7 +53,7 @@ export async function settleUnknown(deps: SettleDeps, journal: Journal, values: 
   const undone = unknown.filter((n) => (before.get(n)?.index ?? 0) !== 0);
   await settleItems(deps, { journal, values }, { all: new Set(unknown), undone: new Set(undone) });
   // Reading this datacenter says nothing about a write that may have gone to another one.
-  const elsewhereText = cleanText(notArrivedText(deps.reading.datacenter));
+  const elsewhereText = cleanText(describeWriteNotArrived(deps.reading.datacenter));
   const unwritten = unknown.filter((n) => of.get(n) === before.get(n) && of.get(n)?.text !== elsewhereText);
   const text = "Consul didn't respond, and nothing was written.";
   await journal.result(unwritten.map((n) => ({ n, result: "refused", index: 0, text })));

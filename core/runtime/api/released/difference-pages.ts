@@ -1,10 +1,10 @@
-import { operation } from "#core/engine/db/index.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
 import { differencesInput, differencesPage } from "#core/inspect/comparisons/contract.ts";
 import { type ComparisonService, toComparisonTarget } from "#core/inspect/comparisons/index.ts";
 
 /** The differences of one record type as a flat list. Pages read the outline instead. */
 export const createDifferencePageOperations = ({ comparisons }: { comparisons: ComparisonService }) => ({
-  "comparisons.differences": operation({
+  "comparisons.differences": defineOperation({
     api: ["GET /comparisons/{id}/differences", "List differences"],
     uses: "contents",
     input: differencesInput,

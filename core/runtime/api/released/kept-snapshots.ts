@@ -2,7 +2,7 @@
 import { destinationRef } from "#core/backup/destinations/contract.ts";
 import { oldDatabaseView } from "#core/backup/retention/contract.ts";
 import type { createOutlookOperations } from "#core/backup/retention/index.ts";
-import { operation } from "#core/engine/db/index.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import type { Services } from "../../services.ts";
 import { withAnswer } from "./with-answer.ts";
@@ -19,7 +19,7 @@ export const releasedKeptSnapshots = (
       oldDatabase: context.reach === null ? await oldDatabase.view() : null,
     }),
   }),
-  "copies.accept": operation({
+  "copies.accept": defineOperation({
     api: ["POST /destinations/{id}/accept", "Apply retention to the snapshots found in a destination"],
     input: destinationRef,
     output: destinationRef,

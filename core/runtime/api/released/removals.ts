@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { operation } from "#core/engine/db/index.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
 import { lossesInput, markIntendedInput } from "#core/inspect/changes/contract.ts";
 import { markAsIntended } from "#core/inspect/changes/index.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
@@ -10,13 +10,13 @@ import { removal, toRemoval } from "./removal.ts";
 type Deps = Pick<Services, "clock" | "losses" | "stores"> & { approvals: ApprovalService };
 
 export const createRemovalOperations = (deps: Deps) => ({
-  "removals.confirm": operation({
+  "removals.confirm": defineOperation({
     api: ["POST /removals/{id}/confirm", "Mark a large loss as intended"],
     input: markIntendedInput.omit({ count: true }),
     auditAction: "removal.confirm",
     ...markAsIntended({ ...deps, store: deps.stores.lossRows }, "removals.confirm", "removal"),
   }),
-  "removals.list": operation({
+  "removals.list": defineOperation({
     api: ["GET /removals", "List large losses"],
     input: lossesInput.extend({
       cursor: z.string().max(200).optional(),

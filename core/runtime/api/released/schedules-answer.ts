@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { ScheduledDatacenter, ScheduleList } from "#core/backup/schedules/contract.ts";
 import type { RunState } from "#core/backup/schedules/names.ts";
-import { operation } from "#core/engine/db/index.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
 import { createDatacenterLabeler, type LabelOf } from "#core/kernel/datacenter-label.ts";
 import { formatUtcShort } from "#core/kernel/time-words.ts";
 import { formatAndList, formatShortList } from "#core/kernel/words.ts";
@@ -25,7 +25,7 @@ type SchedulesAnswer = z.infer<typeof schedulesAnswer>;
 type Deps = Pick<Services, "alerts" | "clock" | "schedules">;
 
 export const createSchedulesAnswerOperations = ({ alerts, clock, schedules }: Deps) => ({
-  "schedules.verdict": operation({
+  "schedules.verdict": defineOperation({
     api: ["GET /schedules/verdict", "Get whether all datacenters are backed up on schedule"],
     sharesRun: true,
     output: schedulesAnswer,

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { chartsInput, datacenterName, datacenterSummary } from "#core/backup/snapshots/contract.ts";
-import { operation } from "#core/engine/db/index.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
 import type { Services } from "../../services.ts";
 
 const snapshotCharts = z.object({
@@ -13,7 +13,7 @@ const snapshotCharts = z.object({
 });
 
 export const createChartsOperations = ({ snapshots }: Pick<Services, "snapshots">) => ({
-  "snapshots.charts": operation({
+  "snapshots.charts": defineOperation({
     api: ["GET /snapshots/charts", "Get the sizes and results of 30 days for up to three datacenters"],
     input: chartsInput,
     output: snapshotCharts,

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { type SnapshotSummary, snapshotRow, snapshotSummary } from "#core/backup/snapshots/contract.ts";
-import { operation } from "#core/engine/db/index.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
 import { findLastGood } from "#core/monitoring/datacenters/index.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import { readsForeignWords } from "#core/platform/access/contract.ts";
@@ -20,7 +20,7 @@ async function readSummary(deps: Deps, reach: Reach): Promise<SnapshotSummary> {
 }
 
 export const createSummaryOperations = (deps: Deps) => ({
-  "snapshots.summary": operation({
+  "snapshots.summary": defineOperation({
     api: ["GET /snapshots/summary", "Get the latest snapshot per datacenter"],
     output: snapshotSummary.extend({
       /** For administrators: a proxy that isn't configured. */

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { diffTexts, type TextDiff } from "#core/engine/archive/compare/index.ts";
-import { operation } from "#core/engine/db/index.ts";
+import { defineOperation } from "#core/engine/db/index.ts";
 import { type ValueDifference, valueDifference } from "#core/inspect/comparisons/contract.ts";
 import type { createComparisonOperations } from "#core/inspect/comparisons/index.ts";
 
@@ -29,12 +29,12 @@ export function releasedValueLines(today: ReturnType<typeof createComparisonOper
   const { whileWaiting: _value, ...value } = today["comparisons.value"];
   const { whileWaiting: _reveal, ...reveal } = today["comparisons.reveal"];
   return {
-    "comparisons.value": operation({
+    "comparisons.value": defineOperation({
       ...value,
       output,
       run: async (...call) => withLines(await value.run(...call)),
     }),
-    "comparisons.reveal": operation({
+    "comparisons.reveal": defineOperation({
       ...reveal,
       output,
       run: async (...call) => withLines(await reveal.run(...call)),

@@ -8,7 +8,7 @@ import { PatternField } from "#app/_ui/controls/pattern-field.tsx";
 import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import { Popup } from "#app/_ui/popups/popup.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { kindTitle } from "#core/engine/archive/names.ts";
+import { formatKindTitle } from "#core/engine/archive/names.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { changeTitles } from "../../_lib/difference-words.ts";
 import { differing } from "../../_lib/kinds.ts";
@@ -61,7 +61,7 @@ export function Toolbar({
         {identical.length > 0 && (
           <span
             className={`t3 fs12 trunc from-768 ${css.identical}`}
-            title={`Identical: ${identical.map(kindTitle).join(", ")}`}
+            title={`Identical: ${identical.map(formatKindTitle).join(", ")}`}
           >
             {pluralize(identical.length, "other type is", "other types are")} identical
           </span>

@@ -16,7 +16,7 @@ import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { keyWords } from "#app/_ui/values/key-name.tsx";
 import { VisibleText } from "#app/_ui/values/visible-text.tsx";
-import { kindWords } from "#core/engine/archive/names.ts";
+import { getRecordKindLabels } from "#core/engine/archive/names.ts";
 import { describeFolder, describeRow } from "../../_lib/difference-words.ts";
 import { type Check, countRows, type Entry } from "../../_lib/entries.ts";
 import css from "./panel.module.css";
@@ -168,7 +168,9 @@ function RowName({ entry: { row, folder, isNested } }: { entry: Extract<Entry, {
         whole={row.label}
         isPlain={isNested}
       />
-      {!isKey && !isNested && folder.reason === undefined && <Tag>{kindWords(row.kind, "").one}</Tag>}
+      {!isKey && !isNested && folder.reason === undefined && (
+        <Tag>{getRecordKindLabels(row.kind, "").one}</Tag>
+      )}
     </>
   );
 }

@@ -15,7 +15,7 @@ import { Time } from "#app/_ui/text/time.tsx";
 import { SnapshotDifferences } from "#app/(console)/comparisons/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
-import { kindWords } from "#core/engine/archive/names.ts";
+import { getRecordKindLabels } from "#core/engine/archive/names.ts";
 import type { PathChange, SnapshotChange } from "#core/inspect/changes/contract.ts";
 import { formatChangeCounts } from "#core/kernel/change-words.ts";
 import classes from "./detail.module.css";
@@ -77,7 +77,7 @@ export function ChangesPanel({ row }: { row: SnapshotDetail }) {
 }
 
 const columns: readonly Column<SnapshotChange["kinds"][number]>[] = [
-  { head: "Records", cell: ({ kind }) => kindWords(kind, kind).title },
+  { head: "Records", cell: ({ kind }) => getRecordKindLabels(kind, kind).title },
   { head: "Added", numeric: true, cell: ({ added }) => formatNumber(added) },
   { head: "Changed", numeric: true, cell: ({ changed }) => formatNumber(changed) },
   {
