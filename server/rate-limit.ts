@@ -1,7 +1,7 @@
 import type { IncomingMessage } from "node:http";
 import { RateLimiterMemory, RateLimiterRes } from "rate-limiter-flexible";
 import { AppError } from "#core/kernel/errors.ts";
-import { networkOf } from "#core/runtime/index.ts";
+import { toClientNetwork } from "#core/runtime/index.ts";
 
 const windowS = 60;
 
@@ -17,7 +17,7 @@ export function createRateLimit(requestsPerMinute: number) {
     async count(req: IncomingMessage, address: string): Promise<void> {
       if (req.url?.startsWith("/_next/static/")) return;
       try {
-        await limiter.consume(networkOf(address));
+        await limiter.consume(toClientNetwork(address));
       } catch (refused) {
         if (!(refused instanceof RateLimiterRes)) throw refused;
         const waitS = Math.max(1, Math.ceil(refused.msBeforeNext / 1_000));

@@ -2,7 +2,7 @@ import { fstatSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { toReachableAddress } from "#core/kernel/command-access.ts";
 import type { Env } from "#core/kernel/env.ts";
-import { setupLink } from "#core/platform/access/contract.ts";
+import { buildSetupLink } from "#core/platform/access/contract.ts";
 import type { Runtime } from "#core/runtime/index.ts";
 
 /** systemd names the journal by device and inode, and processes below a service inherit the name: only a match counts. */
@@ -27,7 +27,7 @@ export function setupTokenLines(
   if (!inFile)
     return [
       "Snapkeep isn't set up yet. Open this one-time link, and create the first administrator:",
-      `Setup link: ${setupLink(toReachableAddress(baseUrl), token)}`,
+      `Setup link: ${buildSetupLink(toReachableAddress(baseUrl), token)}`,
       `Setup token: ${token}`,
     ];
   writeFileSync(file, `${token}\n`, { mode: 0o600 });

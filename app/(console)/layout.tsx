@@ -13,7 +13,12 @@ import { requestNonce, requestZone } from "#app/_server/request.ts";
 import { requireViewer } from "#app/_server/session.ts";
 import { EarlyActsScript } from "#app/early-acts-script.tsx";
 import { Providers } from "#app/providers.tsx";
-import { neededRoles, permissionsOfRole, reachOf, type Viewer } from "#core/platform/access/contract.ts";
+import {
+  computeReach,
+  formatNeededRoles,
+  permissionsOfRole,
+  type Viewer,
+} from "#core/platform/access/contract.ts";
 import { Shell } from "./_shell/shell.tsx";
 import { VersionProvider } from "./_shell/version.tsx";
 
@@ -56,8 +61,8 @@ async function loadClusters(): Promise<KnownClusters> {
 function rightsOf(viewer: Viewer): RightsByPermission {
   return Object.fromEntries(
     permissionsOfRole.administrator.map((permission) => {
-      const reach = reachOf(viewer, permission);
-      return [permission, { reach, reason: `Requires the ${neededRoles(permission)} role` }];
+      const reach = computeReach(viewer, permission);
+      return [permission, { reach, reason: `Requires the ${formatNeededRoles(permission)} role` }];
     }),
   );
 }

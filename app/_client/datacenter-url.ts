@@ -1,5 +1,5 @@
 import type { Datacenter } from "#core/kernel/scope.ts";
-import { datacenterHref } from "#core/platform/clusters/names.ts";
+import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import { fieldParam, oneOf, textParam } from "./url-params.ts";
 import { withQuery } from "./with-query.ts";
 
@@ -25,7 +25,7 @@ export type DatacenterUrl = {
 };
 
 export const timelineHref = (dc: Datacenter, url: Partial<DatacenterUrl>): string =>
-  withQuery(datacenterHref(dc), url);
+  withQuery(buildDatacenterHref(dc), url);
 
 /** The parameters of `/comparisons` and `/keys`, whose contents have moved to the datacenter's page. */
 export const formerParams = {

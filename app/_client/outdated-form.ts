@@ -1,5 +1,5 @@
 import { isRecord, listFieldEdits } from "#core/kernel/edits.ts";
-import { editText } from "#core/platform/audit/names.ts";
+import { formatAuditEdit } from "#core/platform/audit/names.ts";
 
 /** A form's values: those it started with, those it has now, and those that are saved now. */
 type Versions<Values> = { opened: Values; typed: Values; saved: Values };
@@ -25,8 +25,8 @@ export function findConflict<Values extends Record<string, unknown>>(
 
 /** A value can be a whole certificate. */
 const shortened = (text: string): string => (text.length > 200 ? `${text.slice(0, 40)}…` : text);
-const shortEditText: typeof editText = ({ label, before, after }) =>
-  editText({ label, before: before && shortened(before), after: shortened(after) });
+const shortEditText: typeof formatAuditEdit = ({ label, before, after }) =>
+  formatAuditEdit({ label, before: before && shortened(before), after: shortened(after) });
 
 function merge({ opened, typed, saved }: Versions<unknown>): unknown {
   if (JSON.stringify(typed) === JSON.stringify(opened)) return saved;

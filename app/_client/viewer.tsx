@@ -2,9 +2,9 @@
 import { createContext, type ReactNode, useCallback, useContext } from "react";
 import { covers } from "#core/kernel/permission.ts";
 import type { Scope } from "#core/kernel/scope.ts";
-import type { AccessDecision, evaluate, Viewer } from "#core/platform/access/contract.ts";
+import type { AccessDecision, evaluateAccess, Viewer } from "#core/platform/access/contract.ts";
 
-export type Permission = NonNullable<Parameters<typeof evaluate>[1]>;
+export type Permission = NonNullable<Parameters<typeof evaluateAccess>[1]>;
 /** A permission of the viewer: where it applies (null: everywhere), and the reason for other scopes. */
 export type Right = { reach: readonly Scope[] | null; reason: string };
 export type RightsByPermission = Partial<Record<Permission, Right>>;

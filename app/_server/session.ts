@@ -6,7 +6,7 @@ import { redirect } from "next/navigation";
 import { cache } from "react";
 import { AppError } from "#core/kernel/errors.ts";
 import type { RequestContext, TicketOwner, UserCaller } from "#core/kernel/operation.ts";
-import { backgroundHeader, nextPath, type Viewer } from "#core/platform/access/contract.ts";
+import { backgroundHeader, toSafeNextPath, type Viewer } from "#core/platform/access/contract.ts";
 import type { Runtime } from "#core/runtime/index.ts";
 import { requestUrl } from "./request.ts";
 import { getRuntime } from "./runtime.ts";
@@ -59,7 +59,7 @@ async function askedFor(): Promise<string> {
   const url = await requestUrl();
   // Next's own mark on the requests of a navigation.
   url.searchParams.delete("_rsc");
-  return nextPath(`${url.pathname}${url.search}`);
+  return toSafeNextPath(`${url.pathname}${url.search}`);
 }
 
 /** Passes the sign-in library's cookies on through Next. */

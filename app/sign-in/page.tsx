@@ -5,7 +5,7 @@ import { currentCaller, lacksTwoFactor, withNext } from "#app/_server/session.ts
 import { AuthFrame, authCard, Brand } from "#app/_ui/layout/auth-frame.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { TlsState } from "#app/_ui/status/tls-state.tsx";
-import { nextPath, providerProblems, providerProblemWords } from "#core/platform/access/contract.ts";
+import { describeProviderProblem, providerProblems, toSafeNextPath } from "#core/platform/access/contract.ts";
 import { SignIn } from "./sign-in.tsx";
 
 export const metadata: Metadata = { title: "Sign in" };
@@ -17,11 +17,11 @@ export default async function SignInPage({ searchParams }: Props) {
   const { next, problem } = await searchParams;
   const caller = await currentCaller();
   if (caller !== null && lacksTwoFactor(caller) && problem === undefined)
-    redirect(withNext("/sign-in/two-factor", nextPath(next)));
+    redirect(withNext("/sign-in/two-factor", toSafeNextPath(next)));
   const { offer } = getRuntime().sessions;
   const known = providerProblems.find((name) => name === problem);
   const words =
-    known === undefined || offer.provider === null ? null : providerProblemWords(known, offer.provider);
+    known === undefined || offer.provider === null ? null : describeProviderProblem(known, offer.provider);
   return (
     <AuthFrame foot={<TlsState />}>
       <h1 className="sr-only">Sign in</h1>
@@ -30,7 +30,7 @@ export default async function SignInPage({ searchParams }: Props) {
         Consul snapshots
       </p>
       <Panel className={authCard}>
-        <SignIn offer={offer} next={nextPath(next)} problem={words} />
+        <SignIn offer={offer} next={toSafeNextPath(next)} problem={words} />
       </Panel>
     </AuthFrame>
   );

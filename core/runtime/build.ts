@@ -4,7 +4,7 @@ import { upgradeLosses } from "#core/inspect/changes/index.ts";
 import { createLimits } from "#core/kernel/limits.ts";
 import { createApprovalGuard } from "#core/monitoring/protection/index.ts";
 import { createApprovalService } from "#core/platform/approvals/index.ts";
-import { systemRequest } from "#core/platform/audit/index.ts";
+import { createSystemRequest } from "#core/platform/audit/index.ts";
 import { createConsulApi } from "./api/consul-api.ts";
 import { endpointsOf } from "./api/endpoints.ts";
 import { createMatchEndpoint } from "./api/match-endpoint.ts";
@@ -61,7 +61,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     store: stores.approvals,
     findPlan: services.partialRestores.findRequestedPlan,
     users: () => access.users.list(null),
-    permissionOf: (name) => operations[name as keyof Operations]?.permission ?? "cluster.manage",
+    getRequiredPermission: (name) => operations[name as keyof Operations]?.permission ?? "cluster.manage",
     perform: (name, caller, input, request) => execute(name as keyof Operations, caller, input, request),
   });
   const guard = createApprovalGuard({ ...services, approvals });
@@ -96,7 +96,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     together: (work) =>
       allOrNone(executing, (run) =>
         work((name, input) =>
-          run(operations[name], { kind: "system", name: "settings file" }, input, systemRequest()),
+          run(operations[name], { kind: "system", name: "settings file" }, input, createSystemRequest()),
         ),
       ),
   });

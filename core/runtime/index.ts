@@ -10,7 +10,7 @@ export type { Lease, Seen } from "#core/engine/db/index.ts";
 export { readDatabaseUrl } from "#core/engine/db/index.ts";
 export { isAnyFolderBlocked } from "#core/engine/storage/index.ts";
 export { renderInactiveMetrics } from "#core/monitoring/metrics/index.ts";
-export { networkOf } from "#core/platform/access/index.ts";
+export { toClientNetwork } from "#core/platform/access/index.ts";
 export type { RuntimeOptions } from "./base.ts";
 export { buildRuntime, type Runtime } from "./build.ts";
 export { bearerIn } from "./callers/caller-of.ts";

@@ -1,5 +1,5 @@
 import { readSetting, writeSetting } from "#core/engine/db/index.ts";
-import { systemRequest } from "#core/platform/audit/index.ts";
+import { createSystemRequest } from "#core/platform/audit/index.ts";
 import type { Base } from "./base.ts";
 import type { ExecuteByName } from "./operations.ts";
 
@@ -24,7 +24,7 @@ export async function noteProviderChange(
       "people.setSignInPolicy",
       { kind: "system", name: "new identity provider" },
       withdrawn,
-      systemRequest(),
+      createSystemRequest(),
     );
     log.warn(
       { previous, issuer },

@@ -13,7 +13,7 @@ import { driverConfig } from "#core/engine/storage/contract.ts";
 import { openDriver } from "#core/engine/storage/index.ts";
 import { noProxies } from "#core/kernel/proxies.ts";
 import { sendHttp } from "#core/monitoring/channels/index.ts";
-import { discover } from "#core/platform/access/provider.ts";
+import { fetchDiscoveryDocument } from "#core/platform/access/provider.ts";
 import { openProxy, policyWithoutDns } from "#testing/fixtures/proxy-fixture.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRuntime } from "#testing/runtime.ts";
@@ -164,7 +164,7 @@ it("sign-in asks its provider through the proxy", async () => {
   const server = await respondWith("{}");
   const proxy = await openProxy(server);
   onTestFinished((await startRuntime({ consulAddress: "", env: proxy.env })).remove);
-  await expect(discover(namedAddress(server), noProxies)).rejects.toThrow("discovery document");
+  await expect(fetchDiscoveryDocument(namedAddress(server), noProxies)).rejects.toThrow("discovery document");
   expect(proxy.tunnels()).toEqual([new URL(namedAddress(server)).host]);
 });
 

@@ -2,11 +2,11 @@ import type { Database } from "#core/engine/db/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import {
   type Columns,
-  canonicalOf,
-  chainHash,
+  computeChainHash,
   createSeals,
   hashedColumns,
   type Link,
+  toCanonicalText,
   toFields,
 } from "#core/platform/audit/canonical.ts";
 import { firstPreviousHash } from "#core/platform/audit/contract.ts";
@@ -154,7 +154,7 @@ export async function fillLog(
   for (const row of rows) {
     const fields = toFields(row);
     entry = row.entry;
-    hash = chainHash(hash, canonicalOf(fields));
+    hash = computeChainHash(hash, toCanonicalText(fields));
     batch.push([...fields.slice(1), hash, seals.row(entry, hash)]);
     if (batch.length === 5_000) await flush();
   }

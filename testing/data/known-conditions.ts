@@ -14,7 +14,7 @@ export const nobodyAsked: ConditionContext["ask"] = {
   audit: { feeds: { failing: () => [], has: () => true } },
   clusters: { list: async () => [] },
   drills: { isScheduled: async () => true, newestEnded: async () => null },
-  health: { hasCompared: () => true, sidesOf: () => [] },
+  health: { hasCompared: () => true, getAddressSides: () => [] },
   growth: { of: async () => null, largestIn: async () => null },
   losses: {
     alerting: async () => [],

@@ -12,7 +12,7 @@ import type { FoundKey } from "#core/inspect/changes/contract.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
-import { datacenterHref } from "#core/platform/clusters/names.ts";
+import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import type { Find, FindActions } from "./find.ts";
 import { type May, namedFinds } from "./named-finds.ts";
 
@@ -83,7 +83,7 @@ export function findsOf(
       id: `datacenter ${toScopeKey(one)}`,
       label: datacenterLabel(one),
       hint: "datacenter",
-      href: datacenterHref(one),
+      href: buildDatacenterHref(one),
     })),
     ...(near.length > perKind ? [allNear(subject === lower ? words : subject, near.length)] : []),
   ];

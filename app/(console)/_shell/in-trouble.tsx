@@ -7,7 +7,7 @@ import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
 import { troubleListed } from "#core/monitoring/datacenters/names.ts";
-import { datacenterHref } from "#core/platform/clusters/names.ts";
+import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import css from "./shell.module.css";
 
 type Line = { id: string; href: string; name: string; label: string };
@@ -54,7 +54,7 @@ const linesOf = ({ datacenters, unreached }: VerdictList): Line[] => [
     .filter(({ verdict }) => verdict.isInTrouble)
     .map((row) => ({
       id: toScopeKey(row),
-      href: datacenterHref(row),
+      href: buildDatacenterHref(row),
       name: datacenterLabel(row),
       label: row.verdict.label,
     })),

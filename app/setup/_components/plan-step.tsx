@@ -3,14 +3,14 @@ import { Button } from "@mantine/core";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { PlanFields, usePlan } from "#app/(console)/schedules/index.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
-import { datacenterHref } from "#core/platform/clusters/names.ts";
+import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import { SkipAll } from "./skip-all.tsx";
 import { StepActions, StepBody } from "./step.tsx";
 
 /** One preselected plan. It ends on the page of the first datacenter, which shows the gaps that are left. */
 export function PlanStep({ cluster, onBack }: { cluster: ClusterView; onBack: () => void }) {
   const plan = usePlan(cluster, (first) =>
-    window.location.assign(first === undefined ? "/" : datacenterHref(first)),
+    window.location.assign(first === undefined ? "/" : buildDatacenterHref(first)),
   );
   const { finish } = plan;
   return (

@@ -7,7 +7,7 @@ import { AuthFrame, authCard, Brand } from "#app/_ui/layout/auth-frame.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { TlsState } from "#app/_ui/status/tls-state.tsx";
 import { Providers } from "#app/providers.tsx";
-import { nextPath } from "#core/platform/access/contract.ts";
+import { toSafeNextPath } from "#core/platform/access/contract.ts";
 import { TwoFactorStep } from "./two-factor-step.tsx";
 
 export const metadata: Metadata = { title: "Two-factor authentication" };
@@ -16,7 +16,7 @@ type Props = { searchParams: Promise<{ next?: string | string[] }> };
 
 /** The only page for a session without required two-factor authentication. */
 export default async function TwoFactorPage({ searchParams }: Props) {
-  const next = nextPath((await searchParams).next);
+  const next = toSafeNextPath((await searchParams).next);
   const caller = await currentCaller();
   if (caller === null) redirect(withNext("/sign-in", next));
   if (!lacksTwoFactor(caller)) redirect(next);

@@ -7,7 +7,7 @@ import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { AddPasskeyDialog, SetUpAppDialog } from "#app/(console)/account/index.ts";
 import type { ConfirmationView } from "#core/platform/access/contract.ts";
-import { unreportedWords } from "#core/platform/access/names.ts";
+import { describeUnreportedTwoFactor } from "#core/platform/access/names.ts";
 import { ConfirmWays } from "../confirm/confirm-ways.tsx";
 import { leave } from "../leave.ts";
 
@@ -38,7 +38,7 @@ export function TwoFactorStep({ ways, hasPasskeys, next }: Props) {
 function todoOf({ lacks, provider }: ConfirmationView): string {
   if (lacks === "enrollment") return "Set it up to continue. This takes about a minute.";
   if (provider === null) return "You signed in without two-factor authentication.";
-  return unreportedWords(provider);
+  return describeUnreportedTwoFactor(provider);
 }
 
 function Enroll({ name, hasPasskeys, onClose }: { name: string; hasPasskeys: boolean; onClose: () => void }) {

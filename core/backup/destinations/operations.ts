@@ -3,9 +3,9 @@ import { effect } from "#core/backup/retention/contract.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
 import { formatDestinationLocation } from "#core/engine/storage/contract.ts";
 import { everywhere } from "#core/kernel/scope.ts";
-import { readsForeignWords } from "#core/platform/access/contract.ts";
-import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
-import { startedBy } from "#core/platform/jobs/index.ts";
+import { canReadForeignMessages } from "#core/platform/access/contract.ts";
+import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
+import { toStartedBy } from "#core/platform/jobs/index.ts";
 import { auditFields } from "./audited.ts";
 import {
   answeredCoverage,
@@ -51,14 +51,14 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       audit: "none",
       auditAction: "copy.coverage",
       target: () => ({ kind: "copy", id: null, label: "copies" }),
-      run: ({ reach, caller }) => copies.coverage(reach, readsForeignWords(caller)),
+      run: ({ reach, caller }) => copies.coverage(reach, canReadForeignMessages(caller)),
     }),
     "copies.saveDestination": defineOperation({
       api: ["PUT /destinations", "Add or update a destination"],
       ...managing,
       input: saveDestinationInput,
       output: savedRef,
-      whileWaiting: waitingRef,
+      whileWaiting: toWaitingResponse,
       audit: "change",
       signIn: "recent",
       auditAction: "destination.set",
@@ -87,7 +87,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       ...managing,
       input: destinationRef,
       output: savedRef,
-      whileWaiting: waitingRef,
+      whileWaiting: toWaitingResponse,
       audit: "change",
       signIn: "recent",
       auditAction: "destination.remove",
@@ -146,7 +146,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       ...managing,
       input: chooseDatabaseInput,
       output: savedRef,
-      whileWaiting: waitingRef,
+      whileWaiting: toWaitingResponse,
       audit: "change",
       signIn: "recent",
       auditAction: "destination.choose_database",
@@ -177,7 +177,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       ...managing,
       input: confirmKitInput,
       output: savedRef,
-      whileWaiting: waitingRef,
+      whileWaiting: toWaitingResponse,
       hiddenInRequest: { recoveryKey: "confirmed" },
       audit: "change",
       signIn: "recent",
@@ -229,7 +229,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       audit: "none",
       auditAction: "copy.list",
       target: () => ({ kind: "copy", id: null, label: "copies" }),
-      run: (context, input) => copies.page(input, context.reach, readsForeignWords(context.caller)),
+      run: (context, input) => copies.page(input, context.reach, canReadForeignMessages(context.caller)),
     }),
     "copies.bringBack": defineOperation({
       api: ["POST /copies/{id}/bring-back", "Restore a deleted snapshot to the history from a copy"],
@@ -245,7 +245,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
         return { kind: "copy", id, label: snapshotId, scopes: [{ clusterId, datacenter }] };
       },
       run: async (context, { id }) => ({
-        snapshotId: await copies.bringBack(id, context.subject, startedBy(context)),
+        snapshotId: await copies.bringBack(id, context.subject, toStartedBy(context)),
       }),
     }),
   };

@@ -1,7 +1,7 @@
 import type { Copy, Prisma } from "#core/engine/db/generated/client.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import { type TimeCursor, toCursorFilter } from "#core/kernel/time-pages.ts";
-import { type Reach, withinReach } from "#core/platform/access/contract.ts";
+import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 import { badCopyStates, type ListedCopyState } from "./names.ts";
 import { atOnce, newestFirst } from "./queries/copy-sql.ts";
 import { badCopiesSql, createCoverageStore } from "./queries/coverage-store.ts";
@@ -116,7 +116,12 @@ export function createCopyStore({ prisma, dialect }: Database) {
     async page(where: Prisma.CopyWhereInput, before: TimeCursor | null, limit: number, reach: Reach) {
       const found = await prisma.copy.findMany({
         where: {
-          AND: [where, { NOT: { state: "expired" } }, toCursorFilter("takenAt", before), withinReach(reach)],
+          AND: [
+            where,
+            { NOT: { state: "expired" } },
+            toCursorFilter("takenAt", before),
+            toReachFilter(reach),
+          ],
         },
         orderBy: newestFirst,
         take: limit + 1,

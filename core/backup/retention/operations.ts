@@ -2,7 +2,7 @@ import { z } from "zod";
 import { datacenterTarget, type SnapshotService, snapshotTarget } from "#core/backup/snapshots/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
 import { everywhere } from "#core/kernel/scope.ts";
-import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
+import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
   outlook,
@@ -109,7 +109,7 @@ export function createRetentionOperations(deps: {
       api: ["PUT /retention", "Set the retention rules of a cluster or datacenter"],
       input: saveRetentionInput,
       output: savedRef,
-      whileWaiting: waitingRef,
+      whileWaiting: toWaitingResponse,
       permission: "schedule.manage",
       audit: "change",
       auditAction: "retention.set",
@@ -126,7 +126,7 @@ export function createRetentionOperations(deps: {
       api: ["DELETE /retention/{id}", "Remove retention rules"],
       input: retentionRef,
       output: savedRef,
-      whileWaiting: waitingRef,
+      whileWaiting: toWaitingResponse,
       permission: "schedule.manage",
       audit: "change",
       auditAction: "retention.remove",

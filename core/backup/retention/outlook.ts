@@ -2,7 +2,7 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import type { z } from "zod";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
-import { type Reach, touches } from "#core/platform/access/contract.ts";
+import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import type { Outlook, outlookInput } from "./contract.ts";
 import { deletionReason } from "./deletion-reason.ts";
 import { forecast } from "./forecast.ts";
@@ -97,7 +97,7 @@ export function createOutlook(deps: OutlookDeps) {
   }
 
   const datacentersWithin = async (reach: Reach): Promise<Held[]> =>
-    (await retention.datacenters()).filter((dc) => touches(reach, dc));
+    (await retention.datacenters()).filter((dc) => isPartlyInReach(reach, dc));
 
   async function storedIn(datacenters: readonly Held[]): Promise<Outlook["places"]> {
     const kept = await snapshots.keptDatacenters();

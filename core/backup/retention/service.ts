@@ -15,7 +15,7 @@ import { createNotFoundError, isAppError } from "#core/kernel/errors.ts";
 import { newRetentionId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
-import { type Reach, touches } from "#core/platform/access/contract.ts";
+import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { holdsFor } from "#core/platform/clusters/names.ts";
 import { assertKeepsSomething } from "./assert-rules.ts";
@@ -128,14 +128,14 @@ export function createRetentionService(deps: RetentionServiceDeps) {
     },
 
     async list(reach: Reach): Promise<RetentionList> {
-      const seen = (await datacenters()).filter((dc) => touches(reach, dc));
+      const seen = (await datacenters()).filter((dc) => isPartlyInReach(reach, dc));
       const names = await clusters.names();
       const lastRuns = await store.lastRuns(seen);
       const used = new Set(seen.map(({ retention }) => retention?.id));
       return {
         retentions: (await store.list()).flatMap((record) => {
           const clusterName = names.get(record.clusterId);
-          const isShown = used.has(record.id) || touches(reach, record);
+          const isShown = used.has(record.id) || isPartlyInReach(reach, record);
           return clusterName === undefined || !isShown
             ? []
             : [
@@ -202,7 +202,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
       const concerned = (await datacenters()).filter(
         (dc) =>
           dc.clusterId === clusterId &&
-          touches(reach, dc) &&
+          isPartlyInReach(reach, dc) &&
           (datacenter === null
             ? own.every((one) => one.datacenter !== dc.datacenter)
             : dc.datacenter === datacenter),

@@ -7,7 +7,7 @@ import type { RequestContext } from "#core/kernel/operation.ts";
 import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
-import { systemRequest } from "#core/platform/audit/index.ts";
+import { createSystemRequest } from "#core/platform/audit/index.ts";
 import { type Hold, type HoldDeps, heldWords, holdsOf } from "./holds.ts";
 import type { Held, RetentionService } from "./service.ts";
 import type { RetentionRecord, RetentionStore } from "./store.ts";
@@ -50,7 +50,7 @@ export function createSweep(deps: SweepDeps) {
   async function runRound(): Promise<void> {
     const now = new Date(clock.nowMs());
     for (const id of await snapshots.pinsThatEnded())
-      await deps.unpin(id, systemRequest()).catch((error: unknown) => {
+      await deps.unpin(id, createSystemRequest()).catch((error: unknown) => {
         log.info({ err: error, snapshotId: id }, "expired pin could not be removed yet");
       });
     await deps.endHolds?.().catch((error: unknown) => log.warn({ err: error }, "hold could not be ended"));
@@ -147,7 +147,7 @@ export function createSweep(deps: SweepDeps) {
         // A restore can start at any time, and a long history takes minutes to delete.
         if (await isRestoring(held)) return freedBytes;
         try {
-          await deps.remove(id, systemRequest());
+          await deps.remove(id, createSystemRequest());
           swept.deleted += 1;
           swept.kept -= 1;
           swept.freedBytes += archiveBytes;

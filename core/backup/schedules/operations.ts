@@ -2,7 +2,7 @@ import { ruleNames } from "#core/backup/retention/contract.ts";
 import type { RetentionService } from "#core/backup/retention/index.ts";
 import { datacenterTarget } from "#core/backup/snapshots/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
-import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
+import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
   preview,
@@ -86,7 +86,7 @@ export function createScheduleOperations(deps: {
       api: ["PUT /schedules", "Set the schedule of a cluster or datacenter"],
       input: saveScheduleWithRulesInput,
       output: savedRef,
-      whileWaiting: waitingRef,
+      whileWaiting: toWaitingResponse,
       permission: "schedule.manage",
       audit: "change",
       auditAction: "schedule.set",
@@ -108,7 +108,7 @@ export function createScheduleOperations(deps: {
       api: ["DELETE /schedules/{id}", "Delete a schedule"],
       input: removeScheduleInput,
       output: savedRef,
-      whileWaiting: waitingRef,
+      whileWaiting: toWaitingResponse,
       permission: "schedule.manage",
       audit: "change",
       auditAction: "schedule.remove",

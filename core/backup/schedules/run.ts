@@ -4,7 +4,7 @@ import type { SeenClock } from "#core/kernel/clock.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
-import { systemRequest } from "#core/platform/audit/index.ts";
+import { createSystemRequest } from "#core/platform/audit/index.ts";
 import { retryUntilDone } from "#core/platform/jobs/index.ts";
 import type { RunRecord, ScheduleRecord, ScheduleStore } from "./store.ts";
 
@@ -27,11 +27,14 @@ type End = Partial<Pick<RunRecord, "state" | "attempts" | "nextTryAt" | "snapsho
 
 /** Takes the snapshot of a run and saves the result. Only rejects if Snapkeep stops. */
 export async function runOnce(deps: RunDeps, run: RunRecord, schedule: ScheduleRecord): Promise<void> {
-  const request = { ...systemRequest(), ...(run.requestId === null ? {} : { requestId: run.requestId }) };
+  const request = {
+    ...createSystemRequest(),
+    ...(run.requestId === null ? {} : { requestId: run.requestId }),
+  };
   const firstAttempt = await attemptSnapshot(deps, run, schedule, { mode: schedule.mode, request });
   const isLeaderless = firstAttempt.failureCode === "consul_no_leader" && schedule.mode !== "stale";
   if (!isLeaderless || !schedule.staleWithoutLeader) return saveResult(deps, run, firstAttempt);
-  const staleRequest = systemRequest();
+  const staleRequest = createSystemRequest();
   // Saved before the snapshot starts, so that it can be found after a crash.
   await deps.store.updateRun(run.id, { requestId: staleRequest.requestId });
   await saveResult(

@@ -17,7 +17,7 @@ import type { Managed } from "#core/kernel/managed-settings.ts";
 import { memoizeByKey } from "#core/kernel/once-per-key.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
-import { type Reach, touches } from "#core/platform/access/contract.ts";
+import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { holdsFor } from "#core/platform/clusters/names.ts";
 import {
@@ -141,7 +141,7 @@ export function createScheduleService({ store, clusters, health, managed, clock 
 
     async recent(reach: Reach): Promise<RecentRuns> {
       const since = new Date(clock.nowMs() - recentMs);
-      const seen = (await datacenters()).filter((dc) => touches(reach, dc));
+      const seen = (await datacenters()).filter((dc) => isPartlyInReach(reach, dc));
       const [count, badCount, bad, marks] = await Promise.all([
         store.countSince(since, null, reach),
         store.countSince(since, badStates, reach),
@@ -153,13 +153,13 @@ export function createScheduleService({ store, clusters, health, managed, clock 
 
     async list(reach: Reach): Promise<ScheduleList> {
       const [records, names] = [await store.list(), await clusters.names()];
-      const seen = plannedOf(records, names).filter((dc) => touches(reach, dc));
+      const seen = plannedOf(records, names).filter((dc) => isPartlyInReach(reach, dc));
       const wordsOf = memoizeByKey((cron: string) => cron, describeCron);
       const used = new Set(seen.map(({ schedule }) => schedule?.id));
       const schedules = records.flatMap((record) => {
         const clusterName = names.get(record.clusterId);
         // A cluster's schedule is visible to all users with access to one of its datacenters.
-        const isShown = used.has(record.id) || touches(reach, record);
+        const isShown = used.has(record.id) || isPartlyInReach(reach, record);
         return clusterName === undefined || !isShown
           ? []
           : [

@@ -3,7 +3,7 @@ import type { Database, Tx } from "#core/engine/db/index.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import { type TimeCursor, toCursorFilter } from "#core/kernel/time-pages.ts";
-import { type Reach, withinReach } from "#core/platform/access/contract.ts";
+import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 import type { RunState } from "./names.ts";
 import type { Slot } from "./slots.ts";
 
@@ -109,16 +109,16 @@ export function createScheduleStore({ prisma, dialect, transaction }: Database) 
       return found !== null;
     },
     countSince: (dueAt: Date, states: readonly RunState[] | null, reach: Reach) =>
-      prisma.scheduleRun.count({ where: { AND: [since(dueAt, states), withinReach(reach)] } }),
+      prisma.scheduleRun.count({ where: { AND: [since(dueAt, states), toReachFilter(reach)] } }),
     runsSince: (dueAt: Date, states: readonly RunState[], take: number, reach: Reach) =>
       prisma.scheduleRun.findMany({
-        where: { AND: [since(dueAt, states), withinReach(reach)] },
+        where: { AND: [since(dueAt, states), toReachFilter(reach)] },
         orderBy: newestFirst,
         take,
       }),
     runs: (filter: Partial<Datacenter>, before: TimeCursor | null, limit: number, reach: Reach) =>
       prisma.scheduleRun.findMany({
-        where: { AND: [filter, toCursorFilter("dueAt", before), withinReach(reach)] },
+        where: { AND: [filter, toCursorFilter("dueAt", before), toReachFilter(reach)] },
         orderBy: newestFirst,
         take: limit + 1,
       }),

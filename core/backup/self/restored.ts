@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { type Database, readSetting } from "#core/engine/db/index.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { type AuditService, systemSubject } from "#core/platform/audit/index.ts";
+import { type AuditService, createSystemSubject } from "#core/platform/audit/index.ts";
 
 /** Data that a restore writes into the database for the next start. */
 export const restoredKey = "records.restored";
@@ -30,7 +30,12 @@ export async function logRestored(db: Database, audit: AuditService): Promise<vo
   const target = { id: null, label: found.from };
   const detail = found.at === null ? null : `database as of ${found.at}`;
   await db.transaction(async (tx) => {
-    await audit.write(systemSubject({ action: "records.restore", by: "snapkeep", target }), "ok", detail, tx);
+    await audit.write(
+      createSystemSubject({ action: "records.restore", by: "snapkeep", target }),
+      "ok",
+      detail,
+      tx,
+    );
     await tx.setting.delete({ where: { key: restoredKey } });
   });
 }

@@ -10,7 +10,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
-  cancelledBy,
+  createCancelledByError,
   createJobQueue,
   type createJobs,
   type Prepared,
@@ -169,7 +169,7 @@ export function createNewSnapshots(deps: {
       const job = jobs.get(id);
       if (job === null)
         throw new AppError({ code: "conflict", userMessage: "This snapshot is no longer running." });
-      job.abort(cancelledBy(byName, "Nothing was stored."));
+      job.abort(createCancelledByError(byName, "Nothing was stored."));
       await job.done;
       const ended = await store.find(id);
       if (ended !== null && keptStates.includes(ended.state)) {

@@ -1,7 +1,7 @@
 import { defineOperation } from "#core/engine/db/index.ts";
 import type { TicketService } from "#core/platform/access/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
+import { beginAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
 import {
   listInput,
   noteInput,
@@ -88,7 +88,7 @@ export function createSnapshotOperations(deps: {
       seenWith: "cluster.read",
       target: (_, input) => datacenterTarget(clusters, input),
       run: async (context, input) => {
-        const by = { ...startedBy(context), source: sourceOf[context.caller.kind] };
+        const by = { ...toStartedBy(context), source: sourceOf[context.caller.kind] };
         return beginAfterCommit(context, await snapshots.prepareTake(input, by, context.tx));
       },
     }),
@@ -103,7 +103,7 @@ export function createSnapshotOperations(deps: {
       seenWith: "cluster.read",
       target: (_, input) => datacenterTarget(clusters, input),
       run: async (context, input) => {
-        const by = { ...startedBy(context), source: sourceOf[context.caller.kind] };
+        const by = { ...toStartedBy(context), source: sourceOf[context.caller.kind] };
         await snapshots.assertMaySave(input, by);
         const take = takeInput.parse(input);
         return beginAfterCommit(

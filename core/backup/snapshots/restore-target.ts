@@ -1,5 +1,5 @@
 import type { ActContext } from "#core/engine/db/index.ts";
-import { evaluate } from "#core/platform/access/contract.ts";
+import { evaluateAccess } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { SnapshotService } from "./service.ts";
 
@@ -18,7 +18,7 @@ export function createRestoreTarget(
     const from = await deps.snapshots.scopeOf(snapshotId);
     const into = { clusterId, datacenter };
     // The error names the first of the two that the caller has no access to, as for unknown ones.
-    const seesCluster = caller.kind === "system" || evaluate(caller, "cluster.read", [into]).allowed;
+    const seesCluster = caller.kind === "system" || evaluateAccess(caller, "cluster.read", [into]).allowed;
     return {
       kind: seesCluster ? "snapshot" : "cluster",
       id: null,

@@ -4,7 +4,7 @@ import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/
 import type { SeenClock } from "#core/kernel/clock.ts";
 import type { Servers } from "#core/kernel/consul-servers.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import { type Reach, withinReach } from "#core/platform/access/contract.ts";
+import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 import type { StartedBy } from "#core/platform/jobs/index.ts";
 import { keptStates, type SnapshotState } from "./contract.ts";
 import { createIndexStore } from "./queries/index-store.ts";
@@ -65,7 +65,7 @@ export function createSnapshotStore(db: Database) {
     /** Other snapshots with the same archive. */
     async copiesOf({ id, archiveSha256 }: SnapshotRecord, reach: Reach): Promise<string[]> {
       if (archiveSha256 === null) return [];
-      const where = { archiveSha256, ...hasArchive, NOT: { id }, AND: [withinReach(reach)] };
+      const where = { archiveSha256, ...hasArchive, NOT: { id }, AND: [toReachFilter(reach)] };
       const rows = await prisma.snapshot.findMany({
         where,
         orderBy: newestFirst,

@@ -2,7 +2,7 @@ import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { toReachableAddress } from "#core/kernel/command-access.ts";
 import type { Env } from "#core/kernel/env.ts";
-import { setupLink } from "#core/platform/access/names.ts";
+import { buildSetupLink } from "#core/platform/access/names.ts";
 import { ownAddress } from "#core/runtime/index.ts";
 import { hasUsers } from "./installation.ts";
 import { environmentFile } from "./plan.ts";
@@ -51,7 +51,7 @@ async function readyLines(env: Env, address: string): Promise<string[]> {
   return [
     ready,
     "Open this one-time link, and create the first administrator:",
-    `  ${setupLink(url, token)}`,
+    `  ${buildSetupLink(url, token)}`,
     ...(isLocal ? [`From another computer, connect first: ssh -L ${port}:127.0.0.1:${port} HOST`] : []),
   ];
 }

@@ -2,7 +2,7 @@ import type { z } from "zod";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
-import { type Reach, touches } from "#core/platform/access/contract.ts";
+import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import { createFolderCheck } from "./check-folders.ts";
 import type { ChangesPage, changesInput, SnapshotChange } from "./contract.ts";
 import type { IndexAccess } from "./earlier-snapshots.ts";
@@ -61,7 +61,7 @@ export function findSingleDatacenter(
 ): Datacenter | null {
   if (clusterId === undefined || datacenter === undefined || cursor !== undefined) return null;
   const dc = { clusterId, datacenter };
-  return touches(reach, dc) ? dc : null;
+  return isPartlyInReach(reach, dc) ? dc : null;
 }
 
 /** `24h` ago, or a time. */

@@ -2,7 +2,7 @@ import type { Loss, Prisma, SnapshotChange } from "#core/engine/db/generated/cli
 import type { Database, SqlDialect, Tx } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { type TimeCursor, toCursorFilter } from "#core/kernel/time-pages.ts";
-import { type Reach, withinReach } from "#core/platform/access/contract.ts";
+import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 
 export type ChangeRecord = SnapshotChange;
 export type LossRecord = Loss;
@@ -147,7 +147,12 @@ export function createChangeStore({ prisma, dialect }: Database) {
     page: (filter: ChangeFilter, after: TimeCursor | null, limit: number) =>
       prisma.snapshotChange.findMany({
         where: {
-          AND: [toChangeWhere(filter), compared, toCursorFilter("takenAt", after), withinReach(filter.reach)],
+          AND: [
+            toChangeWhere(filter),
+            compared,
+            toCursorFilter("takenAt", after),
+            toReachFilter(filter.reach),
+          ],
         },
         orderBy: newestFirst,
         take: limit + 1,
@@ -157,7 +162,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
       const groups = await prisma.snapshot.groupBy({
         by: ["datacenter", "clusterId"],
         where: {
-          AND: [good, withinReach(reach), clusterId === undefined ? {} : { clusterId }],
+          AND: [good, toReachFilter(reach), clusterId === undefined ? {} : { clusterId }],
           NOT: { OR: [{ clusterId: null }, { datacenter: null }] },
         },
         orderBy: [{ datacenter: "asc" }, { clusterId: "asc" }],
@@ -223,7 +228,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
     },
     waiting: (filter: ChangeFilter) =>
       prisma.snapshot.count({
-        where: { AND: [toChangeWhere(filter), withinReach(filter.reach), uncompared] },
+        where: { AND: [toChangeWhere(filter), toReachFilter(filter.reach), uncompared] },
       }),
 
     removeAgesBefore: (at: Date) => prisma.snapshotAges.deleteMany({ where: { takenAt: { lt: at } } }),

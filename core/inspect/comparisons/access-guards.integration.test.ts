@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { evaluate } from "#core/platform/access/contract.ts";
+import { evaluateAccess } from "#core/platform/access/contract.ts";
 import { dc1 } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import type { Comparison } from "./contract.ts";
@@ -25,5 +25,5 @@ it.each([
   const starting = await operations["comparisons.start"].target({} as never, input);
   const reading = toComparisonTarget(sides as Comparison);
   for (const { scopes = [] } of [starting, reading])
-    expect(evaluate(viewer, "snapshot.read", scopes).allowed).toBe(isAllowed);
+    expect(evaluateAccess(viewer, "snapshot.read", scopes).allowed).toBe(isAllowed);
 });

@@ -1,7 +1,7 @@
 import type { Caller } from "#core/kernel/operation.ts";
 import type { Scope } from "#core/kernel/scope.ts";
-import { evaluate } from "#core/platform/access/contract.ts";
-import { refusalOfSession } from "#core/platform/access/index.ts";
+import { evaluateAccess } from "#core/platform/access/contract.ts";
+import { findSessionPolicyError } from "#core/platform/access/index.ts";
 
 /**
  * What an answer does with the secrets inside a value. `exact` returns them, which scripts rely on. `unconfirmed`
@@ -12,10 +12,10 @@ export type Disclosure = "masked" | "exact" | "unconfirmed" | "revealed";
 
 export function chooseDisclosure(caller: Caller, masked: boolean): Disclosure {
   if (masked) return "masked";
-  return refusalOfSession(caller, "recent") === null ? "exact" : "unconfirmed";
+  return findSessionPolicyError(caller, "recent") === null ? "exact" : "unconfirmed";
 }
 
 /** Whether the caller may read the secrets inside a record's tags, metadata and other texts. */
 export function canReadValues(caller: Caller, scopes: readonly Scope[]): boolean {
-  return caller.kind === "system" || evaluate(caller, "snapshot.values", scopes).allowed;
+  return caller.kind === "system" || evaluateAccess(caller, "snapshot.values", scopes).allowed;
 }

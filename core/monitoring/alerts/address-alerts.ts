@@ -1,11 +1,15 @@
 import { formatAndList } from "#core/kernel/words.ts";
-import { type AddressSide, type ClusterView, serversText } from "#core/platform/clusters/contract.ts";
+import {
+  type AddressSide,
+  type ClusterView,
+  describeAddressServers,
+} from "#core/platform/clusters/contract.ts";
 import type { AlertFinding, ConditionContext, OutcomeRule, Said } from "./condition.ts";
 import { createLinkAction, judgeEachDatacenter } from "./condition-words.ts";
 import { findAlertDatacenter } from "./datacenter-outcomes.ts";
 
 const describeSide = (side: AddressSide): string =>
-  `${side.isInUse ? "In use" : "Set aside"}: ${formatAndList(side.addresses)}, with ${serversText(side)}.`;
+  `${side.isInUse ? "In use" : "Set aside"}: ${formatAndList(side.addresses)}, with ${describeAddressServers(side)}.`;
 
 /** It blames neither side, because Snapkeep can have set aside the one with the data. */
 const describeSides = (sides: readonly AddressSide[]): string =>
@@ -34,7 +38,7 @@ export async function findAddressAlerts(context: ConditionContext): Promise<Aler
     if (asideAddresses.length > 0) {
       const title = `The addresses of ${clusterName} lead to different servers.`;
       const said = {
-        ...describeAddressAlert(clusterName, describeSides(context.ask.health.sidesOf(cluster))),
+        ...describeAddressAlert(clusterName, describeSides(context.ask.health.getAddressSides(cluster))),
         title,
       };
       return [{ clusterId, clusterName, said }];

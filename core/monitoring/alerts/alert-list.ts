@@ -4,8 +4,8 @@ import type { Rights } from "#core/kernel/operation.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import type { Supervisor } from "#core/kernel/supervisor.ts";
 import { compareBySeverity } from "#core/monitoring/channels/names.ts";
-import { evaluate, touches } from "#core/platform/access/contract.ts";
-import { conditionOf } from "#core/platform/clusters/names.ts";
+import { evaluateAccess, isPartlyInReach } from "#core/platform/access/contract.ts";
+import { assessDatacenterCondition } from "#core/platform/clusters/names.ts";
 import type { AlertList, AlertView } from "./contract.ts";
 import { getViewerReach, isSeenBy } from "./seen-by.ts";
 import { readSentNotifications } from "./sent-notifications.ts";
@@ -59,7 +59,7 @@ export function createAlertList({ store, facts, supervisor, clock }: AlertListDe
       const nowMs = clock.nowMs();
       const datacenters = await readDatacenters();
       const records = await openAlerts();
-      const isManager = viewer === null || evaluate(viewer, "alert.manage", [everywhere]).allowed;
+      const isManager = viewer === null || evaluateAccess(viewer, "alert.manage", [everywhere]).allowed;
       const getNotifications = isManager ? await readSentNotifications(store, records) : () => [];
       const silenceOf = createSilenceFinder(await store.silences(), clock);
       const open = records
@@ -68,11 +68,11 @@ export function createAlertList({ store, facts, supervisor, clock }: AlertListDe
       const alerts = [...open, ...(await store.endedAlerts()).map((alert) => toAlert(alert))];
       return {
         datacenters: datacenters
-          .filter((dc) => touches(getViewerReach(viewer, "snapshot.read"), dc))
+          .filter((dc) => isPartlyInReach(getViewerReach(viewer, "snapshot.read"), dc))
           .map(({ clusterId, clusterName, datacenter, health, objectiveMinutes, removal, lastGood }) => {
             const lastGoodAt = lastGood?.takenAt ?? null;
             const now = { state: health.state, objectiveMinutes, removal };
-            const { kind, ageMs } = conditionOf(now, lastGoodAt, nowMs);
+            const { kind, ageMs } = assessDatacenterCondition(now, lastGoodAt, nowMs);
             return {
               clusterId,
               clusterName,

@@ -1,5 +1,5 @@
 import { dayMs } from "#core/kernel/durations.ts";
-import { datacenterHref, troubleOf } from "#core/platform/clusters/names.ts";
+import { buildDatacenterHref, findRestoreObstacle } from "#core/platform/clusters/names.ts";
 import type { AlertFinding, ConditionAction, ConditionContext } from "./condition.ts";
 import type { DatacenterStatus, Ending } from "./system-status.ts";
 
@@ -38,8 +38,8 @@ export const describeImportedOnly = (takenAt: string): string =>
 /** The action that leads to the next good snapshot, or to the problem that prevents it. */
 export function chooseSnapshotAction(facts: DatacenterStatus): ConditionAction {
   const { health, lastAttempt } = facts;
-  const trouble = troubleOf(health);
-  if (trouble === "unreachable") return createLinkAction("Open", datacenterHref(facts));
+  const trouble = findRestoreObstacle(health);
+  if (trouble === "unreachable") return createLinkAction("Open", buildDatacenterHref(facts));
   if (trouble === null) return { kind: "take", label: "Take snapshot…", mode: "consistent", failedId: null };
   const failedId = lastAttempt?.failureCode === "consul_no_leader" ? lastAttempt.id : null;
   return { kind: "take", label: "Take stale snapshot…", mode: "stale", failedId };

@@ -60,7 +60,7 @@ export type ConditionContext = SystemStatus & {
     approvals: Pick<ApprovalStore, "list">;
     audit: { feeds: Pick<AuditService["feeds"], "failing" | "has"> };
     clusters: Pick<ClusterService, "list">;
-    health: Pick<HealthMonitor, "hasCompared" | "sidesOf">;
+    health: Pick<HealthMonitor, "hasCompared" | "getAddressSides">;
     growth: Pick<Growth, "largestIn" | "of">;
     drills: Pick<DrillStore, "isScheduled" | "newestEnded">;
     losses: Pick<Losses, "alerting" | "isSearched" | "of" | "ofAlert" | "postpone">;

@@ -3,8 +3,12 @@ import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatRpo } from "#core/kernel/time-words.ts";
 import { formatAndList, formatByteSize, pluralize } from "#core/kernel/words.ts";
-import { textForAll } from "#core/platform/approvals/index.ts";
-import { conditionOf, datacenterHref, troubleOf } from "#core/platform/clusters/names.ts";
+import { describeRequestPublicly } from "#core/platform/approvals/index.ts";
+import {
+  assessDatacenterCondition,
+  buildDatacenterHref,
+  findRestoreObstacle,
+} from "#core/platform/clusters/names.ts";
 import { lackedMemory } from "#core/restore/temp-consul/index.ts";
 import { findAddressAlerts } from "./address-alerts.ts";
 import { findAuditFeedProblems } from "./audit-feed-problems.ts";
@@ -68,7 +72,7 @@ export const conditions = {
     worst: "critical",
     find: judgeEachDatacenter((facts, name, nowMs) => {
       const { lastGood, health, objectiveMinutes, removal } = facts;
-      const { overdueMs } = conditionOf(
+      const { overdueMs } = assessDatacenterCondition(
         { ...health, objectiveMinutes, removal },
         lastGood?.takenAt ?? null,
         nowMs,
@@ -93,7 +97,7 @@ export const conditions = {
       const isByConsul = state === "stale" || failureCode?.startsWith("consul_") === true;
       const isYoung = nowMs - Date.parse(takenAt) < patienceMs;
       // After the outage, it would only report the same trouble again.
-      const isOfOutage = troubleOf(health) !== null || takenAt < (health.recoveredAt ?? "");
+      const isOfOutage = findRestoreObstacle(health) !== null || takenAt < (health.recoveredAt ?? "");
       if (isByConsul && (isYoung || isOfOutage)) return "as before";
       return {
         severity: "warning",
@@ -140,7 +144,8 @@ export const conditions = {
     find: judgeEachDatacenter(({ health, ...dc }, name, nowMs) => {
       const { state, serversHealthy: healthy, serversTotal: total } = health;
       if (state === "unknown") return "as before";
-      if (troubleOf(health) !== null || healthy === null || total === null || healthy >= total) return null;
+      if (findRestoreObstacle(health) !== null || healthy === null || total === null || healthy >= total)
+        return null;
       const down = total - healthy;
       // For a moment after its election, a leader lists the other servers as unhealthy.
       const isYoung = Math.abs(nowMs - Date.parse(health.unhealthySince ?? "")) < patienceMs;
@@ -148,7 +153,7 @@ export const conditions = {
         severity: down === 1 || isYoung ? "notice" : "warning",
         title: `${down} of ${total} servers of ${name} ${down === 1 ? "is" : "are"} unhealthy.`,
         detail: "Snapshots keep working as long as there is a leader.",
-        action: createLinkAction("Open", datacenterHref(dc)),
+        action: createLinkAction("Open", buildDatacenterHref(dc)),
       };
     }),
   },
@@ -247,7 +252,7 @@ export const conditions = {
           const said = {
             severity: "notice",
             title: "A change is waiting for approval.",
-            detail: `Requested by ${byName}: ${ensureFullStop(textForAll(asked))}`,
+            detail: `Requested by ${byName}: ${ensureFullStop(describeRequestPublicly(asked))}`,
             action: createLinkAction("View", buildPendingChangeHref(id)),
           } as const;
           return { id, clusterId, clusterName: names.get(clusterId) ?? "", datacenter, said };

@@ -1,6 +1,6 @@
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
-import { datacenterHref, troubleOf } from "#core/platform/clusters/names.ts";
+import { buildDatacenterHref, findRestoreObstacle } from "#core/platform/clusters/names.ts";
 import type { Aftermath, ConditionContext, OpenAlert, Outcome, OutcomeRule } from "./condition.ts";
 import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from "./condition-words.ts";
 import { proofDaysMost } from "./names.ts";
@@ -41,12 +41,12 @@ export const createOutageRule = (past: string): OutcomeRule =>
   createDatacenterRule(async (facts, { key, severity, since }, { ask, nowMs }) => {
     const { health, removal } = facts;
     // The remedy for the outage, such as a stale snapshot, no longer fits.
-    const actionJson = JSON.stringify(createLinkAction("Open", datacenterHref(facts)));
+    const actionJson = JSON.stringify(createLinkAction("Open", buildDatacenterHref(facts)));
     const keepOpen = (detail: string) => ({
       stays: { title: `${formatDatacenterInCluster(facts)} ${past}.`, detail, actionJson },
     });
     // Otherwise, a flapping network could leave one open notice after the other.
-    if (troubleOf(health) !== null && severity === "notice")
+    if (findRestoreObstacle(health) !== null && severity === "notice")
       return { why: "Another outage has begun, which has its own alert." };
     if (health.state === "unreachable") return keepOpen("None of its servers is responding now.");
     if (health.state === "no_leader")

@@ -7,7 +7,7 @@ import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { send } from "#core/monitoring/channels/index.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { conditionOf } from "#core/platform/clusters/names.ts";
+import { assessDatacenterCondition } from "#core/platform/clusters/names.ts";
 import { createConsulServices } from "./consul-service.ts";
 import type { Deliveries } from "./deliveries.ts";
 import { lossUrgentMs } from "./loss-alerts.ts";
@@ -112,7 +112,7 @@ function describeHeartbeatFault(
 ): string | null {
   const late = datacenters.filter(({ health, objectiveMinutes, removal, lastGood }) => {
     const now = { state: health.state, objectiveMinutes, removal };
-    const { ageMs, overdueMs } = conditionOf(now, lastGood?.takenAt ?? null, nowMs);
+    const { ageMs, overdueMs } = assessDatacenterCondition(now, lastGood?.takenAt ?? null, nowMs);
     return ageMs === null || overdueMs !== null;
   });
   const said = late.length === 0 ? [] : [`RPO missed: ${late.map(labelOf).join(", ")}.`];

@@ -10,7 +10,7 @@ import {
 } from "#core/inspect/changes/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
-import { datacenterHref } from "#core/platform/clusters/names.ts";
+import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import type { AlertFinding, ConditionContext, ConditionKind, OutcomeRule } from "./condition.ts";
 import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from "./condition-words.ts";
 import { findAlertDatacenter } from "./datacenter-outcomes.ts";
@@ -45,7 +45,7 @@ export const createLossCondition = (condition: "removal" | "loss"): Omit<Conditi
         severity: loss.currentLevel,
         title: `${formatDatacenterInCluster(dc)} ${isLarge(loss) ? "has lost" : "is missing"} ${describeMissingRecords(loss)}.`,
         detail: describeDeletion(loss),
-        action: createLinkAction("Open", datacenterHref(dc)),
+        action: createLinkAction("Open", buildDatacenterHref(dc)),
       };
       return [{ key, clusterId, clusterName, datacenter, said }];
     });

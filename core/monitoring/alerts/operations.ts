@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineOperation } from "#core/engine/db/index.ts";
 import { everywhere } from "#core/kernel/scope.ts";
-import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
+import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
 import { auditFields } from "./audited.ts";
 import {
   channelList,
@@ -48,7 +48,7 @@ export function createAlertOperations({ alerts }: { alerts: AlertService }) {
       api: ["PUT /alerts/channels", "Add or update a notification channel"],
       input: saveChannelInput,
       output: savedRef,
-      whileWaiting: waitingRef,
+      whileWaiting: toWaitingResponse,
       permission: "alert.manage",
       audit: "change",
       auditAction: "channel.set",
@@ -67,7 +67,7 @@ export function createAlertOperations({ alerts }: { alerts: AlertService }) {
       api: ["DELETE /alerts/channels/{id}", "Remove a notification channel"],
       input: channelRef,
       output: savedRef,
-      whileWaiting: waitingRef,
+      whileWaiting: toWaitingResponse,
       permission: "alert.manage",
       audit: "change",
       auditAction: "channel.remove",

@@ -5,8 +5,8 @@ import type { Caller, Rights } from "#core/kernel/operation.ts";
 import { everywhere, toScopeKey } from "#core/kernel/scope.ts";
 import { formatInUnits } from "#core/kernel/time-words.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import { evaluate } from "#core/platform/access/contract.ts";
-import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
+import { evaluateAccess } from "#core/platform/access/contract.ts";
+import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { formatUtcTimestamp } from "./condition-words.ts";
@@ -37,7 +37,7 @@ function toSilenceTarget(id: string | null, scopes: readonly SilenceScope[]) {
 /** A silence of everything includes alerts that only administrators see, such as those about the audit log. */
 function assertAllowed(caller: Caller, { clusterId }: CreateSilenceInput): void {
   if (clusterId !== null || caller.kind === "system") return;
-  const verdict = evaluate(caller, "alert.manage", [everywhere]);
+  const verdict = evaluateAccess(caller, "alert.manage", [everywhere]);
   if (!verdict.allowed) throw new AppError({ code: "forbidden", userMessage: `${verdict.reason}.` });
 }
 
@@ -107,7 +107,7 @@ export function createSilenceOperations(deps: Deps) {
         assertAllowed(caller, input);
         const silence = silences.draft(input, await silences.scopesOf(input, toViewer(caller)), caller.name);
         const requestId = await holdForApproval(deps, context, input);
-        if (requestId !== null) return waitingRef(requestId);
+        if (requestId !== null) return toWaitingResponse(requestId);
         await silences.add(silence, tx);
         subject.target = toSilenceTarget(silence.id, silence.scopes);
         context.changed(null, toSilenceTimes(silence));

@@ -6,7 +6,7 @@ import { newSilenceId } from "#core/kernel/ids.ts";
 import type { Rights } from "#core/kernel/operation.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import { touches } from "#core/platform/access/contract.ts";
+import { isPartlyInReach } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { silenceLimits } from "./names.ts";
 import { getViewerReach, isSeenBy } from "./seen-by.ts";
@@ -56,7 +56,7 @@ export function createSilences(deps: {
       const reach = getViewerReach(viewer, "snapshot.read");
       const isSeen = ({ alert, ...scope }: SilenceScope): boolean =>
         alert === undefined
-          ? scope.clusterId === null || touches(reach, scope)
+          ? scope.clusterId === null || isPartlyInReach(reach, scope)
           : isSeenBy(viewer)({ ...scope, ...alert });
       return (await listCurrentSilences())
         .map((silence) => ({ ...silence, scopes: silence.scopes.filter(isSeen) }))

@@ -3,7 +3,7 @@ import { newDeliveryId } from "#core/kernel/ids.ts";
 import { buildManualTopicHref } from "#core/kernel/manual.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { Message } from "#core/monitoring/channels/index.ts";
-import { datacenterHref } from "#core/platform/clusters/names.ts";
+import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import { alertAction } from "./contract.ts";
 import { findCommonScope, formatLabelledTitle } from "./names.ts";
 import type { AlertRecord } from "./store.ts";
@@ -42,7 +42,7 @@ function buildMessageLink(alerts: readonly AlertRecord[], alertsUrl: string): st
   const [href = null, ...others] = new Set(alerts.map(parseActionHref));
   const { clusterId, datacenter } = findCommonScope(alerts);
   const page =
-    clusterId === null || datacenter === null ? alertsUrl : datacenterHref({ clusterId, datacenter });
+    clusterId === null || datacenter === null ? alertsUrl : buildDatacenterHref({ clusterId, datacenter });
   const url = new URL(href === null || others.length > 0 ? page : href, alertsUrl);
   // Snapkeep can't check who reads a channel, so no message names a folder of keys.
   url.searchParams.delete("prefix");

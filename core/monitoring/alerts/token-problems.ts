@@ -1,6 +1,6 @@
 import { toScopeKey } from "#core/kernel/scope.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
-import { datacenterHref } from "#core/platform/clusters/names.ts";
+import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import { openRepairsOf } from "#core/restore/full/index.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
 import { createLinkAction, findExpiryAlerts, judgeEachDatacenter } from "./condition-words.ts";
@@ -27,7 +27,7 @@ export async function findTokenProblems(context: ConditionContext): Promise<Aler
       severity: Math.abs(nowMs - sinceMs) < renewalMs ? "notice" : "warning",
       title: `${name} rejects Snapkeep's ACL token.`,
       detail: `${ensureFullStop(tokenProblem)} No snapshots can be taken. If the servers were rebuilt, restore a snapshot. Otherwise, replace the token.`,
-      action: createLinkAction("Open", datacenterHref(dc)),
+      action: createLinkAction("Open", buildDatacenterHref(dc)),
     };
   });
   return [

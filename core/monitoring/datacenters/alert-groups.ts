@@ -4,7 +4,7 @@ import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { AlertView, ConditionName } from "#core/monitoring/alerts/contract.ts";
 import { compareBySeverity } from "#core/monitoring/channels/names.ts";
-import { datacenterHref } from "#core/platform/clusters/names.ts";
+import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import type { AlertGroup } from "./contract.ts";
 import { joinSentences } from "./phrase.ts";
 import type { Situation } from "./situation.ts";
@@ -148,7 +148,7 @@ function describeAlertGroup(
   if (listUniqueDatacenters(causes).length <= 1) {
     const label = pageLabels[condition];
     if (label === undefined || dc === undefined) return { title, detail, action };
-    return { title, detail, action: { kind: "link", label, href: datacenterHref(dc) } };
+    return { title, detail, action: { kind: "link", label, href: buildDatacenterHref(dc) } };
   }
   const isOneCluster = datacenters.every((candidate) => candidate.clusterId === clusterId);
   const who = `${pluralize(datacenters.length, "datacenter")}${isOneCluster ? ` in ${clusterName}` : ""}`;

@@ -1,7 +1,7 @@
 import { toScopeKey } from "#core/kernel/scope.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { UnreachedCluster } from "#core/platform/clusters/contract.ts";
-import { conditionOf } from "#core/platform/clusters/names.ts";
+import { assessDatacenterCondition } from "#core/platform/clusters/names.ts";
 import { suggestedOf } from "#core/restore/full/choice/index.ts";
 import { groupAlerts } from "./alert-groups.ts";
 import type { FleetRow, VerdictList } from "./contract.ts";
@@ -39,7 +39,11 @@ function isOutdated({ condition }: AlertView, situation: FullSituation | undefin
   if (!situation?.lastGood) return false;
   if (condition === "loss" || condition === "removal")
     return situation.live.large === null && situation.live.losses.length === 0;
-  const { overdueMs } = conditionOf(situation.health, situation.lastGood.takenAt, situation.nowMs);
+  const { overdueMs } = assessDatacenterCondition(
+    situation.health,
+    situation.lastGood.takenAt,
+    situation.nowMs,
+  );
   return condition === "no-snapshot" || (condition === "overdue" && overdueMs === null);
 }
 

@@ -4,7 +4,7 @@ import type { Losses } from "#core/inspect/changes/index.ts";
 import { nullIfNotFound } from "#core/kernel/errors.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { formatShortList } from "#core/kernel/words.ts";
-import { type Reach, touches } from "#core/platform/access/contract.ts";
+import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import type { NeededSnapshots } from "./contract.ts";
 import { pickOfferedSnapshot } from "./loss-words.ts";
 import type { Outages } from "./outages/service.ts";
@@ -46,7 +46,7 @@ export function createNeededSnapshots({ snapshots, losses, outages, whyLossNeeds
       const { clusterId, datacenter } = (await snapshots.scopeOf(snapshotId).catch(nullIfNotFound)) ?? {};
       if (clusterId == null || datacenter == null) continue;
       const dc = { clusterId, datacenter };
-      if (!touches(reach, dc)) continue;
+      if (!isPartlyInReach(reach, dc)) continue;
       const reasonsOf = reasonsByDatacenter.get(toScopeKey(dc)) ?? (await readReasons(dc));
       reasonsByDatacenter.set(toScopeKey(dc), reasonsOf);
       const refusal = await whyLossNeeds(snapshotId);

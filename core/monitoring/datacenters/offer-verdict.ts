@@ -1,4 +1,4 @@
-import { troubleOf } from "#core/platform/clusters/names.ts";
+import { findRestoreObstacle } from "#core/platform/clusters/names.ts";
 import type { DatacenterAction, OfferKind, VerdictKind } from "./contract.ts";
 import { keepsSnapshots } from "./outages/offers.ts";
 import { say } from "./phrase.ts";
@@ -23,7 +23,7 @@ const milderKinds: readonly VerdictKind[] = ["gap", "unknown", "protected"];
  */
 export function withOffer(verdict: Draft, situation: Situation): Draft {
   const { offer, nextOffer, health, live, name, newerStale } = situation;
-  if (offer === undefined || troubleOf(health) !== null) return verdict;
+  if (offer === undefined || findRestoreObstacle(health) !== null) return verdict;
   const { kind, snapshotId, takenAt, proof } = offer;
   // While the new servers are empty, their own verdict offers the snapshot.
   if (isForNewServers(situation) && findRebuildPreferringStale(situation) !== null) return verdict;

@@ -5,7 +5,7 @@ import type { Caller } from "#core/kernel/operation.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { alertList } from "#core/monitoring/alerts/contract.ts";
 import type { AlertService } from "#core/monitoring/alerts/index.ts";
-import { type Reach, touches } from "#core/platform/access/contract.ts";
+import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import {
   type DatacenterList,
   datacenterHealth,
@@ -135,8 +135,8 @@ function listOperations({ datacenters, health, alerts }: Deps) {
   async function readHealthWithinReach(reach: Reach): Promise<DatacenterList> {
     const list = await health.datacenters();
     return {
-      datacenters: list.datacenters.filter((dc) => touches(reach, dc)),
-      unreached: list.unreached.filter((cluster) => touches(reach, { ...cluster, datacenter: null })),
+      datacenters: list.datacenters.filter((dc) => isPartlyInReach(reach, dc)),
+      unreached: list.unreached.filter((cluster) => isPartlyInReach(reach, { ...cluster, datacenter: null })),
       checkedAt: list.checkedAt,
     };
   }

@@ -10,7 +10,7 @@ import type { AlertService } from "#core/monitoring/alerts/index.ts";
 import { mergeAlertsByCause } from "#core/monitoring/alerts/names.ts";
 import type { Fact } from "#core/monitoring/protection/contract.ts";
 import type { ProtectionService } from "#core/monitoring/protection/index.ts";
-import { reachOf, touches } from "#core/platform/access/contract.ts";
+import { computeReach, isPartlyInReach } from "#core/platform/access/contract.ts";
 import type { HealthMonitor } from "#core/platform/clusters/index.ts";
 import { onlyLatest, suggestedOf } from "#core/restore/full/choice/index.ts";
 import type { FindToRestore } from "#core/restore/full/index.ts";
@@ -68,10 +68,12 @@ export function createSituations(deps: SituationDeps) {
 
   /** @param viewer null: Snapkeep itself, which can see everything */
   async function listFor(viewer: Rights | null) {
-    const reach = viewer === null ? null : reachOf(viewer, "snapshot.read");
+    const reach = viewer === null ? null : computeReach(viewer, "snapshot.read");
     const list = await deps.health.datacenters();
-    const seen = list.datacenters.filter((datacenterHealth) => touches(reach, datacenterHealth));
-    const unreached = list.unreached.filter((cluster) => touches(reach, { ...cluster, datacenter: null }));
+    const seen = list.datacenters.filter((datacenterHealth) => isPartlyInReach(reach, datacenterHealth));
+    const unreached = list.unreached.filter((cluster) =>
+      isPartlyInReach(reach, { ...cluster, datacenter: null }),
+    );
     return {
       list,
       seen,

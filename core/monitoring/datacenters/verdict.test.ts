@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { Loss, MissingPart } from "#core/inspect/changes/contract.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
-import { datacenterHref } from "#core/platform/clusters/names.ts";
+import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import { onlyLatest } from "#core/restore/full/choice/index.ts";
 import { buildFleetOverview } from "./fleet.ts";
 import { verdictKinds } from "./names.ts";
@@ -466,7 +466,7 @@ it.each([
   [{}, "Take snapshot"],
   [{ unclearAnswer: "The ACL system is in legacy mode" }, "Check cluster…"],
 ])("with %j, the alert of an outage that waits for a snapshot leads to %s", (health, label) => {
-  const action = { kind: "link", label: "Open", href: datacenterHref(fine.health) } as const;
+  const action = { kind: "link", label: "Open", href: buildDatacenterHref(fine.health) } as const;
   const outage = {
     ...createTestAlert("unreachable", "critical", "dc1 was unreachable."),
     since: toTestTime("03:05"),

@@ -10,7 +10,7 @@ import {
   getConditionKind,
 } from "#core/monitoring/alerts/index.ts";
 import type { FactName } from "#core/monitoring/protection/names.ts";
-import { conditionOf, datacenterHref } from "#core/platform/clusters/names.ts";
+import { assessDatacenterCondition, buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import type { DatacenterAction, DatacenterVerdict, VerdictKind } from "./contract.ts";
 import { judgeLargeLoss, judgeOtherLoss, withNotice } from "./loss-verdicts.ts";
 import { listRestoreActions } from "./loss-words.ts";
@@ -120,7 +120,8 @@ const none: Rule = (situation) => {
 
 const overdue: Rule = (situation) => {
   const { name, health, lastGood, live, nowMs } = situation;
-  if (lastGood === null || conditionOf(health, lastGood.takenAt, nowMs).overdueMs === null) return null;
+  if (lastGood === null || assessDatacenterCondition(health, lastGood.takenAt, nowMs).overdueMs === null)
+    return null;
   const loss = findLeadingLoss(live);
   const ruleResult: RuleResult = {
     tone: "bad",
@@ -163,7 +164,7 @@ const warning: Rule = (situation) => {
   }
   if (worst === undefined) return null;
   const title = withLabel(withoutStop(worst.title), worst, name);
-  const isThisPage = worst.action?.kind === "link" && worst.action.href === datacenterHref(health);
+  const isThisPage = worst.action?.kind === "link" && worst.action.href === buildDatacenterHref(health);
   // The alert of an outage that is left here waits for a good snapshot, unless a request is still failing.
   const awaitsSnapshot =
     isOfOutage(worst) && !(situation.denial ?? health.tokenProblem ?? health.unclearAnswer);

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { systemSubject } from "#core/platform/audit/index.ts";
+import { createSystemSubject } from "#core/platform/audit/index.ts";
 import { type AuditFixture, actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
 import { gatherDisclosures } from "./disclosures.ts";
 import { always } from "./slices.ts";
@@ -21,7 +21,11 @@ beforeAll(async () => {
     await write(act, "intent");
     // Without a cluster, as earlier versions wrote it.
     const end = { ...act, target: { id: "s-1", label: "s-1" } };
-    await write(outcome === "unknown" ? systemSubject({ ...end, by: "restart" }) : end, outcome, detail);
+    await write(
+      outcome === "unknown" ? createSystemSubject({ ...end, by: "restart" }) : end,
+      outcome,
+      detail,
+    );
   }
   fixture.now.ms += 1_000;
   await write(actOf({ action: "secret.reveal" }), "ok");

@@ -3,7 +3,12 @@ import type { LabelOf } from "#core/kernel/datacenter-label.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { actorKinds, type ChainReport, type Told } from "#core/platform/audit/contract.ts";
-import { type ApprovalOf, listFieldEdits, parseChanges, sentenceText } from "#core/platform/audit/index.ts";
+import {
+  type ApprovalOf,
+  formatAuditSentence,
+  listFieldEdits,
+  parseChanges,
+} from "#core/platform/audit/index.ts";
 import { rolesActions, rulesActions } from "./actions.ts";
 import { gatherAlerts } from "./alerts.ts";
 import type { Evidence, evidenceInput } from "./contract.ts";
@@ -129,7 +134,7 @@ function toChange(row: Entries[number], approvalOf: ApprovalOf): Evidence["chang
     byName,
     action,
     target,
-    sentence: sentenceText({ ...auditEntry, labelOf: formatReportLabel, approval: approvalOf(row) }),
+    sentence: formatAuditSentence({ ...auditEntry, labelOf: formatReportLabel, approval: approvalOf(row) }),
     edits: listFieldEdits(auditEntry),
     reason: row.reason ?? "",
     silenced: action.startsWith("silence.") ? extractSilencePeriod(auditEntry) : null,

@@ -1,6 +1,6 @@
 import type { ObjectiveRecord } from "#core/backup/schedules/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
-import { overdueAfterMs } from "#core/platform/clusters/names.ts";
+import { computeOverdueAgeMs } from "#core/platform/clusters/names.ts";
 import type { Evidence } from "./contract.ts";
 import type { Coverage } from "./coverage.ts";
 
@@ -34,7 +34,7 @@ export function judgeObjectives(
       until: new Date(untilMs).toISOString(),
       minutes,
       longestGapMinutes,
-      isMet: longestGapMinutes * minuteMs <= overdueAfterMs(minutes),
+      isMet: longestGapMinutes * minuteMs <= computeOverdueAgeMs(minutes),
     };
   });
   const recordedMs = records[0]?.sinceMs ?? endMs;

@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { withLabel } from "#core/kernel/datacenter-label.ts";
 import { formatAndList } from "#core/kernel/words.ts";
-import { editText } from "#core/platform/audit/contract.ts";
+import { formatAuditEdit } from "#core/platform/audit/contract.ts";
 import type { Evidence } from "./contract.ts";
 import { formatEvidenceLabel, relabelExceptions } from "./labels.ts";
 import { html, type Markup, markAsSafeHtml } from "./markup.ts";
@@ -112,7 +112,7 @@ const renderException = ({ text, where }: Evidence["exceptions"][number]): Marku
 
 function renderChangeCell({ sentence, edits, silenced, reason }: Evidence["changes"][number]): Markup {
   const lines = [
-    ...edits.map(editText),
+    ...edits.map(formatAuditEdit),
     ...(silenced === null
       ? []
       : [`Set from ${formatReportTime(silenced.from)} until ${formatReportTime(silenced.until)}`]),

@@ -4,12 +4,12 @@ import { dayMs } from "#core/kernel/durations.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import type { AuditOutcome } from "#core/platform/audit/contract.ts";
 import {
+  buildIntentColumnSql,
+  buildOwnOrIntentSql,
   createApprovalReader,
-  ofIntentSql,
-  ownOrIntentSql,
   toStoredTime,
 } from "#core/platform/audit/index.ts";
-import { interruptedDetail, secretActions } from "#core/platform/audit/names.ts";
+import { formatInterruptedDetail, secretActions } from "#core/platform/audit/names.ts";
 import { collect, type ScopeFilter, type SliceEnd, type Span, splitIntoSlices } from "./slices.ts";
 
 export type EvidenceStore = ReturnType<typeof createEvidenceStore>;
@@ -191,9 +191,9 @@ export function createEvidenceStore(db: Database) {
       "AuditEntry",
       "at",
       [
-        ownOrIntentSql("clusterId"),
-        ownOrIntentSql("datacenter"),
-        `coalesce(${ofIntentSql("actorName")}, "actorName")`,
+        buildOwnOrIntentSql("clusterId"),
+        buildOwnOrIntentSql("datacenter"),
+        `coalesce(${buildIntentColumnSql("actorName")}, "actorName")`,
         '"action"',
         '"outcome"',
         '"at"',
@@ -203,7 +203,7 @@ export function createEvidenceStore(db: Database) {
         '"correlationId"',
       ],
       `"action" IN ('${secretActions.replaceAll(",", "', '")}')
-        AND (${unindexed('"outcome"')} IN ('ok', 'unknown') OR "detail" LIKE '%${interruptedDetail("%")}')`,
+        AND (${unindexed('"outcome"')} IN ('ok', 'unknown') OR "detail" LIKE '%${formatInterruptedDetail("%")}')`,
     ),
     /** The time of the last compared good snapshot of a datacenter before a time. */
     async lastCompared(clusterId: string, datacenter: string, before: Date): Promise<Date | null> {

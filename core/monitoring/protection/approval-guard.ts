@@ -4,7 +4,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import type { Operation } from "#core/kernel/operation.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import { type ApprovalService, changedSinceRequest } from "#core/platform/approvals/index.ts";
+import { type ApprovalService, createSettingsChangedError } from "#core/platform/approvals/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Settings } from "./protection.ts";
 import { hashRequestState, listLegacyRequestStates } from "./request-state.ts";
@@ -49,7 +49,7 @@ export function createApprovalGuard(deps: {
   async function runApproved(operation: AnyOperation, context: ActContext, input: object, approved: string) {
     const { output, before, state } = await runAndCompareSettings(() => operation.run(context, input));
     if (![state, ...listLegacyRequestStates(operation.name, input, before)].includes(approved))
-      throw changedSinceRequest();
+      throw createSettingsChangedError();
     return output;
   }
 

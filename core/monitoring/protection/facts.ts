@@ -5,7 +5,7 @@ import type { Permission } from "#core/kernel/permission.ts";
 import { formatShortList } from "#core/kernel/words.ts";
 import { proofDaysMost } from "#core/monitoring/alerts/names.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
-import { overdueAfterMs } from "#core/platform/clusters/names.ts";
+import { computeOverdueAgeMs } from "#core/platform/clusters/names.ts";
 import type { Fact, NotNeeded } from "./contract.ts";
 import { type FactName, factNames, type GapForm } from "./names.ts";
 import type { ChannelSettings, Protection } from "./protection.ts";
@@ -87,7 +87,7 @@ function copyFact({ destinations }: Protection, state: State): FactContent {
     const { takenAt, destinationName } = latestOffHost;
     const isLatest = lastGood !== null && takenAt.getTime() >= Date.parse(lastGood.takenAt);
     const common = { detail: destinationName, at: takenAt };
-    return isLatest || nowMs - takenAt.getTime() <= overdueAfterMs(state.objectiveMinutes)
+    return isLatest || nowMs - takenAt.getTime() <= computeOverdueAgeMs(state.objectiveMinutes)
       ? { title: "Off-host copy", short: destinationName, ...common }
       : {
           title: "The off-host copy is too old",

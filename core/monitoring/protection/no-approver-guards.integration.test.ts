@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from "vitest";
 import { z } from "zod";
 import { defineOperation } from "#core/engine/db/index.ts";
-import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
+import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
 import { cluster, settingsWith } from "#testing/data/protection-settings.ts";
 import {
   type ApprovalFixture,
@@ -42,7 +42,7 @@ it.each<[string, Change, Change, boolean]>([
     clock: { nowMs: Date.now, monotonicMs: () => 0 },
     approvals: fixture.createApprovals({
       users: async () => [],
-      permissionOf: () => "cluster.manage",
+      getRequiredPermission: () => "cluster.manage",
       perform: async () => null,
     }),
   });
@@ -53,7 +53,7 @@ it.each<[string, Change, Change, boolean]>([
     audit: "change",
     auditAction: "cluster.update",
     target: () => ({ kind: "cluster", id: null, label: "" }),
-    whileWaiting: waitingRef,
+    whileWaiting: toWaitingResponse,
     async run() {
       current = settings(prod, stage);
       return { id: "made" };

@@ -26,7 +26,7 @@ import {
 import type { AccessService } from "./service.ts";
 
 /** What users can do with their own account, whatever their role. */
-const own = { permission: null, audit: "change" } as const;
+const accountChangeDefaults = { permission: null, audit: "change" } as const;
 const look = { permission: null, audit: "none", input: z.object({}) } as const;
 
 export function createAccountOperations(deps: { access: AccessService }) {
@@ -36,8 +36,12 @@ export function createAccountOperations(deps: { access: AccessService }) {
     id: caller.kind === "person" ? caller.userId : null,
     label: caller.name,
   });
-  const confirmed = async ({ caller, request, tx }: ActContext, password: string, field = "password") => {
-    const self = selfOf(caller);
+  const confirmPassword = async (
+    { caller, request, tx }: ActContext,
+    password: string,
+    field = "password",
+  ) => {
+    const self = requireUserCaller(caller);
     await passwords.assertCurrent({ userId: self.userId, password, address: request.address, field }, tx);
     return self;
   };
@@ -48,7 +52,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       output: accountView,
       auditAction: "account.get",
       target,
-      run: ({ caller }) => account.get(selfOf(caller)),
+      run: ({ caller }) => account.get(requireUserCaller(caller)),
     }),
     "account.confirmation": defineOperation({
       ...look,
@@ -56,7 +60,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       signIn: "any",
       auditAction: "account.confirmation",
       target,
-      run: ({ caller }) => confirmation.get(selfOf(caller)),
+      run: ({ caller }) => confirmation.get(requireUserCaller(caller)),
     }),
     "account.confirm": defineOperation({
       permission: null,
@@ -69,7 +73,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       target,
       detail: ({ proof }) => proof.with,
       run: async ({ caller }, { proof }) => {
-        await confirmation.confirm(selfOf(caller), proof);
+        await confirmation.confirm(requireUserCaller(caller), proof);
         return {};
       },
     }),
@@ -78,38 +82,43 @@ export function createAccountOperations(deps: { access: AccessService }) {
       output: sessionList,
       auditAction: "account.sessions",
       target,
-      run: async ({ caller }) => ({ sessions: await account.sessions(selfOf(caller)) }),
+      run: async ({ caller }) => ({ sessions: await account.sessions(requireUserCaller(caller)) }),
     }),
     "account.endSession": defineOperation({
-      ...own,
+      ...accountChangeDefaults,
       input: sessionRef,
       output: sessionRef,
       auditAction: "session.end",
       target,
       run: async ({ caller, tx }, { id }) => {
-        if (!(await store.endSession(selfOf(caller).userId, id, tx))) throw createNotFoundError("session");
+        if (!(await store.endSession(requireUserCaller(caller).userId, id, tx)))
+          throw createNotFoundError("session");
         return { id };
       },
     }),
     "account.endOtherSessions": defineOperation({
-      ...own,
+      ...accountChangeDefaults,
       output: endedOthers,
       auditAction: "session.end",
       target,
       run: async ({ caller, tx }) => {
-        const { userId, sessionId } = selfOf(caller);
+        const { userId, sessionId } = requireUserCaller(caller);
         return { ended: await store.endSessions(userId, sessionId, tx) };
       },
     }),
     "account.changePassword": defineOperation({
-      ...own,
+      ...accountChangeDefaults,
       input: changePasswordInput,
       output: endedOthers,
       signIn: "recent",
       auditAction: "account.change_password",
       target,
       run: async (context, input) => {
-        const { userId, sessionId } = await confirmed(context, input.currentPassword, "currentPassword");
+        const { userId, sessionId } = await confirmPassword(
+          context,
+          input.currentPassword,
+          "currentPassword",
+        );
         await passwords.change(userId, input.newPassword, context.tx);
         return { ended: await store.endSessions(userId, sessionId, context.tx) };
       },
@@ -118,55 +127,55 @@ export function createAccountOperations(deps: { access: AccessService }) {
 
   const codePart = {
     "account.beginTotp": defineOperation({
-      ...own,
+      ...accountChangeDefaults,
       input: withPassword,
       output: totpBegun,
       signIn: "enrolling",
       auditAction: "account.begin_code",
       target,
       run: async (context, input) => {
-        const { userId, name } = await confirmed(context, input.password);
+        const { userId, name } = await confirmPassword(context, input.password);
         return secondFactor.begin(userId, name, context.tx);
       },
     }),
     "account.confirmTotp": defineOperation({
-      ...own,
+      ...accountChangeDefaults,
       input: confirmTotpInput,
       output: recoveryCodes,
       signIn: "enrolling",
       auditAction: "account.set_up_code",
       target,
       run: async ({ caller, tx }, { code }) => {
-        const { userId, sessionId } = selfOf(caller);
+        const { userId, sessionId } = requireUserCaller(caller);
         const codes = await secondFactor.confirm(userId, code, tx);
-        await confirmation.noteEnrollment(selfOf(caller), tx);
+        await confirmation.noteEnrollment(requireUserCaller(caller), tx);
         // Sessions that only used the password must end.
         await store.endSessions(userId, sessionId, tx);
         return { recoveryCodes: codes };
       },
     }),
     "account.disableTotp": defineOperation({
-      ...own,
+      ...accountChangeDefaults,
       input: withPassword,
       output: nothing,
       signIn: "recent",
       auditAction: "account.remove_code",
       target,
       run: async (context, input) => {
-        const { userId } = await confirmed(context, input.password);
+        const { userId } = await confirmPassword(context, input.password);
         await secondFactor.remove(userId, context.tx);
         return {};
       },
     }),
     "account.newRecoveryCodes": defineOperation({
-      ...own,
+      ...accountChangeDefaults,
       input: withPassword,
       output: recoveryCodes,
       signIn: "recent",
       auditAction: "account.new_recovery_codes",
       target,
       run: async (context, input) => {
-        const { userId } = await confirmed(context, input.password);
+        const { userId } = await confirmPassword(context, input.password);
         return { recoveryCodes: await secondFactor.newRecoveryCodes(userId, context.tx) };
       },
     }),
@@ -179,24 +188,24 @@ export function createAccountOperations(deps: { access: AccessService }) {
       auditAction: "account.passkeys",
       target,
       run: async ({ caller }) => ({
-        passkeys: await passkeys.list(selfOf(caller).userId),
+        passkeys: await passkeys.list(requireUserCaller(caller).userId),
         passkeySupport: passkeys.support,
       }),
     }),
     "account.beginPasskey": defineOperation({
-      ...own,
+      ...accountChangeDefaults,
       input: withPassword,
       output: passkeyOptions,
       signIn: "enrolling",
       auditAction: "account.begin_passkey",
       target,
       run: async (context, input) => {
-        const { userId, name } = await confirmed(context, input.password);
+        const { userId, name } = await confirmPassword(context, input.password);
         return { options: { ...(await passkeys.begin(userId, name)) } };
       },
     }),
     "account.finishPasskey": defineOperation({
-      ...own,
+      ...accountChangeDefaults,
       input: finishPasskeyInput,
       output: passkeyView,
       signIn: "enrolling",
@@ -204,13 +213,13 @@ export function createAccountOperations(deps: { access: AccessService }) {
       target,
       detail: (input) => input.name,
       run: async ({ caller, tx }, { name, response }) => {
-        const passkey = await passkeys.finish(selfOf(caller).userId, name, response, tx);
-        await confirmation.noteEnrollment(selfOf(caller), tx);
+        const passkey = await passkeys.finish(requireUserCaller(caller).userId, name, response, tx);
+        await confirmation.noteEnrollment(requireUserCaller(caller), tx);
         return passkey;
       },
     }),
     "account.renamePasskey": defineOperation({
-      ...own,
+      ...accountChangeDefaults,
       input: renamePasskeyInput,
       output: passkeyRef,
       auditAction: "account.rename_passkey",
@@ -218,22 +227,22 @@ export function createAccountOperations(deps: { access: AccessService }) {
       target,
       detail: (input) => input.name,
       run: async ({ caller, tx, changed }, { id, name }) => {
-        const { userId } = selfOf(caller);
-        const before = (await passkeys.list(userId)).find((one) => one.id === id);
+        const { userId } = requireUserCaller(caller);
+        const before = (await passkeys.list(userId)).find((passkey) => passkey.id === id);
         await passkeys.rename(userId, id, name, tx);
         changed(before ?? null, { name });
         return { id };
       },
     }),
     "account.removePasskey": defineOperation({
-      ...own,
+      ...accountChangeDefaults,
       input: passkeyRef,
       output: passkeyRef,
       signIn: "recent",
       auditAction: "account.remove_passkey",
       target,
       run: async ({ caller, tx }, { id }) => {
-        await passkeys.remove(selfOf(caller).userId, id, tx);
+        await passkeys.remove(requireUserCaller(caller).userId, id, tx);
         return { id };
       },
     }),
@@ -242,7 +251,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
 }
 
 /** @throws AppError `forbidden` for a program, which has no password, code or passkey. */
-function selfOf(caller: ActContext["caller"]): UserCaller {
+function requireUserCaller(caller: ActContext["caller"]): UserCaller {
   if (caller.kind === "person") return caller;
   throw new AppError({ code: "forbidden", userMessage: "Only a signed-in user can do this." });
 }

@@ -5,7 +5,7 @@ import type { AccountView, SessionView } from "./contract.ts";
 import type { Passkeys } from "./passkeys.ts";
 import type { SecondFactor } from "./second-factor.ts";
 import type { AccessStore } from "./store.ts";
-import { waysOf } from "./users.ts";
+import { toSignInMethods } from "./users.ts";
 
 /** The page of a user's own account. */
 export function createAccount(deps: {
@@ -28,7 +28,7 @@ export function createAccount(deps: {
         grantsFrom: user.grantsFrom,
         breakGlass: user.breakGlass,
         signedInWith: self.signedInWith,
-        ways: waysOf(user, deps.provider),
+        ways: toSignInMethods(user, deps.provider),
         recoveryCodesLeft: await deps.secondFactor.recoveryCodesLeft(user.id),
         passkeySupport: deps.passkeys.support,
       };

@@ -1,4 +1,4 @@
-import { administersAll, parseGrants } from "./grants.ts";
+import { isGlobalAdministrator, parseGrants } from "./grants.ts";
 import type { UserRow } from "./store.ts";
 
 export type LocalSignIn = "all" | "break-glass";
@@ -11,12 +11,13 @@ export const isLocal = (user: Pick<UserRow, "accounts">): boolean =>
  * The administrators who can sign in without the identity provider. If only break-glass accounts are allowed and none
  * exists, all local administrators count, so that the setting can't lock everyone out.
  */
-export function fallbackAdministrators<User extends Candidate>(
+export function listFallbackAdministrators<User extends Candidate>(
   users: readonly User[],
   mode: LocalSignIn,
 ): User[] {
   const local = users.filter(
-    (user) => user.disabledAt === null && isLocal(user) && administersAll(parseGrants(user.grantsJson)),
+    (user) =>
+      user.disabledAt === null && isLocal(user) && isGlobalAdministrator(parseGrants(user.grantsJson)),
   );
   const breakGlass = local.filter((user) => user.breakGlass);
   return mode === "all" || breakGlass.length === 0 ? local : breakGlass;
@@ -27,15 +28,16 @@ export function fallbackAdministrators<User extends Candidate>(
  * they only count if there is no other administrator.
  * @returns why the change from `before` to `after` is rejected, or null.
  */
-export function lockOut(
+export function describeAdministratorLockout(
   before: readonly Candidate[],
   after: readonly Candidate[],
   { mode, provider, unproven }: { mode: LocalSignIn; provider: string | null; unproven: ReadonlySet<string> },
 ): string | null {
   const isProven = ({ id }: Candidate) => !unproven.has(id);
-  const takesAway = (counts: (one: Candidate) => boolean) =>
-    fallbackAdministrators(before, mode).some(counts) && !fallbackAdministrators(after, mode).some(counts);
-  if (!takesAway(isProven) && !takesAway(() => true)) return null;
+  const isLastRemoved = (counts: (candidate: Candidate) => boolean) =>
+    listFallbackAdministrators(before, mode).some(counts) &&
+    !listFallbackAdministrators(after, mode).some(counts);
+  if (!isLastRemoved(isProven) && !isLastRemoved(() => true)) return null;
   return provider === null
     ? "This is the last administrator for all clusters. Add another one first."
     : `This is the last administrator who can sign in without ${provider}. Add another one first.`;

@@ -20,6 +20,6 @@ export type Attempt = {
  */
 const attempts = new AsyncLocalStorage<Attempt>();
 
-export const currentAttempt = () => attempts.getStore() ?? null;
+export const getCurrentSignInAttempt = () => attempts.getStore() ?? null;
 export const withAttempt = <T>(attempt: Attempt, work: () => Promise<T>): Promise<T> =>
   attempts.run(attempt, work);

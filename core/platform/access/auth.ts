@@ -7,7 +7,7 @@ import { twoFactor } from "better-auth/plugins/two-factor";
 import { username } from "better-auth/plugins/username";
 import { z } from "zod";
 import type { Database } from "#core/engine/db/index.ts";
-import { currentAttempt } from "./attempt.ts";
+import { getCurrentSignInAttempt } from "./attempt.ts";
 import { passwordCharsMax, passwordCharsMin, usernameSchema } from "./contract.ts";
 import type { PasswordHasher } from "./password-hash.ts";
 import { type Policy, sessionMs } from "./policy.ts";
@@ -23,7 +23,7 @@ export type Auth = ReturnType<typeof createAuth>;
  * Browsers accept a `__Host-` cookie only over HTTPS and from this host, so other hosts of the domain can't set one.
  * All ports of a host share their cookies, so the demo's would replace that of an installation beside it.
  */
-export const cookiePrefixOf = (baseUrl: string, isDemo: boolean): string =>
+export const buildCookiePrefix = (baseUrl: string, isDemo: boolean): string =>
   `${baseUrl.startsWith("https:") ? "__Host-" : ""}snapkeep${isDemo ? "-demo" : ""}`;
 
 /** No request can set such a field. */
@@ -57,11 +57,11 @@ const serverOnlyPlugin = {
 };
 
 /** Sessions record how they started. Accounts don't store the identity provider's tokens, which nothing needs. */
-const hooksWith = (policy: Policy) => ({
+const createDatabaseHooks = (policy: Policy) => ({
   session: {
     create: {
       before: async (session: { userId: string; createdAt: Date }) => {
-        const attempt = currentAttempt();
+        const attempt = getCurrentSignInAttempt();
         if (attempt === null) throw new Error("A session begins only through a door of Snapkeep.");
         attempt.refusal = await attempt.admit(session.userId);
         if (attempt.refusal !== null) return false as const;
@@ -137,7 +137,7 @@ export function createAuth(deps: {
       // Only trust the address that the server determined.
       ipAddress: { ipAddressHeaders: [addressHeader] },
     },
-    databaseHooks: hooksWith(deps.policy),
+    databaseHooks: createDatabaseHooks(deps.policy),
     plugins: [
       username({
         usernameValidator: (name) => usernameSchema.safeParse(name).success,

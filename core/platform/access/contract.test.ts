@@ -2,14 +2,14 @@ import { describe, expect, it } from "vitest";
 import { type Grant, type Permission, permissions } from "#core/kernel/permission.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import {
-  evaluate,
+  computeReach,
+  evaluateAccess,
+  findStrongestRole,
+  isPartlyInReach,
   isWithin,
   passwordSchema,
   type Role,
-  reachOf,
   roles,
-  strongestRole,
-  touches,
   usernameSchema,
 } from "./contract.ts";
 
@@ -61,7 +61,7 @@ describe("permissions of roles", () => {
 
   it.each(roles)("%s has exactly the permissions in its column", (role) => {
     for (const permission of permissions) {
-      const verdict = evaluate({ grants: [grant(role)] }, permission, [everywhere]);
+      const verdict = evaluateAccess({ grants: [grant(role)] }, permission, [everywhere]);
       expect(verdict.allowed, permission).toBe(table[permission].includes(letters[role]));
     }
   });
@@ -70,28 +70,28 @@ describe("permissions of roles", () => {
     "an unknown role (%j) has none",
     (role) => {
       for (const permission of permissions)
-        expect(evaluate({ grants: [grant(role)] }, permission).allowed, permission).toBe(false);
+        expect(evaluateAccess({ grants: [grant(role)] }, permission).allowed, permission).toBe(false);
     },
   );
 
   it("nobody has an unknown permission", () => {
     const unknown = "snapshot.burn" as Permission;
-    expect(evaluate({ grants: [grant("administrator")] }, unknown).allowed).toBe(false);
+    expect(evaluateAccess({ grants: [grant("administrator")] }, unknown).allowed).toBe(false);
   });
 
   it("a refusal names every role that has the permission", () => {
-    expect(evaluate({ grants: [grant("viewer")] }, "restore.run")).toEqual({
+    expect(evaluateAccess({ grants: [grant("viewer")] }, "restore.run")).toEqual({
       allowed: false,
       reason: "Requires the restorer or administrator role",
     });
-    expect(evaluate({ grants: [grant("viewer")] }, "snapshot.take")).toEqual({
+    expect(evaluateAccess({ grants: [grant("viewer")] }, "snapshot.take")).toEqual({
       allowed: false,
       reason: "Requires the operator, restorer or administrator role",
     });
   });
 
   it("actions without a permission are allowed for every signed-in user", () => {
-    expect(evaluate({ grants: [] }, null)).toEqual({ allowed: true });
+    expect(evaluateAccess({ grants: [] }, null)).toEqual({ allowed: true });
   });
 });
 
@@ -105,31 +105,31 @@ describe("a role's scope", () => {
     ["another cluster's datacenter where the user is only a viewer", scope("c-b", "dc2"), false],
     ["what belongs to no cluster", everywhere, false],
   ])("taking a snapshot of %s is %j: %s", (_words, where, allowed) => {
-    expect(evaluate(inA, "snapshot.take", [where]).allowed).toBe(allowed);
+    expect(evaluateAccess(inA, "snapshot.take", [where]).allowed).toBe(allowed);
   });
 
   it("of one datacenter lets the user see its cluster, but not manage it", () => {
     const grants = [grant("administrator", "c-b", "dc2")];
-    expect(evaluate({ grants }, "cluster.manage", [scope("c-b", "dc2")]).allowed).toBe(true);
-    expect(evaluate({ grants }, "cluster.manage", [scope("c-b")])).toEqual({
+    expect(evaluateAccess({ grants }, "cluster.manage", [scope("c-b", "dc2")]).allowed).toBe(true);
+    expect(evaluateAccess({ grants }, "cluster.manage", [scope("c-b")])).toEqual({
       allowed: false,
       reason: "Requires the administrator role for the whole cluster",
     });
-    const reach = reachOf({ grants }, "cluster.read");
+    const reach = computeReach({ grants }, "cluster.read");
     expect(
       [scope("c-b"), scope("c-b", "dc2"), scope("c-b", "dc1"), scope("c-a")].map((one) =>
-        touches(reach, one),
+        isPartlyInReach(reach, one),
       ),
     ).toEqual([true, true, false, false]);
   });
 
   it("has to cover every datacenter that an action affects", () => {
     const grants = [grant("restorer", "c-a")];
-    expect(evaluate({ grants }, "restore.run", [scope("c-a", "dc1"), scope("c-b", "dc1")]).allowed).toBe(
-      false,
-    );
     expect(
-      evaluate({ grants: [...grants, grant("restorer", "c-b")] }, "restore.run", [
+      evaluateAccess({ grants }, "restore.run", [scope("c-a", "dc1"), scope("c-b", "dc1")]).allowed,
+    ).toBe(false);
+    expect(
+      evaluateAccess({ grants: [...grants, grant("restorer", "c-b")] }, "restore.run", [
         scope("c-a", "dc1"),
         scope("c-b", "dc1"),
       ]).allowed,
@@ -137,10 +137,10 @@ describe("a role's scope", () => {
   });
 
   it("limits lists to the clusters and datacenters where the user has the permission", () => {
-    expect(reachOf({ grants: [grant("viewer")] }, "snapshot.read")).toBeNull();
-    expect(reachOf(inA, "snapshot.read")).toEqual([scope("c-a"), scope("c-b", "dc2")]);
-    expect(reachOf(inA, "snapshot.take")).toEqual([scope("c-a")]);
-    expect(reachOf({ grants: [] }, "snapshot.read")).toEqual([]);
+    expect(computeReach({ grants: [grant("viewer")] }, "snapshot.read")).toBeNull();
+    expect(computeReach(inA, "snapshot.read")).toEqual([scope("c-a"), scope("c-b", "dc2")]);
+    expect(computeReach(inA, "snapshot.take")).toEqual([scope("c-a")]);
+    expect(computeReach({ grants: [] }, "snapshot.read")).toEqual([]);
   });
 });
 
@@ -150,16 +150,16 @@ describe("a token's permissions", () => {
       grants: [grant("operator")],
       within: [grant("administrator", "c-a"), grant("viewer", "c-b")],
     };
-    expect(reachOf(rights, "snapshot.take")).toEqual([scope("c-a")]);
-    expect(evaluate(rights, "snapshot.take", [scope("c-a", "dc1")]).allowed).toBe(true);
-    expect(evaluate(rights, "snapshot.take", [scope("c-b", "dc1")]).allowed).toBe(false);
-    expect(evaluate(rights, "restore.run", [scope("c-a", "dc1")]).allowed).toBe(false);
+    expect(computeReach(rights, "snapshot.take")).toEqual([scope("c-a")]);
+    expect(evaluateAccess(rights, "snapshot.take", [scope("c-a", "dc1")]).allowed).toBe(true);
+    expect(evaluateAccess(rights, "snapshot.take", [scope("c-b", "dc1")]).allowed).toBe(false);
+    expect(evaluateAccess(rights, "restore.run", [scope("c-a", "dc1")]).allowed).toBe(false);
   });
 
   it("are empty if the creator has no roles", () => {
     const rights = { grants: [grant("administrator")], within: [] };
-    for (const permission of permissions) expect(evaluate(rights, permission).allowed).toBe(false);
-    expect(reachOf(rights, "snapshot.read")).toEqual([]);
+    for (const permission of permissions) expect(evaluateAccess(rights, permission).allowed).toBe(false);
+    expect(computeReach(rights, "snapshot.read")).toEqual([]);
   });
 
   it.each([
@@ -174,8 +174,8 @@ describe("a token's permissions", () => {
 });
 
 it("the strongest of several roles is found, and unknown roles don't count", () => {
-  expect(strongestRole([grant("viewer"), grant("restorer", "c-a")])).toBe("restorer");
-  expect(strongestRole([grant("root")])).toBe("none");
+  expect(findStrongestRole([grant("viewer"), grant("restorer", "c-a")])).toBe("restorer");
+  expect(findStrongestRole([grant("root")])).toBe("none");
 });
 
 describe("an account's name and password", () => {

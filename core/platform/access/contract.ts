@@ -49,19 +49,19 @@ export const permissionsOfRole: Record<Role, readonly Permission[]> = {
 export type AccessDecision = { allowed: true } | { allowed: false; reason: string };
 
 const holds = (grant: Grant, permission: Permission): boolean => {
-  const known = roles.find((role) => role === grant.role);
-  return known !== undefined && permissionsOfRole[known].includes(permission);
+  const knownRole = roles.find((role) => role === grant.role);
+  return knownRole !== undefined && permissionsOfRole[knownRole].includes(permission);
 };
 
 /** "restorer or administrator". */
-export const neededRoles = (permission: Permission): string =>
+export const formatNeededRoles = (permission: Permission): string =>
   formatOrList(roles.filter((role) => permissionsOfRole[role].includes(permission)));
 
 /**
  * Whether these roles allow an action. A pure function, so that pages and the server give the same answer.
  * @param scopes all of them must allow it; null: any scope is enough.
  */
-export function evaluate(
+export function evaluateAccess(
   rights: Rights,
   permission: Permission | null,
   scopes: readonly Scope[] | null = null,
@@ -69,12 +69,14 @@ export function evaluate(
   if (permission === null) return { allowed: true };
   const lists = rights.within === undefined ? [rights.grants] : [rights.grants, rights.within];
   const able = lists.map((grants) => grants.filter((grant) => holds(grant, permission)));
-  const needed = neededRoles(permission);
+  const needed = formatNeededRoles(permission);
   if (able.some((grants) => grants.length === 0)) {
-    const own = able[0]?.length !== 0;
+    const hasOwnGrant = able[0]?.length !== 0;
     return {
       allowed: false,
-      reason: own ? `The token's creator no longer has the ${needed} role` : `Requires the ${needed} role`,
+      reason: hasOwnGrant
+        ? `The token's creator no longer has the ${needed} role`
+        : `Requires the ${needed} role`,
     };
   }
   if (scopes === null) return { allowed: true };
@@ -95,23 +97,24 @@ export function evaluate(
  * Whether the caller can read the messages of destinations, channels and gateways: only users who decide where requests
  * go.
  */
-export const readsForeignWords = (caller: Caller): boolean =>
-  caller.kind === "system" || evaluate(caller, "destination.manage", [everywhere]).allowed;
+export const canReadForeignMessages = (caller: Caller): boolean =>
+  caller.kind === "system" || evaluateAccess(caller, "destination.manage", [everywhere]).allowed;
 
 /** The scopes where a caller has a permission; null: everywhere. Lists only show objects in these scopes. */
 export type Reach = readonly Scope[] | null;
 
-export function reachOf(rights: Rights, permission: Permission): Reach {
-  const able = (grants: readonly Grant[]) => grants.filter((grant) => holds(grant, permission));
-  const own = able(rights.grants);
-  const both = rights.within === undefined ? own : meet(own, able(rights.within));
+export function computeReach(rights: Rights, permission: Permission): Reach {
+  const filterPermitting = (grants: readonly Grant[]) => grants.filter((grant) => holds(grant, permission));
+  const ownGrants = filterPermitting(rights.grants);
+  const both =
+    rights.within === undefined ? ownGrants : intersectGrants(ownGrants, filterPermitting(rights.within));
   if (both.some((grant) => grant.clusterId === null)) return null;
   return both.map(({ clusterId, datacenter }) => ({ clusterId, datacenter }));
 }
 
 /** The scopes that a role of each list covers. */
-function meet(one: readonly Grant[], other: readonly Grant[]): Grant[] {
-  return one.flatMap((a) =>
+function intersectGrants(grants: readonly Grant[], other: readonly Grant[]): Grant[] {
+  return grants.flatMap((a) =>
     other.flatMap((b) => {
       if (covers(a, b)) return [b];
       return covers(b, a) ? [a] : [];
@@ -120,7 +123,7 @@ function meet(one: readonly Grant[], other: readonly Grant[]): Grant[] {
 }
 
 /** A Prisma condition for rows within reach. */
-export function withinReach(reach: Reach) {
+export function toReachFilter(reach: Reach) {
   if (reach === null) return {};
   // A role for all clusters has no such condition.
   const scopes = reach.flatMap(({ clusterId, datacenter }) =>
@@ -131,7 +134,7 @@ export function withinReach(reach: Reach) {
 }
 
 /** Whether a scope or a part of it is within reach: users with access to one datacenter can see its cluster's name. */
-export function touches(reach: Reach, scope: Scope): boolean {
+export function isPartlyInReach(reach: Reach, scope: Scope): boolean {
   if (reach === null) return true;
   return reach.some(
     (grant) =>
@@ -141,17 +144,17 @@ export function touches(reach: Reach, scope: Scope): boolean {
 }
 
 /** The strongest role, for display, or "none". */
-export function strongestRole(grants: readonly Grant[]): string {
+export function findStrongestRole(grants: readonly Grant[]): string {
   return roles.findLast((role) => grants.some((grant) => grant.role === role)) ?? "none";
 }
 
 /** Whether `outer` has all permissions of `inner` in all its scopes. */
 export function isWithin(inner: readonly Grant[], outer: readonly Grant[]): boolean {
   return inner.every((grant) => {
-    const known = roles.find((role) => role === grant.role);
+    const knownRole = roles.find((role) => role === grant.role);
     const scope = { clusterId: grant.clusterId, datacenter: grant.datacenter };
-    return (known === undefined ? [] : permissionsOfRole[known]).every(
-      (permission) => evaluate({ grants: outer }, permission, [scope]).allowed,
+    return (knownRole === undefined ? [] : permissionsOfRole[knownRole]).every(
+      (permission) => evaluateAccess({ grants: outer }, permission, [scope]).allowed,
     );
   });
 }

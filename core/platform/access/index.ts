@@ -2,9 +2,9 @@ export { createAccountOperations } from "./account-operations.ts";
 export { changeSignInKey } from "./key-change.ts";
 export { readOidcSettings } from "./oidc-settings.ts";
 export { type AccessService, createAccessService } from "./service.ts";
-export { refusalOfSession, requireConfirmation } from "./session-needs.ts";
+export { findSessionPolicyError, requireConfirmation } from "./session-needs.ts";
 export type { SignedIn, SignInAnswer } from "./sign-in.ts";
-export { networkOf } from "./throttle.ts";
+export { toClientNetwork } from "./throttle.ts";
 export {
   type Redeemed,
   type TicketKind,

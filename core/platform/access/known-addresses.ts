@@ -15,7 +15,11 @@ async function read(store: AccessStore, clock: Clock, userId: string) {
 }
 
 /** Addresses of the user's sign-ins in the last 30 days. Guesses from other addresses don't throttle them there. */
-export async function addressesOf(store: AccessStore, clock: Clock, userId: string): Promise<string[]> {
+export async function listKnownAddresses(
+  store: AccessStore,
+  clock: Clock,
+  userId: string,
+): Promise<string[]> {
   return (await read(store, clock, userId)).map((entry) => entry.from);
 }
 
@@ -26,6 +30,6 @@ export async function noteAddress(
   from: string,
 ): Promise<void> {
   const others = (await read(store, clock, userId)).filter((entry) => entry.from !== from);
-  const all = [{ from, atMs: clock.nowMs() }, ...others].slice(0, addressesMax);
-  await store.writeSetting(userKeys.addresses(userId), JSON.stringify(all));
+  const addresses = [{ from, atMs: clock.nowMs() }, ...others].slice(0, addressesMax);
+  await store.writeSetting(userKeys.addresses(userId), JSON.stringify(addresses));
 }

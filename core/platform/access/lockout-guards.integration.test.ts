@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { type AccountFixture, prepareAccountFixtures } from "#testing/fixtures/account-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { fallbackAdministrators } from "./administrators.ts";
+import { listFallbackAdministrators } from "./administrators.ts";
 import { recommendedPolicy } from "./contract.ts";
 import { createPolicyOperations } from "./policy-operations.ts";
 import { userKeys } from "./store.ts";
@@ -79,6 +79,6 @@ it.each([
     const r = await newFixture();
     await r.addUser("eve", "administrator", { breakGlass });
     const users = await r.access.own.store.listUsers(r.prisma);
-    expect(fallbackAdministrators(users, mode).some(({ id }) => id === r.bob)).toBe(counts);
+    expect(listFallbackAdministrators(users, mode).some(({ id }) => id === r.bob)).toBe(counts);
   },
 );

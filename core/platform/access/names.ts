@@ -27,9 +27,9 @@ export const recommendedPolicy = {
 export const backgroundHeader = "x-snapkeep-background";
 
 /** The link that fills in the setup token. Browsers send the part after # to no server, so no log can contain it. */
-export const setupLink = (baseUrl: string, token: string): string =>
+export const buildSetupLink = (baseUrl: string, token: string): string =>
   `${baseUrl}/setup#${new URLSearchParams({ token })}`;
 
 /** Follows "Two-factor authentication is required." Many providers don't report it even if the user has used it. */
-export const unreportedWords = (provider: string): string =>
+export const describeUnreportedTwoFactor = (provider: string): string =>
   `${provider} didn't report it for this session. Sign in there with two-factor authentication. If you already did, ask an administrator to record in the sign-in policy that ${provider} enforces it.`;

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { readEnv } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { readOidcSettings } from "./oidc-settings.ts";
-import { groupsIn, nameFrom } from "./provider-claims.ts";
+import { deriveProviderUserName, extractGroups } from "./provider-claims.ts";
 
 const base = { SNAPKEEP_OIDC_ISSUER: "https://acme.okta.com", SNAPKEEP_OIDC_CLIENT_ID: "snapkeep" };
 const read = (more: Record<string, string> = {}) => readOidcSettings(readEnv({ ...base, ...more }));
@@ -67,20 +67,26 @@ describe("the identity provider's settings", () => {
 
 describe("the profile from the identity provider", () => {
   it("has groups as a list or a string, also in a nested claim, and other values are ignored", () => {
-    expect(groupsIn({ groups: ["a", 1, null, "b"] }, "groups")).toEqual(["a", "b"]);
-    expect(groupsIn({ groups: "a" }, "groups")).toEqual(["a"]);
-    expect(groupsIn({ realm_access: { roles: ["a"] } }, "realm_access.roles")).toEqual(["a"]);
+    expect(extractGroups({ groups: ["a", 1, null, "b"] }, "groups")).toEqual(["a", "b"]);
+    expect(extractGroups({ groups: "a" }, "groups")).toEqual(["a"]);
+    expect(extractGroups({ realm_access: { roles: ["a"] } }, "realm_access.roles")).toEqual(["a"]);
     for (const claims of [{}, { groups: { a: true } }, { groups: 1 }])
-      expect(groupsIn(claims, "groups")).toEqual([]);
-    expect(groupsIn({}, "constructor.name")).toEqual([]);
+      expect(extractGroups(claims, "groups")).toEqual([]);
+    expect(extractGroups({}, "constructor.name")).toEqual([]);
   });
 
   it("gives a name that no local account can have", () => {
     const issuer = "https://acme.okta.com";
     const email = "grace@acme.example";
-    expect(nameFrom({ sub: "1", email, email_verified: true, preferred_username: "g" }, issuer)).toBe(email);
-    expect(nameFrom({ sub: "1", email, preferred_username: "ada" }, issuer)).toBe("ada@acme.okta.com");
-    expect(nameFrom({ sub: "0012" }, issuer)).toBe("0012@acme.okta.com");
-    expect(nameFrom({ sub: "1", preferred_username: "a\u202e<b>\n" }, issuer)).toBe("a__b_@acme.okta.com");
+    expect(
+      deriveProviderUserName({ sub: "1", email, email_verified: true, preferred_username: "g" }, issuer),
+    ).toBe(email);
+    expect(deriveProviderUserName({ sub: "1", email, preferred_username: "ada" }, issuer)).toBe(
+      "ada@acme.okta.com",
+    );
+    expect(deriveProviderUserName({ sub: "0012" }, issuer)).toBe("0012@acme.okta.com");
+    expect(deriveProviderUserName({ sub: "1", preferred_username: "a\u202e<b>\n" }, issuer)).toBe(
+      "a__b_@acme.okta.com",
+    );
   });
 });

@@ -39,18 +39,18 @@ export function readOidcSettings(env: Env): OidcSettings | null {
   if (env.SNAPKEEP_OIDC_ISSUER === undefined) return null;
   const clientId = env.SNAPKEEP_OIDC_CLIENT_ID;
   if (clientId === undefined)
-    throw wrong("SNAPKEEP_OIDC_CLIENT_ID", "is required when SNAPKEEP_OIDC_ISSUER is set");
+    throw createSettingError("SNAPKEEP_OIDC_CLIENT_ID", "is required when SNAPKEEP_OIDC_ISSUER is set");
   const defaultRole = env.SNAPKEEP_OIDC_DEFAULT_ROLE;
   return {
-    issuer: checkedIssuer(env.SNAPKEEP_OIDC_ISSUER),
+    issuer: validateIssuer(env.SNAPKEEP_OIDC_ISSUER),
     clientId,
     clientSecret: env.SNAPKEEP_OIDC_CLIENT_SECRET ?? null,
     name: env.SNAPKEEP_OIDC_NAME ?? defaultProviderName,
     scopes: (env.SNAPKEEP_OIDC_SCOPES ?? "openid profile email").split(/[\s,]+/).filter(Boolean),
     groupsClaim: env.SNAPKEEP_OIDC_GROUPS_CLAIM ?? "groups",
-    groupRoles: parts(env.SNAPKEEP_OIDC_ROLES).map(parseGroupRole),
-    defaultRole: defaultRole === undefined ? null : knownRole(defaultRole, "SNAPKEEP_OIDC_DEFAULT_ROLE"),
-    allowedDomains: parts(env.SNAPKEEP_OIDC_ALLOWED_DOMAINS).map((domain) =>
+    groupRoles: splitCommaList(env.SNAPKEEP_OIDC_ROLES).map(parseGroupRole),
+    defaultRole: defaultRole === undefined ? null : parseRole(defaultRole, "SNAPKEEP_OIDC_DEFAULT_ROLE"),
+    allowedDomains: splitCommaList(env.SNAPKEEP_OIDC_ALLOWED_DOMAINS).map((domain) =>
       domain.replace(/^@/, "").toLowerCase(),
     ),
     trustEmail: env.SNAPKEEP_OIDC_TRUST_EMAIL,
@@ -59,13 +59,13 @@ export function readOidcSettings(env: Env): OidcSettings | null {
 }
 
 /** Codes and keys are sent to the issuer, so plain HTTP is only allowed on the Snapkeep host itself. */
-function checkedIssuer(text: string): string {
+function validateIssuer(text: string): string {
   const url = URL.canParse(text) ? new URL(text) : null;
   const local = url !== null && ["localhost", "127.0.0.1", "[::1]"].includes(url.hostname);
   if (url === null || !(url.protocol === "https:" || (url.protocol === "http:" && local)))
-    throw wrong("SNAPKEEP_OIDC_ISSUER", "must be an https address");
+    throw createSettingError("SNAPKEEP_OIDC_ISSUER", "must be an https address");
   if (url.search !== "" || url.hash !== "")
-    throw wrong("SNAPKEEP_OIDC_ISSUER", "must be the issuer URL without a query string");
+    throw createSettingError("SNAPKEEP_OIDC_ISSUER", "must be the issuer URL without a query string");
   return text;
 }
 
@@ -75,9 +75,9 @@ function parseGroupRole(text: string): GroupRole {
   const group = text.slice(0, Math.max(0, at)).trim();
   const [role = "", scope] = splitOnce(text.slice(at + 1).trim(), "@");
   if (group === "" || scope === "")
-    throw wrong("SNAPKEEP_OIDC_ROLES", `must have the form group=role: ${text}`);
+    throw createSettingError("SNAPKEEP_OIDC_ROLES", `must have the form group=role: ${text}`);
   const [cluster = null, datacenter = null] = scope === undefined ? [] : splitOnce(scope, "/");
-  return { group, role: knownRole(role, "SNAPKEEP_OIDC_ROLES"), cluster, datacenter };
+  return { group, role: parseRole(role, "SNAPKEEP_OIDC_ROLES"), cluster, datacenter };
 }
 
 function splitOnce(text: string, mark: string): [string, string | undefined] {
@@ -85,19 +85,19 @@ function splitOnce(text: string, mark: string): [string, string | undefined] {
   return at < 0 ? [text.trim(), undefined] : [text.slice(0, at).trim(), text.slice(at + 1).trim()];
 }
 
-function knownRole(text: string, variable: string): Role {
-  const known = roles.find((role) => role === text.trim());
-  if (known !== undefined) return known;
-  throw wrong(variable, `has an unknown role "${text}". Use ${roles.join(", ")}`);
+function parseRole(text: string, variable: string): Role {
+  const matchedRole = roles.find((role) => role === text.trim());
+  if (matchedRole !== undefined) return matchedRole;
+  throw createSettingError(variable, `has an unknown role "${text}". Use ${roles.join(", ")}`);
 }
 
-function parts(text: string | undefined): string[] {
+function splitCommaList(text: string | undefined): string[] {
   return (text ?? "")
     .split(",")
     .map((part) => part.trim())
     .filter(Boolean);
 }
 
-function wrong(variable: string, words: string, cause?: unknown): AppError {
+function createSettingError(variable: string, words: string, cause?: unknown): AppError {
   return new AppError({ code: "invalid_input", userMessage: `${variable} ${words}.`, cause });
 }

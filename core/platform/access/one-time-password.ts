@@ -4,7 +4,7 @@ import { randomInt } from "node:crypto";
 const alphabet = "abcdefghjkmnpqrstvwxyz23456789";
 
 /** Random text of a 30-letter alphabet: just under five bits a character. */
-export function randomText(chars: number): string {
+export function generateRandomText(chars: number): string {
   return Array.from({ length: chars }, () => alphabet[randomInt(alphabet.length)]).join("");
 }
 
@@ -13,5 +13,5 @@ export const oneTimeLifeMs = 7 * 24 * 3_600_000;
 
 /** 20 characters in groups of five, about 98 bits. */
 export function newOneTimePassword(): string {
-  return Array.from({ length: 4 }, () => randomText(5)).join("-");
+  return Array.from({ length: 4 }, () => generateRandomText(5)).join("-");
 }

@@ -32,7 +32,7 @@ export type Passkeys = ReturnType<typeof createPasskeys>;
 export function createPasskeys(deps: { store: AccessStore; clock: Clock; baseUrl: string }) {
   const { store, clock } = deps;
   const { origin, hostname } = new URL(deps.baseUrl);
-  const support = passkeySupport(deps.baseUrl);
+  const support = checkPasskeySupport(deps.baseUrl);
   const challenges = createChallenges(clock);
   const expected = { expectedOrigin: origin, expectedRPID: hostname, requireUserVerification: true };
 
@@ -55,8 +55,8 @@ export function createPasskeys(deps: { store: AccessStore; clock: Clock; baseUrl
     /** @returns the argument for the browser's `startRegistration`. */
     async begin(userId: string, userName: string) {
       assertAvailable();
-      const own = await store.listPasskeys(userId);
-      if (own.length >= passkeysMax) {
+      const existingPasskeys = await store.listPasskeys(userId);
+      if (existingPasskeys.length >= passkeysMax) {
         throw new AppError({
           code: "conflict",
           userMessage: `An account can have up to ${passkeysMax} passkeys.`,
@@ -70,7 +70,10 @@ export function createPasskeys(deps: { store: AccessStore; clock: Clock; baseUrl
         supportedAlgorithmIDs: algorithms,
         attestationType: "none",
         authenticatorSelection: askingUser,
-        excludeCredentials: own.map((row) => ({ id: row.credentialID, ...transportsOf(row.transports) })),
+        excludeCredentials: existingPasskeys.map((row) => ({
+          id: row.credentialID,
+          ...parseTransports(row.transports),
+        })),
       });
       challenges.add(options.challenge, userId);
       return options;
@@ -87,7 +90,7 @@ export function createPasskeys(deps: { store: AccessStore; clock: Clock; baseUrl
         expectedChallenge: (challenge) => challenges.take(challenge, userId),
       }).catch(() => null);
       const made = checked?.registrationInfo;
-      if (checked?.verified !== true || made === undefined) throw notAccepted();
+      if (checked?.verified !== true || made === undefined) throw createNotAcceptedError();
       if ((await store.findPasskey(made.credential.id)) !== null) {
         throw new AppError({ code: "conflict", userMessage: "This passkey is already registered." });
       }
@@ -130,7 +133,7 @@ export function createPasskeys(deps: { store: AccessStore; clock: Clock; baseUrl
       assertAvailable();
       const answer = response as AuthenticationResponseJSON;
       const row = await store.findPasskey(String(answer.id));
-      if (row === null) throw notAccepted("unauthenticated");
+      if (row === null) throw createNotAcceptedError("unauthenticated");
       const checked = await verifyAuthenticationResponse({
         ...expected,
         response: answer,
@@ -139,10 +142,10 @@ export function createPasskeys(deps: { store: AccessStore; clock: Clock; baseUrl
           id: row.credentialID,
           publicKey: new Uint8Array(Buffer.from(row.publicKey, "base64")),
           counter: row.counter,
-          ...transportsOf(row.transports),
+          ...parseTransports(row.transports),
         },
       }).catch(() => null);
-      if (checked?.verified !== true) throw notAccepted("unauthenticated");
+      if (checked?.verified !== true) throw createNotAcceptedError("unauthenticated");
       await store.setPasskeyCounter(row.id, checked.authenticationInfo.newCounter);
       return { userId: row.userId, passkey: row.name ?? "passkey" };
     },
@@ -150,7 +153,7 @@ export function createPasskeys(deps: { store: AccessStore; clock: Clock; baseUrl
 }
 
 /** Browsers only offer passkeys for a host name, over HTTPS or on localhost. */
-export function passkeySupport(baseUrl: string): PasskeySupport {
+export function checkPasskeySupport(baseUrl: string): PasskeySupport {
   const { hostname, protocol } = new URL(baseUrl);
   const bare = hostname.replace(/^\[|\]$/g, "");
   const reason =
@@ -162,10 +165,10 @@ export function passkeySupport(baseUrl: string): PasskeySupport {
   return { available: reason === null, reason };
 }
 
-function transportsOf(text: string | null): { transports?: string[] } {
+function parseTransports(text: string | null): { transports?: string[] } {
   return text === null || text === "" ? {} : { transports: text.split(",") };
 }
 
-function notAccepted(code: "invalid_input" | "unauthenticated" = "invalid_input"): AppError {
+function createNotAcceptedError(code: "invalid_input" | "unauthenticated" = "invalid_input"): AppError {
   return new AppError({ code, userMessage: "This passkey was not accepted. Try again." });
 }

@@ -39,14 +39,14 @@ export function createPasswordHasher(cost: ScryptCost = owaspCost) {
       if (stored === null) return false;
       if (timingSafeEqual(await derive(password, stored.salt, stored.cost), stored.key)) return true;
       // An unknown name costs a current hash. A faster refusal would reveal that this name exists.
-      const p = Math.round(cost.p * (1 - workOf(stored.cost) / workOf(cost)));
+      const p = Math.round(cost.p * (1 - computeScryptWork(stored.cost) / computeScryptWork(cost)));
       if (p > 0) await derive(password, stored.salt, { ...cost, p });
       return false;
     },
   };
 }
 
-const workOf = ({ ln, r, p }: ScryptCost): number => 2 ** ln * r * p;
+const computeScryptWork = ({ ln, r, p }: ScryptCost): number => 2 ** ln * r * p;
 
 function deriveNow(password: string, salt: string, { ln, r, p }: ScryptCost): Promise<Buffer> {
   const options = { N: 2 ** ln, r, p, maxmem: memoryBytesMax };
@@ -58,9 +58,9 @@ function deriveNow(password: string, salt: string, { ln, r, p }: ScryptCost): Pr
 }
 
 function parseHash(hash: string): { cost: ScryptCost; salt: string; key: Buffer } | null {
-  const found = /^(?:\$scrypt\$ln=(\d+),r=(\d+),p=(\d+)\$)?([0-9a-f]{32})[$:]([0-9a-f]{128})$/.exec(hash);
-  if (found === null) return null;
-  const [, ln, r, p, salt = "", key = ""] = found;
+  const match = /^(?:\$scrypt\$ln=(\d+),r=(\d+),p=(\d+)\$)?([0-9a-f]{32})[$:]([0-9a-f]{128})$/.exec(hash);
+  if (match === null) return null;
+  const [, ln, r, p, salt = "", key = ""] = match;
   const cost = ln === undefined ? formerCost : { ln: Number(ln), r: Number(r), p: Number(p) };
   return { cost, salt, key: Buffer.from(key, "hex") };
 }

@@ -8,7 +8,7 @@ import type { SignInPolicy } from "./contract.ts";
 import { parseGrants } from "./grants.ts";
 import { needsTwoFactor } from "./policy.ts";
 import { type AccessStore, type UserRow, userKeys } from "./store.ts";
-import { shownName } from "./users.ts";
+import { getUserDisplayName } from "./users.ts";
 
 // Local users can always enroll. If the provider never reports two-factor authentication, its users can do nothing.
 
@@ -24,7 +24,7 @@ const needsReport = (policy: SignInPolicy, grants: readonly Grant[]): boolean =>
   !policy.providerEnforcesTwoFactor && needsTwoFactor(policy, grants);
 
 /** Whether the change makes a user who can work now depend on the provider's report. */
-export function startsNeedingReport(
+export function isProviderReportNewlyNeeded(
   user: Pick<UserRow, "accounts" | "disabledAt" | "grantsJson">,
   before: SignInPolicy,
   after: SignInPolicy,
@@ -35,7 +35,7 @@ export function startsNeedingReport(
 }
 
 /** @throws AppError `conflict` */
-export async function assertCallerStaysIn(
+export async function assertCallerNotLockedOut(
   { store, tx, provider, after }: PolicyChange,
   caller: UserCaller,
 ): Promise<void> {
@@ -49,7 +49,7 @@ export async function assertCallerStaysIn(
 }
 
 /** Names the users who can work now but perhaps can't afterwards. null if there are none. */
-export async function lockoutWarning({
+export async function readLockoutWarning({
   store,
   tx,
   provider,
@@ -58,8 +58,8 @@ export async function lockoutWarning({
 }: PolicyChange): Promise<string | null> {
   const names: string[] = [];
   for (const user of await store.listUsers(tx)) {
-    if (!startsNeedingReport(user, before, after)) continue;
-    if (!(await wasReported(store, user.id, tx))) names.push(shownName(user));
+    if (!isProviderReportNewlyNeeded(user, before, after)) continue;
+    if (!(await wasReported(store, user.id, tx))) names.push(getUserDisplayName(user));
   }
   if (names.length === 0) return null;
   return `This policy can lock out ${formatShortList(names, 20)}. ${provider} may not have reported two-factor authentication for their last sign-in. If the provider enforces it, state that in the policy.`;

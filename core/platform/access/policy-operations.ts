@@ -1,7 +1,7 @@
 import { defineOperation } from "#core/engine/db/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { everywhere } from "#core/kernel/scope.ts";
-import { assertCallerStaysIn, lockoutWarning } from "./policy-lockout.ts";
+import { assertCallerNotLockedOut, readLockoutWarning } from "./policy-lockout.ts";
 import { savedSignInPolicy, setSignInPolicyInput, signInPolicy } from "./policy-shapes.ts";
 import type { AccessService } from "./service.ts";
 
@@ -31,8 +31,8 @@ export function createPolicyOperations({ access }: { access: AccessService }) {
         // A command's shell may lack the provider's settings.
         const provider = offer.provider ?? "The identity provider";
         const change = { store: own.store, tx, provider, before: await policy.read(tx), after };
-        if (caller.kind === "person") await assertCallerStaysIn(change, caller);
-        const warning = await lockoutWarning(change);
+        if (caller.kind === "person") await assertCallerNotLockedOut(change, caller);
+        const warning = await readLockoutWarning(change);
         if (warning !== null && !force)
           throw new AppError({ code: "conflict", field: "force", userMessage: warning });
         changed(await policy.save(after, tx), after);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { groupsIn, isAllowedDomain } from "./provider-claims.ts";
+import { extractGroups, isAllowedDomain } from "./provider-claims.ts";
 
 describe("an allowed e-mail domain", () => {
   const allows = (email: unknown, verified: unknown = true, trustEmail = false) =>
@@ -38,7 +38,7 @@ describe("an allowed e-mail domain", () => {
 
 it("groups of odd types grant nothing", () => {
   for (const groups of [null, 7, { sre: true }, [["sre"]], [{ name: "sre" }], true])
-    expect(groupsIn({ groups }, "groups")).toEqual([]);
-  expect(groupsIn({}, "constructor")).toEqual([]);
-  expect(groupsIn({ realm_access: { roles: ["sre", 1] } }, "realm_access.roles")).toEqual(["sre"]);
+    expect(extractGroups({ groups }, "groups")).toEqual([]);
+  expect(extractGroups({}, "constructor")).toEqual([]);
+  expect(extractGroups({ realm_access: { roles: ["sre", 1] } }, "realm_access.roles")).toEqual(["sre"]);
 });

@@ -4,14 +4,16 @@ import type { GroupRole, OidcSettings } from "./oidc-settings.ts";
 /** The identity provider's verified claims about a user. */
 export type Claims = Record<string, unknown>;
 
-const claimIn = (claims: Claims, claim: string): unknown =>
-  claims[claim] ?? claim.split(".").reduce<unknown>(memberOf, claims);
+const getNestedClaim = (claims: Claims, claim: string): unknown =>
+  claims[claim] ?? claim.split(".").reduce<unknown>(getOwnProperty, claims);
 
 /** The groups in this claim, which can be nested: `realm_access.roles`. */
-export function groupsIn(claims: Claims, claim: string): string[] {
-  const found = claimIn(claims, claim);
-  if (typeof found === "string") return [found];
-  return Array.isArray(found) ? found.filter((group): group is string => typeof group === "string") : [];
+export function extractGroups(claims: Claims, claim: string): string[] {
+  const claimValue = getNestedClaim(claims, claim);
+  if (typeof claimValue === "string") return [claimValue];
+  return Array.isArray(claimValue)
+    ? claimValue.filter((group): group is string => typeof group === "string")
+    : [];
 }
 
 /**
@@ -19,10 +21,10 @@ export function groupsIn(claims: Claims, claim: string): string[] {
  * gives a URL to request them instead.
  */
 export function hasTooManyGroups(claims: Claims, claim: string): boolean {
-  return memberOf(claims._claim_names, claim) !== undefined || claims.hasgroups === true;
+  return getOwnProperty(claims._claim_names, claim) !== undefined || claims.hasgroups === true;
 }
 
-function memberOf(value: unknown, name: string): unknown {
+function getOwnProperty(value: unknown, name: string): unknown {
   if (typeof value !== "object" || value === null || !Object.hasOwn(value, name)) return undefined;
   return (value as Claims)[name];
 }
@@ -45,13 +47,16 @@ export function isAllowedDomain(
 }
 
 /** The checks that an ID token can't decide alone, because more claims could change their result. */
-export function undecidedBy(idToken: Claims, settings: OidcSettings): { domain?: boolean; groups?: boolean } {
+export function findUndecidedChecks(
+  idToken: Claims,
+  settings: OidcSettings,
+): { domain?: boolean; groups?: boolean } {
   const { allowedDomains, groupRoles, groupsClaim } = settings;
   const atBest = { email: `user@${allowedDomains[0]}`, email_verified: true, ...idToken };
   const atWorst = { email: "", email_verified: false, ...idToken };
   return {
     domain: isAllowedDomain(atBest, settings) !== isAllowedDomain(atWorst, settings),
-    groups: groupRoles.length > 0 && claimIn(idToken, groupsClaim) === undefined,
+    groups: groupRoles.length > 0 && getNestedClaim(idToken, groupsClaim) === undefined,
   };
 }
 
@@ -59,21 +64,24 @@ export function undecidedBy(idToken: Claims, settings: OidcSettings): { domain?:
  * A name for screens and the audit log. It always contains an @, which local user names can't, so that provider users
  * are never mistaken for local ones.
  */
-export function nameFrom(claims: Claims, issuer: string): string {
-  const text = (value: unknown) => (typeof value === "string" ? value.trim() : "");
+export function deriveProviderUserName(claims: Claims, issuer: string): string {
+  const toTrimmedText = (value: unknown) => (typeof value === "string" ? value.trim() : "");
   const verified = claims.email_verified === true || claims.email_verified === "true";
   const name =
-    [verified ? text(claims.email) : "", text(claims.preferred_username), text(claims.sub)].find(Boolean) ??
-    "";
-  const shown = name.replace(/[^\p{L}\p{N}@._+-]/gu, "_").slice(0, 100);
-  return shown.includes("@") ? shown : `${shown}@${new URL(issuer).hostname}`;
+    [
+      verified ? toTrimmedText(claims.email) : "",
+      toTrimmedText(claims.preferred_username),
+      toTrimmedText(claims.sub),
+    ].find(Boolean) ?? "";
+  const safeName = name.replace(/[^\p{L}\p{N}@._+-]/gu, "_").slice(0, 100);
+  return safeName.includes("@") ? safeName : `${safeName}@${new URL(issuer).hostname}`;
 }
 
 /**
  * The roles of the groups. Unknown clusters are ignored.
  * @returns null if neither a group nor the default role applies.
  */
-export async function grantsOfGroups(
+export async function resolveGroupGrants(
   groups: readonly string[],
   settings: Pick<OidcSettings, "groupRoles" | "defaultRole">,
   findCluster: (nameOrId: string) => Promise<string | null>,
@@ -86,7 +94,7 @@ export async function grantsOfGroups(
   if (granted.length > 0) {
     const names = [...new Set(granted.map(({ group }) => group))];
     const from = `${names.length === 1 ? "group" : "groups"} ${names.join(", ")}`;
-    return { grants: unique(granted.map(({ grant }) => grant)), from: from.slice(0, 300) };
+    return { grants: deduplicateGrants(granted.map(({ grant }) => grant)), from: from.slice(0, 300) };
   }
   if (settings.defaultRole === null) return null;
   return {
@@ -105,6 +113,6 @@ async function toGrant(
   return clusterId === null ? null : { role, clusterId, datacenter };
 }
 
-function unique(grants: Grant[]): Grant[] {
+function deduplicateGrants(grants: Grant[]): Grant[] {
   return [...new Map(grants.map((grant) => [JSON.stringify(grant), grant])).values()];
 }

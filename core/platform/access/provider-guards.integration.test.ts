@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { everywhere, openAccess, type TestAccess } from "#testing/fixtures/access-fixture.ts";
-import { grantsOfGroups, nameFrom } from "./provider-claims.ts";
-import { provedAtOf } from "./provider-proof.ts";
+import { deriveProviderUserName, resolveGroupGrants } from "./provider-claims.ts";
+import { resolveAuthTime } from "./provider-proof.ts";
 
 const issuer = "https://id.example";
 let fixture: TestAccess;
@@ -17,7 +17,7 @@ it.each([
   ["others", null, undefined],
   ["others", "viewer", [everywhere("viewer")]],
 ] as const)("the group %s with the default role %s gives %j", async (group, defaultRole, grants) => {
-  const settings: Parameters<typeof grantsOfGroups>[1] = {
+  const settings: Parameters<typeof resolveGroupGrants>[1] = {
     defaultRole,
     groupRoles: [
       { group: "admins", role: "administrator", cluster: null, datacenter: null },
@@ -26,7 +26,7 @@ it.each([
     ],
   };
   const findCluster = async (name: string) => (name === "prod" ? "c-prod" : null);
-  expect((await grantsOfGroups([group], settings, findCluster))?.grants).toEqual(grants);
+  expect((await resolveGroupGrants([group], settings, findCluster))?.grants).toEqual(grants);
 });
 
 it.each([
@@ -34,9 +34,9 @@ it.each([
   ["true", "ada@example.com"],
   [false, "ada@id.example"],
 ])("with email_verified %j, a user is called %s", (email_verified, name) => {
-  expect(nameFrom({ email: "ada@example.com", email_verified, preferred_username: "ada" }, issuer)).toBe(
-    name,
-  );
+  expect(
+    deriveProviderUserName({ email: "ada@example.com", email_verified, preferred_username: "ada" }, issuer),
+  ).toBe(name);
 });
 
 it.each([
@@ -51,12 +51,12 @@ it.each([
     const { store } = fixture.access.own;
     await fixture.db.prisma.setting.deleteMany();
     if (earlierIssuer !== null)
-      await provedAtOf({ auth_time: 1 }, { issuer: earlierIssuer, again: true }, store, 1_000);
-    expect(await provedAtOf(claims, { issuer, again: true }, store, 9_000)).toEqual(new Date(provedMs));
+      await resolveAuthTime({ auth_time: 1 }, { issuer: earlierIssuer, again: true }, store, 1_000);
+    expect(await resolveAuthTime(claims, { issuer, again: true }, store, 9_000)).toEqual(new Date(provedMs));
   },
 );
 
 it("a sign-in without a time proves nothing if the provider could reuse its session", async () => {
   const asked = { issuer: "https://silent.example", again: false };
-  expect(await provedAtOf({}, asked, fixture.access.own.store, 9_000)).toEqual(new Date(0));
+  expect(await resolveAuthTime({}, asked, fixture.access.own.store, 9_000)).toEqual(new Date(0));
 });

@@ -14,7 +14,7 @@ const methodsRequest = JSON.stringify({ id_token: { amr: { essential: true } } }
 const sendsTimeKey = "sign-in.providerSendsTime";
 
 /** Whether the provider reports two-factor authentication: by its methods (`amr`) or by a configured level (`acr`). */
-export function reportsTwoFactor(
+export function hasTwoFactorClaim(
   { amr, acr }: Claims,
   { twoFactorAcr }: Pick<OidcSettings, "twoFactorAcr">,
 ): boolean {
@@ -29,7 +29,7 @@ export function reportsTwoFactor(
  * of the ID token count.
  * @param again the user must authenticate, even with a session at the provider.
  */
-export function demandsOf(
+export function buildProviderAuthParams(
   policy: SignInPolicy,
   settings: OidcSettings,
   again: boolean,
@@ -48,7 +48,7 @@ export function demandsOf(
  * able to restore, so a sign-in counts there if Snapkeep asked to authenticate again. If a provider has sent it before,
  * a token without it comes from a request without `max_age`, and proves nothing.
  */
-export async function provedAtOf(
+export async function resolveAuthTime(
   claims: Claims,
   { issuer, again }: { issuer: string; again: boolean },
   store: AccessStore,

@@ -20,7 +20,7 @@ import {
 } from "#testing/servers/oidc-provider.ts";
 import { callbackPath } from "./auth.ts";
 import type { OidcSettings } from "./oidc-settings.ts";
-import { discover, toProviderConfig } from "./provider.ts";
+import { fetchDiscoveryDocument, toProviderConfig } from "./provider.ts";
 import type { AccessDeps, AccessService } from "./service.ts";
 
 const baseUrl = "http://127.0.0.1:8680";
@@ -445,7 +445,7 @@ it.each<[string, idToken: object, userInfo: object, judged: object[]]>([
   onTestFinished(() => proxy.stop());
   await proxy.use({ kind: "answer-at-once", status: 200, text: JSON.stringify(userInfo) });
   const discovered = {
-    ...(await discover(okta.issuer, noProxies)),
+    ...(await fetchDiscoveryDocument(okta.issuer, noProxies)),
     userinfo_endpoint: `${proxy.address}/me`,
   };
   const judged: object[] = [];

@@ -7,26 +7,26 @@ import type { UserCaller } from "#core/kernel/operation.ts";
 import type { Grant } from "#core/kernel/permission.ts";
 import type { Proxies } from "#core/kernel/proxies.ts";
 import { isLocal } from "./administrators.ts";
-import { type Attempt, currentAttempt, withAttempt } from "./attempt.ts";
+import { type Attempt, getCurrentSignInAttempt, withAttempt } from "./attempt.ts";
 import { type Auth, callbackPath, providerId } from "./auth.ts";
-import { nextPath, type ProviderProblem, providerProblemWords } from "./contract.ts";
+import { describeProviderProblem, type ProviderProblem, toSafeNextPath } from "./contract.ts";
 import { toGrantsJson } from "./grants.ts";
 import type { OidcSettings } from "./oidc-settings.ts";
 import type { Policy } from "./policy.ts";
-import { accountOf, discover, toProviderConfig } from "./provider.ts";
+import { fetchDiscoveryDocument, toProviderAccountId, toProviderConfig } from "./provider.ts";
 import {
   type Claims,
-  grantsOfGroups,
-  groupsIn,
+  deriveProviderUserName,
+  extractGroups,
+  findUndecidedChecks,
   hasTooManyGroups,
   isAllowedDomain,
-  nameFrom,
-  undecidedBy,
+  resolveGroupGrants,
 } from "./provider-claims.ts";
-import { demandsOf, provedAtOf, reportsTwoFactor } from "./provider-proof.ts";
-import { forLibrary, toCookieHeader } from "./request-headers.ts";
+import { buildProviderAuthParams, hasTwoFactorClaim, resolveAuthTime } from "./provider-proof.ts";
+import { toAuthLibraryHeaders, toCookieHeader } from "./request-headers.ts";
 import { type AccessStore, type UserRow, userKeys } from "./store.ts";
-import { shownName, toRecord, type UserRecord } from "./users.ts";
+import { getUserDisplayName, toRecord, type UserRecord } from "./users.ts";
 
 /** A sign-in with the provider in progress. `granted`: the roles of the user's groups, until the account is known. */
 type ProviderAttempt = Attempt & {
@@ -81,7 +81,7 @@ export function createProviderSignIn(deps: {
     if (created?.clientSecret === clientSecret) return created.auth;
     const provider = toProviderConfig(
       { ...settings, clientSecret },
-      await discover(settings.issuer, deps.proxies),
+      await fetchDiscoveryDocument(settings.issuer, deps.proxies),
       judge,
     );
     created = { auth: deps.createAuth(provider), clientSecret };
@@ -90,11 +90,15 @@ export function createProviderSignIn(deps: {
 
   /** Stores the groups' roles in the attempt. The user gets them when the session starts. */
   async function judge(claims: Claims, isPartial: boolean): Promise<boolean> {
-    const attempt = currentAttempt() as ProviderAttempt | null;
+    const attempt = getCurrentSignInAttempt() as ProviderAttempt | null;
     if (attempt === null) return false;
-    attempt.who = nameFrom(claims, settings.issuer);
-    const undecided = isPartial ? undecidedBy(claims, settings) : {};
-    const granted = await grantsOfGroups(groupsIn(claims, settings.groupsClaim), settings, deps.findCluster);
+    attempt.who = deriveProviderUserName(claims, settings.issuer);
+    const undecided = isPartial ? findUndecidedChecks(claims, settings) : {};
+    const granted = await resolveGroupGrants(
+      extractGroups(claims, settings.groupsClaim),
+      settings,
+      deps.findCluster,
+    );
     const isCut = hasTooManyGroups(claims, settings.groupsClaim);
     if (!undecided.domain && !isAllowedDomain(claims, settings)) attempt.problem = "domain";
     else if (!undecided.groups && granted === null) attempt.problem = isCut ? "many-groups" : "groups";
@@ -110,8 +114,8 @@ export function createProviderSignIn(deps: {
     attempt.granted = granted;
     const request = { issuer: settings.issuer, again: (await getOAuthState())?.again === true };
     attempt.proof = {
-      provedAt: await provedAtOf(claims, request, store, deps.clock.nowMs()),
-      twoFactor: reportsTwoFactor(claims, settings),
+      provedAt: await resolveAuthTime(claims, request, store, deps.clock.nowMs()),
+      twoFactor: hasTwoFactorClaim(claims, settings),
     };
     return true;
   }
@@ -124,7 +128,10 @@ export function createProviderSignIn(deps: {
     if (toGrantsJson(before.grants) === grantsJson) return;
     const after = toRecord({ ...user, grantsJson });
     const { name: provider } = settings;
-    await deps.noteGroupRoles({ provider, userId: user.id, name: shownName(user), from, before, after }, tx);
+    await deps.noteGroupRoles(
+      { provider, userId: user.id, name: getUserDisplayName(user), from, before, after },
+      tx,
+    );
   }
 
   /**
@@ -132,7 +139,7 @@ export function createProviderSignIn(deps: {
    * ends all sessions. The next accepted sign-in restores the roles.
    */
   async function revokeAccess(claims: Claims): Promise<void> {
-    const user = await store.findUserByAccount(providerId, accountOf(settings, claims));
+    const user = await store.findUserByAccount(providerId, toProviderAccountId(settings, claims));
     if (user === null || isLocal(user)) return;
     await deps.db.transaction(async (tx) => {
       await setRoles(user, [], "no group", tx);
@@ -144,7 +151,7 @@ export function createProviderSignIn(deps: {
     const user = await store.findUser(userId);
     if (user === null || user.disabledAt !== null || this.granted === null) {
       this.problem = user?.disabledAt == null ? "refused" : "disabled";
-      const userMessage = providerProblemWords(this.problem, settings.name);
+      const userMessage = describeProviderProblem(this.problem, settings.name);
       return new AppError({ code: "forbidden", userMessage });
     }
     const { grants, from } = this.granted;
@@ -168,24 +175,24 @@ export function createProviderSignIn(deps: {
       headers: Headers,
       again = false,
     ): Promise<{ url: string; setCookies: string[] }> {
-      const additionalParams = demandsOf(await deps.policy.read(), settings, again);
+      const additionalParams = buildProviderAuthParams(await deps.policy.read(), settings, again);
       try {
-        await discover(settings.issuer, deps.proxies);
+        await fetchDiscoveryDocument(settings.issuer, deps.proxies);
         const { response, headers: answer } = await (await getAuth()).api.signInSocial({
           body: {
             provider: providerId,
-            callbackURL: nextPath(next),
+            callbackURL: toSafeNextPath(next),
             disableRedirect: true,
             additionalParams,
             additionalData: { again },
           },
-          headers: forLibrary(headers, "unknown", null),
+          headers: toAuthLibraryHeaders(headers, "unknown", null),
           returnHeaders: true,
         });
         if (typeof response.url !== "string") throw new Error("The library gave no address.");
         return { url: response.url, setCookies: answer.getSetCookie() };
       } catch (cause) {
-        const userMessage = providerProblemWords("unreachable", settings.name);
+        const userMessage = describeProviderProblem("unreachable", settings.name);
         const message = cause instanceof Error ? cause.message : String(cause);
         throw new AppError({ code: "conflict", userMessage, message, retryable: true, cause });
       }
@@ -204,26 +211,27 @@ export function createProviderSignIn(deps: {
         admit,
       };
       const url = new URL(`${callbackPath}?${query}`, deps.baseUrl);
-      const request = new Request(url, { headers: forLibrary(headers, address, "state") });
+      const request = new Request(url, { headers: toAuthLibraryHeaders(headers, address, "state") });
       const answer = await withAttempt(attempt, () =>
-        inTime(getAuth().then((ready) => ready.handler(request))),
+        awaitWithTimeout(getAuth().then((ready) => ready.handler(request))),
       );
       const setCookies = answer?.headers.getSetCookie() ?? [];
       const target = answer?.headers.get("location") ?? "";
       const caller = await deps.authenticate(new Headers({ cookie: toCookieHeader(setCookies) }));
-      if (caller !== null && attempt.problem === null) return { caller, setCookies, next: nextPath(target) };
-      return { problem: attempt.problem ?? problemOf(answer, target), who: attempt.who, setCookies };
+      if (caller !== null && attempt.problem === null)
+        return { caller, setCookies, next: toSafeNextPath(target) };
+      return { problem: attempt.problem ?? toProviderProblem(answer, target), who: attempt.who, setCookies };
     },
   };
 }
 
-async function inTime(work: Promise<Response>): Promise<Response | null> {
+async function awaitWithTimeout(work: Promise<Response>): Promise<Response | null> {
   const late = new Promise<null>((resolve) => setTimeout(() => resolve(null), exchangeMs).unref());
   return Promise.race([work.catch(() => null), late]);
 }
 
 /** The library reports errors as a code in its redirect URL. */
-function problemOf(answer: Response | null, target: string): ProviderProblem {
+function toProviderProblem(answer: Response | null, target: string): ProviderProblem {
   if (answer === null) return "unreachable";
   const code = URL.canParse(target, "http://x.invalid")
     ? new URL(target, "http://x.invalid").searchParams.get("error")

@@ -6,7 +6,7 @@ import { formatProxyHint, type Proxies } from "#core/kernel/proxies.ts";
 import { providerId } from "./auth.ts";
 import type { ProviderProblem } from "./contract.ts";
 import type { OidcSettings } from "./oidc-settings.ts";
-import { type Claims, nameFrom } from "./provider-claims.ts";
+import { type Claims, deriveProviderUserName } from "./provider-claims.ts";
 
 const answerMs = 5_000;
 const mailDomain = "oidc.snapkeep.invalid";
@@ -33,15 +33,15 @@ export class ProviderError extends Error {
   }
 }
 
-export const discoveryUrl = (issuer: string) =>
+export const buildDiscoveryUrl = (issuer: string) =>
   `${issuer.replace(/\/$/, "")}/.well-known/openid-configuration`;
 
 /**
  * Reads the provider's endpoints. Only called at the start of a sign-in, never to render a page.
  * @throws ProviderError `unreachable`; also if the response is from another issuer than the configured one.
  */
-export async function discover(issuer: string, proxies: Proxies): Promise<Discovered> {
-  const answer = await fetch(discoveryUrl(issuer), {
+export async function fetchDiscoveryDocument(issuer: string, proxies: Proxies): Promise<Discovered> {
+  const answer = await fetch(buildDiscoveryUrl(issuer), {
     signal: AbortSignal.timeout(answerMs),
     redirect: "error",
   })
@@ -56,9 +56,12 @@ export async function discover(issuer: string, proxies: Proxies): Promise<Discov
     });
   const parsed = discovery.safeParse(answer);
   if (!parsed.success) throw new ProviderError("unreachable", "Can't read the issuer's discovery document.");
-  const named = parsed.data.issuer;
-  if (named.replace(/\/$/, "") !== issuer.replace(/\/$/, ""))
-    throw new ProviderError("unreachable", `The discovery document belongs to another issuer: ${named}`);
+  const documentIssuer = parsed.data.issuer;
+  if (documentIssuer.replace(/\/$/, "") !== issuer.replace(/\/$/, ""))
+    throw new ProviderError(
+      "unreachable",
+      `The discovery document belongs to another issuer: ${documentIssuer}`,
+    );
   return parsed.data;
 }
 
@@ -85,15 +88,15 @@ export function toProviderConfig(
             ? "post"
             : "basic",
         }),
-    discoveryUrl: discoveryUrl(settings.issuer),
+    discoveryUrl: buildDiscoveryUrl(settings.issuer),
     requireIdTokenVerification: true,
     pkce: true,
     scopes: settings.scopes,
     overrideUserInfo: true,
-    accountSubject: ({ tokens }) => accountOf(settings, claimsOf(tokens.idToken)),
+    accountSubject: ({ tokens }) => toProviderAccountId(settings, decodeClaims(tokens.idToken)),
     getUserInfo: async (tokens) => {
       if (tokens.idToken === undefined || tokens.idToken === "") return null;
-      const signed = claimsOf(tokens.idToken);
+      const signed = decodeClaims(tokens.idToken);
       const more = await readUserInfo(settings, discovered, signed, tokens.accessToken).catch(() => null);
       const claims = { ...more, ...signed };
       if (typeof claims.sub !== "string" || claims.sub === "") return null;
@@ -108,7 +111,7 @@ export function toProviderConfig(
         sub: claims.sub,
         email: `${mailbox}@${mailDomain}`,
         emailVerified: false,
-        name: nameFrom(claims, settings.issuer),
+        name: deriveProviderUserName(claims, settings.issuer),
       };
     },
   };
@@ -117,11 +120,11 @@ export function toProviderConfig(
 /**
  * Identifies a provider user. It includes the issuer, because another issuer can use the same subject for another user.
  */
-export const accountOf = ({ issuer }: OidcSettings, { sub }: Claims): string =>
+export const toProviderAccountId = ({ issuer }: OidcSettings, { sub }: Claims): string =>
   `${issuer} ${String(sub ?? "")}`;
 
 /** The claims of an ID token whose signature the library has just checked. */
-function claimsOf(idToken: string | undefined): Claims {
+function decodeClaims(idToken: string | undefined): Claims {
   const [, body = ""] = (idToken ?? "").split(".");
   const claims: unknown = JSON.parse(Buffer.from(body, "base64url").toString("utf8") || "{}");
   return typeof claims === "object" && claims !== null ? (claims as Claims) : {};

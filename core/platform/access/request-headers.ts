@@ -7,7 +7,7 @@ const cookieCharsMax = 16_384;
  * @param cookies the suffix of the cookie names to include. An existing session must not affect a sign-in. null: no
  * cookies.
  */
-export function forLibrary(headers: Headers, address: string, cookies: string | null): Headers {
+export function toAuthLibraryHeaders(headers: Headers, address: string, cookies: string | null): Headers {
   const only = new Headers({ [addressHeader]: address });
   const userAgent = headers.get("user-agent");
   if (userAgent !== null) only.set("user-agent", userAgent.slice(0, 300));

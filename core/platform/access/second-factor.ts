@@ -8,7 +8,7 @@ import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { quoteForShell } from "#core/kernel/words.ts";
 import type { Auth } from "./auth.ts";
 import type { TotpBegun } from "./contract.ts";
-import { randomText } from "./one-time-password.ts";
+import { generateRandomText } from "./one-time-password.ts";
 import { type AccessStore, userKeys } from "./store.ts";
 
 /** The defaults of authenticator apps. */
@@ -27,11 +27,12 @@ export type SecondFactor = ReturnType<typeof createSecondFactor>;
  */
 export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock: Clock; label: string }) {
   const { auth, store, clock } = deps;
-  const key = async () => (await auth.$context).secretConfig;
-  const encrypt = async (data: string) => symmetricEncrypt({ key: await key(), data });
+  const loadEncryptionKey = async () => (await auth.$context).secretConfig;
+  const encrypt = async (data: string) => symmetricEncrypt({ key: await loadEncryptionKey(), data });
   /** @returns null if another instance key has encrypted it. */
-  const decrypt = async (data: string) => symmetricDecrypt({ key: await key(), data }).catch(() => null);
-  const totp = (secret: string, name = "") =>
+  const decrypt = async (data: string) =>
+    symmetricDecrypt({ key: await loadEncryptionKey(), data }).catch(() => null);
+  const createTotp = (secret: string, name = "") =>
     new TOTP({ ...form, issuer: deps.label, label: name, secret: Secret.fromBase32(secret) });
 
   /** The app stays in force after its key is lost, because otherwise a password alone would sign in. */
@@ -45,10 +46,10 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
   }
 
   /** @returns the time step that this code belongs to, now or half a minute to either side; null for none. */
-  async function stepOf(row: StoredApp, code: string, tx?: Tx): Promise<number | null> {
+  async function findCodeTimeStep(row: StoredApp, code: string, tx?: Tx): Promise<number | null> {
     const secret = (await open(row, "secret", tx)).slice(secretMark.length);
     const timestamp = clock.nowMs();
-    const delta = totp(secret).validate({ token: code, timestamp, window: 1 });
+    const delta = createTotp(secret).validate({ token: code, timestamp, window: 1 });
     return delta === null ? null : TOTP.counter({ period: form.period, timestamp }) + delta;
   }
 
@@ -61,8 +62,11 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
   }
 
   async function newCodes(): Promise<{ shown: string[]; encrypted: string }> {
-    const shown = Array.from({ length: recoveryCodeCount }, () => `${randomText(5)}-${randomText(5)}`);
-    return { shown, encrypted: await encrypt(JSON.stringify(shown.map(hashOfRecoveryCode))) };
+    const plainCodes = Array.from(
+      { length: recoveryCodeCount },
+      () => `${generateRandomText(5)}-${generateRandomText(5)}`,
+    );
+    return { shown: plainCodes, encrypted: await encrypt(JSON.stringify(plainCodes.map(hashRecoveryCode))) };
   }
 
   async function enabled(userId: string, tx?: Tx) {
@@ -70,27 +74,27 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
     return row === null || row.verified === false ? null : row;
   }
 
-  async function recoveryCodesOf(userId: string, tx?: Tx): Promise<unknown[]> {
+  async function readRecoveryCodes(userId: string, tx?: Tx): Promise<unknown[]> {
     const row = await enabled(userId, tx);
     return parseCodes(row && (await open(row, "backupCodes", tx)));
   }
 
   return {
-    stepOf,
+    findCodeTimeStep,
     takeStep,
     enabled,
 
     /** @returns whether this is an unused code of the user's app. It is used afterwards. */
     async takeCode(userId: string, code: string, tx: Tx): Promise<boolean> {
       const row = await enabled(userId, tx);
-      const step = row === null ? null : await stepOf(row, code, tx);
+      const step = row === null ? null : await findCodeTimeStep(row, code, tx);
       return step !== null && takeStep(userId, step, tx);
     },
 
     /** The same for a recovery code. */
     async takeRecoveryCode(userId: string, code: string, tx: Tx): Promise<boolean> {
-      const codes = await recoveryCodesOf(userId, tx);
-      const left = codes.filter((hash) => hash !== hashOfRecoveryCode(code));
+      const codes = await readRecoveryCodes(userId, tx);
+      const left = codes.filter((hash) => hash !== hashRecoveryCode(code));
       if (left.length === codes.length) return false;
       await store.confirmTwoFactor(userId, await encrypt(JSON.stringify(left)), tx);
       return true;
@@ -114,9 +118,9 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
       }
       const secret = new Secret({ buffer: new Uint8Array(randomBytes(secretBytes)).buffer }).base32;
       const encrypted = await encrypt(`${secretMark}${secret}`);
-      const row = { id: randomText(24), userId, secret: encrypted, backupCodes: await encrypt("[]") };
+      const row = { id: generateRandomText(24), userId, secret: encrypted, backupCodes: await encrypt("[]") };
       await store.putTwoFactor(row, tx);
-      const uri = totp(secret, name).toString();
+      const uri = createTotp(secret, name).toString();
       return { secret, uri, qr: toPath(uri) };
     },
 
@@ -126,8 +130,8 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
       if (row === null || row.verified !== false) {
         throw new AppError({ code: "conflict", userMessage: "The setup has expired. Start again." });
       }
-      const step = await stepOf(row, code, tx);
-      if (step === null || !(await takeStep(userId, step, tx))) throw wrongCode();
+      const step = await findCodeTimeStep(row, code, tx);
+      if (step === null || !(await takeStep(userId, step, tx))) throw createWrongCodeError();
       const codes = await newCodes();
       await store.confirmTwoFactor(userId, codes.encrypted, tx);
       await store.changeUser(userId, { twoFactorEnabled: true }, tx);
@@ -158,7 +162,7 @@ function parseCodes(json: string | null): unknown[] {
 export const wrongRecoveryCodeWords = "This code is wrong or has already been used. Each code works once.";
 export const wrongCodeWords = `${wrongRecoveryCodeWords} If new codes fail, too, check the clocks of your device and the Snapkeep host.`;
 
-function wrongCode(): AppError {
+function createWrongCodeError(): AppError {
   return new AppError({
     code: "invalid_input",
     field: "code",
@@ -167,7 +171,7 @@ function wrongCode(): AppError {
 }
 
 /** Ignores capitals, spaces and dashes. */
-export function hashOfRecoveryCode(text: string): string {
+export function hashRecoveryCode(text: string): string {
   const bare = text.toLowerCase().replace(/[^a-z0-9]/g, "");
   return createHash("sha256").update(`recovery code ${bare}`).digest("hex");
 }

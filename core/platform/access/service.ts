@@ -7,11 +7,11 @@ import { noProxies, type Proxies } from "#core/kernel/proxies.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import { createAccount } from "./account.ts";
 import type { LocalSignIn } from "./administrators.ts";
-import { cookiePrefixOf, createAuth } from "./auth.ts";
+import { buildCookiePrefix, createAuth } from "./auth.ts";
 import { createConfirmation } from "./confirmation.ts";
 import type { SetupInput, SignInOffer } from "./contract.ts";
 import { everywhereAdministrator, parseGrants } from "./grants.ts";
-import { librarySecretOf } from "./key-change.ts";
+import { deriveAuthLibrarySecret } from "./key-change.ts";
 import type { OidcSettings } from "./oidc-settings.ts";
 import { createPasskeys } from "./passkeys.ts";
 import { createPasswordHasher, type ScryptCost } from "./password-hash.ts";
@@ -53,9 +53,9 @@ export type AccessService = ReturnType<typeof createAccessService>;
 export function createAccessService(deps: AccessDeps) {
   const { db, clock, box, baseUrl, oidc = null, localSignIn: mode = "all" } = deps;
   const store = createAccessStore(db);
-  const secret = librarySecretOf(box);
+  const secret = deriveAuthLibrarySecret(box);
   const policy = createPolicy({ store, clock });
-  const cookiePrefix = cookiePrefixOf(baseUrl, deps.isDemo ?? false);
+  const cookiePrefix = buildCookiePrefix(baseUrl, deps.isDemo ?? false);
   const library = {
     db,
     secret,
@@ -180,7 +180,7 @@ function createSetup(deps: {
   signIn: ReturnType<typeof createLocalSignIn>["withPassword"];
 }) {
   const { db, store, throttle, users, breakGlass } = deps;
-  const hashOf = (token: string) => createHash("sha256").update(token).digest("hex");
+  const hashToken = (token: string) => createHash("sha256").update(token).digest("hex");
 
   return {
     setupNeeded: async () => (await store.countUsers()) === 0,
@@ -189,7 +189,7 @@ function createSetup(deps: {
     async prepareSetup(): Promise<string | null> {
       if ((await store.countUsers()) > 0) return null;
       const token = randomBytes(18).toString("base64url");
-      await store.writeSetting(setupKey, hashOf(token));
+      await store.writeSetting(setupKey, hashToken(token));
       return token;
     },
 
@@ -200,7 +200,7 @@ function createSetup(deps: {
       // In one transaction, because a crash must not leave a used token without an administrator.
       await db.transaction(async (tx) => {
         const open = (await store.countUsers()) === 0;
-        if (!open || !(await store.takeSetting(setupKey, hashOf(input.setupToken), tx))) {
+        if (!open || !(await store.takeSetting(setupKey, hashToken(input.setupToken), tx))) {
           throw new AppError({
             code: "unauthenticated",
             field: "setupToken",

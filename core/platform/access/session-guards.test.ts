@@ -2,10 +2,10 @@ import { expect, it } from "vitest";
 import type { UserCaller } from "#core/kernel/operation.ts";
 import { recommendedPolicy, roles, type SignInPolicy } from "./contract.ts";
 import { toGrantsJson } from "./grants.ts";
-import { lackOf, needsTwoFactor } from "./policy.ts";
-import { startsNeedingReport } from "./policy-lockout.ts";
-import { reportsTwoFactor } from "./provider-proof.ts";
-import { refusalOfSession } from "./session-needs.ts";
+import { findSessionLack, needsTwoFactor } from "./policy.ts";
+import { isProviderReportNewlyNeeded } from "./policy-lockout.ts";
+import { hasTwoFactorClaim } from "./provider-proof.ts";
+import { findSessionPolicyError } from "./session-needs.ts";
 
 const inOneDatacenter = (role: string) => [{ role, clusterId: "c-1", datacenter: "dc1" }];
 const fine = {
@@ -36,8 +36,8 @@ it.each([
   ["the sign-in is older", { sinceProofMs: 15 * 60_000 + 1 }, "recent"],
   ["the clock was set back by a day", { sinceProofMs: -86_400_000 }, "recent"],
 ])("finds which requirement of the sign-in policy a session fails if %s", (_, change, lack) => {
-  expect(lackOf(recommendedPolicy, { ...fine, ...change })).toBe(lack);
-  expect(lackOf(off, { ...fine, ...change })).toBeNull();
+  expect(findSessionLack(recommendedPolicy, { ...fine, ...change })).toBe(lack);
+  expect(findSessionLack(off, { ...fine, ...change })).toBeNull();
 });
 
 it.each([
@@ -50,7 +50,7 @@ it.each([
     const names = { userId: "u", name: "ada", role: "none", sessionId: "s", signedInWith: "password" };
     const caller: UserCaller = { kind: "person", ...names, grants: [], lacks };
     const needs = [undefined, "recent", "enrolling", "any"] as const;
-    expect(needs.map((need) => refusalOfSession(caller, need)?.code ?? "runs")).toEqual(wanted);
+    expect(needs.map((need) => findSessionPolicyError(caller, need)?.code ?? "runs")).toEqual(wanted);
   },
 );
 
@@ -66,7 +66,7 @@ it.each([
   [{ amr: ["pwd", "kba"] }, false],
   [{ amr: null, acr: ["gold"] }, false],
 ])("the claims %j report two-factor authentication: %s", (claims, isReported) => {
-  expect(reportsTwoFactor(claims, { twoFactorAcr: ["gold"] })).toBe(isReported);
+  expect(hasTwoFactorClaim(claims, { twoFactorAcr: ["gold"] })).toBe(isReported);
 });
 
 it.each([
@@ -77,7 +77,7 @@ it.each([
   ["a local user without an app", true, { isUnenrolled: true }, "enrollment"],
 ])("%s without a reported second factor, if the provider enforces one: %s", (_, isStated, change, lack) => {
   const policy = { ...recommendedPolicy, providerEnforcesTwoFactor: isStated };
-  expect(lackOf(policy, { ...fine, usedTwoFactor: false, ...change })).toBe(lack);
+  expect(findSessionLack(policy, { ...fine, usedTwoFactor: false, ...change })).toBe(lack);
 });
 
 const stated = { ...recommendedPolicy, providerEnforcesTwoFactor: true };
@@ -103,5 +103,5 @@ it.each<[string, object, SignInPolicy, SignInPolicy, boolean]>([
     disabledAt: null,
     grantsJson: toGrantsJson(fine.grants),
   };
-  expect(startsNeedingReport({ ...user, ...change }, before, after)).toBe(can);
+  expect(isProviderReportNewlyNeeded({ ...user, ...change }, before, after)).toBe(can);
 });

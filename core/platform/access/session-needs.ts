@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Caller, Operation } from "#core/kernel/operation.ts";
-import { unreportedWords } from "./names.ts";
+import { describeUnreportedTwoFactor } from "./names.ts";
 
 type Need = Operation<z.ZodType, z.ZodType, unknown>["signIn"];
 
@@ -9,15 +9,17 @@ type Need = Operation<z.ZodType, z.ZodType, unknown>["signIn"];
  * Why the sign-in policy keeps this caller from an operation with this need, or null. A session without required
  * two-factor authentication counts as not signed in.
  */
-export function refusalOfSession(caller: Caller, need?: Need): AppError | null {
+export function findSessionPolicyError(caller: Caller, need?: Need): AppError | null {
   if (caller.kind !== "person" || caller.lacks === undefined || need === "any") return null;
   switch (caller.lacks) {
     case "enrollment":
-      return need === "enrolling" ? null : notSignedIn("Set it up to continue.");
+      return need === "enrolling" ? null : createTwoFactorRequiredError("Set it up to continue.");
     // Such a session can't enroll, or the password would be enough to add an app and get past the passkey.
     case "two-factor":
-      return notSignedIn(
-        caller.isFromProvider ? unreportedWords(caller.signedInWith) : "Sign in with it to continue.",
+      return createTwoFactorRequiredError(
+        caller.isFromProvider
+          ? describeUnreportedTwoFactor(caller.signedInWith)
+          : "Sign in with it to continue.",
       );
     case "recent":
       return need === undefined ? null : requireConfirmation();
@@ -26,7 +28,7 @@ export function refusalOfSession(caller: Caller, need?: Need): AppError | null {
   }
 }
 
-const notSignedIn = (todo: string) =>
+const createTwoFactorRequiredError = (todo: string) =>
   new AppError({ code: "unauthenticated", userMessage: `Two-factor authentication is required. ${todo}` });
 
 export const requireConfirmation = (): AppError =>

@@ -2,12 +2,12 @@ import type { Clock } from "#core/kernel/clock.ts";
 import type { UserCaller } from "#core/kernel/operation.ts";
 import { isLocal } from "./administrators.ts";
 import type { Auth } from "./auth.ts";
-import { strongestRole } from "./contract.ts";
+import { findStrongestRole } from "./contract.ts";
 import { parseGrants } from "./grants.ts";
-import { lackOf, type Policy } from "./policy.ts";
-import { forLibrary } from "./request-headers.ts";
+import { findSessionLack, type Policy } from "./policy.ts";
+import { toAuthLibraryHeaders } from "./request-headers.ts";
 import type { AccessStore, UserRow } from "./store.ts";
-import { shownName } from "./users.ts";
+import { getUserDisplayName } from "./users.ts";
 
 /** Activity is only saved at this interval, to avoid a write per request. */
 const activityEveryMs = 30_000;
@@ -29,8 +29,8 @@ export function createSessions(deps: {
   const cookie = `${deps.cookiePrefix}.session_token`;
 
   /** The session cookies of a request, each under the name that the library expects. The current one is first. */
-  function cookiesIn(headers: Headers): { only: Headers; isFormer: boolean }[] {
-    const pairs = forLibrary(headers, "unknown", "session_token").get("cookie")?.split("; ") ?? [];
+  function extractSessionCookies(headers: Headers): { only: Headers; isFormer: boolean }[] {
+    const pairs = toAuthLibraryHeaders(headers, "unknown", "session_token").get("cookie")?.split("; ") ?? [];
     return (deps.baseUrl.startsWith("https:") ? [cookie, formerCookie] : [cookie]).flatMap((name) => {
       const value = pairs.find((pair) => pair.startsWith(`${name}=`))?.slice(name.length);
       if (value === undefined) return [];
@@ -44,15 +44,15 @@ export function createSessions(deps: {
      * @returns the user of the session cookie, or null.
      */
     async authenticate(headers: Headers): Promise<UserCaller | null> {
-      const [sent] = cookiesIn(headers);
-      const found = sent === undefined ? null : await auth.api.getSession({ headers: sent.only });
-      const user = found === null ? null : await store.findUser(found.user.id);
-      if (found === null || user === null || user.disabledAt !== null) return null;
-      const { session } = found;
+      const [sent] = extractSessionCookies(headers);
+      const authSession = sent === undefined ? null : await auth.api.getSession({ headers: sent.only });
+      const user = authSession === null ? null : await store.findUser(authSession.user.id);
+      if (authSession === null || user === null || user.disabledAt !== null) return null;
+      const { session } = authSession;
       // The former name only works for sessions from before the upgrade.
       if (sent?.isFormer === true && session.provedAt != null) return null;
       const grants = parseGrants(user.grantsJson);
-      const lacks = lackOf(await policy.read(), {
+      const lacks = findSessionLack(await policy.read(), {
         grants,
         isUnenrolled: isLocal(user) && !hasTwoFactor(user),
         isFromProvider: !isLocal(user),
@@ -62,8 +62,8 @@ export function createSessions(deps: {
       return {
         kind: "person",
         userId: user.id,
-        name: shownName(user),
-        role: strongestRole(grants),
+        name: getUserDisplayName(user),
+        role: findStrongestRole(grants),
         grants,
         sessionId: session.id,
         signedInWith: session.signedInWith ?? "password",
@@ -83,7 +83,7 @@ export function createSessions(deps: {
 
     /** Ends the sessions of both cookie names, or the browser would fall back to the older one. */
     async signOut(headers: Headers): Promise<string[]> {
-      const sent = cookiesIn(headers).map(({ only }) => only);
+      const sent = extractSessionCookies(headers).map(({ only }) => only);
       let setCookies: string[] = [];
       for (const only of sent.length === 0 ? [new Headers()] : sent)
         setCookies = (await auth.api.signOut({ headers: only, returnHeaders: true })).headers.getSetCookie();

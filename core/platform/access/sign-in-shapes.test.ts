@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { createUserInput, nextPath, secondFactorInput, setupInput } from "./contract.ts";
+import { createUserInput, secondFactorInput, setupInput, toSafeNextPath } from "./contract.ts";
 
 describe("the page to go on to after a sign-in", () => {
   it.each(["/", "/snapshots", "/snapshots?state=failed&q=a%20b#row", "/restores/r-1"])(
     "%j is a page of Snapkeep",
     (path) => {
-      expect(nextPath(path)).toBe(path);
+      expect(toSafeNextPath(path)).toBe(path);
     },
   );
   it.each([
@@ -26,7 +26,7 @@ describe("the page to go on to after a sign-in", () => {
     null,
     ["/snapshots"],
   ])("%j is replaced by the start page", (text) => {
-    expect(nextPath(text)).toBe("/");
+    expect(toSafeNextPath(text)).toBe("/");
   });
 });
 

@@ -59,7 +59,7 @@ export const providerProblems = [
 ] as const;
 export type ProviderProblem = (typeof providerProblems)[number];
 
-export function providerProblemWords(problem: ProviderProblem, provider: string): string {
+export function describeProviderProblem(problem: ProviderProblem, provider: string): string {
   switch (problem) {
     case "groups":
       return `None of your groups in ${provider} has a role in Snapkeep. Contact your Snapkeep administrator.`;
@@ -81,7 +81,7 @@ export function providerProblemWords(problem: ProviderProblem, provider: string)
 }
 
 /** Returns a path on this site. Anything that leads to another site becomes the start page. */
-export function nextPath(text: unknown): string {
+export function toSafeNextPath(text: unknown): string {
   const here = "http://snapkeep.invalid";
   // Resolved like in a browser, which treats `//host`, `/\\host` and a tab in between as another site.
   if (typeof text !== "string" || !text.startsWith("/") || !URL.canParse(text, here)) return "/";

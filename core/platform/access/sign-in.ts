@@ -2,21 +2,21 @@ import type { Database } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { UserCaller } from "#core/kernel/operation.ts";
-import { fallbackAdministrators, type LocalSignIn } from "./administrators.ts";
+import { type LocalSignIn, listFallbackAdministrators } from "./administrators.ts";
 import { type Attempt, withAttempt } from "./attempt.ts";
 import type { Auth } from "./auth.ts";
-import { addressesOf, noteAddress } from "./known-addresses.ts";
+import { listKnownAddresses, noteAddress } from "./known-addresses.ts";
 import type { Passkeys } from "./passkeys.ts";
 import type { Passwords } from "./passwords.ts";
-import { forLibrary, toCookieHeader } from "./request-headers.ts";
+import { toAuthLibraryHeaders, toCookieHeader } from "./request-headers.ts";
 import {
-  hashOfRecoveryCode,
+  hashRecoveryCode,
   type SecondFactor,
   wrongCodeWords,
   wrongRecoveryCodeWords,
 } from "./second-factor.ts";
 import type { AccessStore } from "./store.ts";
-import { networkOf, type Throttle } from "./throttle.ts";
+import { type Throttle, toClientNetwork } from "./throttle.ts";
 
 export type SignedIn = { caller: UserCaller; setCookies: string[] };
 /** A session, or the next step. In the second case, the cookies only contain the finished steps. */
@@ -58,54 +58,59 @@ export function createLocalSignIn(deps: {
   /** At this point, users have proven their identity, so they can learn the reason. */
   async function admit(userId: string): Promise<AppError | null> {
     const user = await store.findUser(userId);
-    const no = (userMessage: string) => new AppError({ code: "forbidden", userMessage });
+    const createForbiddenError = (userMessage: string) => new AppError({ code: "forbidden", userMessage });
     if (user === null || user.disabledAt !== null)
-      return no("This account is disabled. Contact your Snapkeep administrator.");
+      return createForbiddenError("This account is disabled. Contact your Snapkeep administrator.");
     if (deps.mode === "all" || deps.provider === null || user.breakGlass) return null;
-    const fallback = fallbackAdministrators(await store.listUsers(), deps.mode);
-    if (fallback.some((one) => one.id === userId)) return null;
-    return no(`Only break-glass accounts can sign in with a password. Continue with ${deps.provider}.`);
+    const fallback = listFallbackAdministrators(await store.listUsers(), deps.mode);
+    if (fallback.some((fallbackUser) => fallbackUser.id === userId)) return null;
+    return createForbiddenError(
+      `Only break-glass accounts can sign in with a password. Continue with ${deps.provider}.`,
+    );
   }
 
-  async function knowsAddress(userId: string | null, address: string): Promise<boolean> {
-    return userId !== null && (await addressesOf(store, clock, userId)).includes(networkOf(address));
+  async function isKnownAddress(userId: string | null, address: string): Promise<boolean> {
+    return (
+      userId !== null && (await listKnownAddresses(store, clock, userId)).includes(toClientNetwork(address))
+    );
   }
 
   /** Finishes a sign-in. The session only stays if no step is missing. */
-  async function complete(
+  async function finalizeSession(
     setCookies: string[],
     address: string,
     newPassword?: string,
     wasOneTime = false,
   ): Promise<SignInAnswer> {
     const caller = await deps.authenticate(new Headers({ cookie: toCookieHeader(setCookies) }));
-    if (caller === null) throw wrongPassword();
+    if (caller === null) throw createWrongPasswordError();
     try {
       const mustChange = await passwords.mustChange(caller.userId);
       // The one-time password was used elsewhere during this sign-in.
-      if (wasOneTime && !mustChange) throw wrongPassword();
+      if (wasOneTime && !mustChange) throw createWrongPasswordError();
       if (mustChange) {
-        if (newPassword === undefined) return await endEarly(caller);
+        if (newPassword === undefined) return await endIncompleteSession(caller);
         const { userId } = caller;
-        if (!(await db.transaction((tx) => passwords.choose(userId, newPassword, tx)))) throw wrongPassword();
+        if (!(await db.transaction((tx) => passwords.choose(userId, newPassword, tx))))
+          throw createWrongPasswordError();
       }
     } catch (error) {
       await store.endSession(caller.userId, caller.sessionId);
       throw error;
     }
     await store.changeUser(caller.userId, { lastSignInAt: new Date(clock.nowMs()) });
-    await noteAddress(store, clock, caller.userId, networkOf(address));
+    await noteAddress(store, clock, caller.userId, toClientNetwork(address));
     return { next: "done", caller, setCookies };
   }
 
   async function pending(headers: Headers): Promise<{ userId: string; name: string } | null> {
-    const only = forLibrary(headers, "unknown", "two_factor");
+    const only = toAuthLibraryHeaders(headers, "unknown", "two_factor");
     const waiting = await auth.api.pendingSecondFactor({ headers: only });
     const user = waiting === null ? null : await store.findUser(waiting.userId);
     return user === null ? null : { userId: user.id, name: user.username ?? user.name };
   }
 
-  async function endEarly(caller: UserCaller): Promise<SignInAnswer> {
+  async function endIncompleteSession(caller: UserCaller): Promise<SignInAnswer> {
     await store.endSession(caller.userId, caller.sessionId);
     return { next: "password", caller: null, setCookies: [] };
   }
@@ -120,23 +125,26 @@ export function createLocalSignIn(deps: {
     async withPassword(input: PasswordAttempt, headers: Headers, address: string): Promise<SignInAnswer> {
       const { username, password, newPassword } = input;
       const user = await store.findUserByName(username);
-      const forgive = throttle.begin(username, address, await knowsAddress(user?.id ?? null, address));
+      const forgive = throttle.begin(username, address, await isKnownAddress(user?.id ?? null, address));
       const wasOneTime = user !== null && (await passwords.isOneTime(user.id));
       const attempt = newAttempt("password", address);
-      const work = () =>
+      const verifyPassword = () =>
         auth.api.signInUsername({
           body: { username, password },
-          headers: forLibrary(headers, address, null),
+          headers: toAuthLibraryHeaders(headers, address, null),
           returnHeaders: true,
         });
-      const { response, headers: answer } = await withAttempt(attempt, work).catch((error: unknown) => {
-        throw attempt.refusal ?? (isRefusal(error) ? wrongPassword() : error);
-      });
-      if (user === null || response === null) throw wrongPassword();
+      const { response, headers: answer } = await withAttempt(attempt, verifyPassword).catch(
+        (error: unknown) => {
+          throw attempt.refusal ?? (isRefusal(error) ? createWrongPasswordError() : error);
+        },
+      );
+      if (user === null || response === null) throw createWrongPasswordError();
       forgive();
       await passwords.upgrade(user.id, password);
       const setCookies = answer.getSetCookie();
-      if (!("twoFactorRedirect" in response)) return complete(setCookies, address, newPassword, wasOneTime);
+      if (!("twoFactorRedirect" in response))
+        return finalizeSession(setCookies, address, newPassword, wasOneTime);
       const first = newPassword === undefined && (await passwords.mustChange(user.id));
       return first
         ? { next: "password", caller: null, setCookies: [] }
@@ -146,34 +154,34 @@ export function createLocalSignIn(deps: {
     /** @throws AppError `unauthenticated` for a wrong or used code, and when the password was too long ago. */
     async withCode(input: CodeAttempt, headers: Headers, address: string): Promise<SignInAnswer> {
       const waiting = await pending(headers);
-      if (waiting === null) throw tooLate();
+      if (waiting === null) throw createExpiredSignInError();
       const { userId } = waiting;
-      const forgive = throttle.begin(`code ${userId}`, address, await knowsAddress(userId, address));
+      const forgive = throttle.begin(`code ${userId}`, address, await isKnownAddress(userId, address));
       const row = await secondFactor.enabled(userId);
-      if (row === null) throw tooLate();
-      const only = forLibrary(headers, address, "two_factor");
+      if (row === null) throw createExpiredSignInError();
+      const only = toAuthLibraryHeaders(headers, address, "two_factor");
       const attempt = newAttempt("password and code", address);
       const { code = "", recoveryCode } = input;
       if (recoveryCode !== undefined) await secondFactor.assertRecoveryCodesReadable(row);
       // If two sign-ins use the same code, only one gets its time step. For a used code, the library is only called to
       // count the failure.
-      const step = recoveryCode === undefined ? await secondFactor.stepOf(row, code) : null;
+      const step = recoveryCode === undefined ? await secondFactor.findCodeTimeStep(row, code) : null;
       const fresh = step !== null ? code : "";
       if (step !== null && !(await db.transaction((tx) => secondFactor.takeStep(userId, step, tx))))
-        throw wrongSecondFactor(input);
-      const work = () =>
+        throw createWrongCodeError(input);
+      const verifyCode = () =>
         recoveryCode === undefined
           ? auth.api.verifyTOTP({ body: { code: fresh }, headers: only, returnHeaders: true })
           : auth.api.verifyBackupCode({
-              body: { code: hashOfRecoveryCode(recoveryCode) },
+              body: { code: hashRecoveryCode(recoveryCode) },
               headers: only,
               returnHeaders: true,
             });
-      const { headers: answer } = await withAttempt(attempt, work).catch((error: unknown) => {
-        throw attempt.refusal ?? (isRefusal(error) ? refusedCode(error, input) : error);
+      const { headers: answer } = await withAttempt(attempt, verifyCode).catch((error: unknown) => {
+        throw attempt.refusal ?? (isRefusal(error) ? toRejectedCodeError(error, input) : error);
       });
       forgive();
-      return complete(answer.getSetCookie(), address, input.newPassword);
+      return finalizeSession(answer.getSetCookie(), address, input.newPassword);
     },
 
     /** @throws AppError `unauthenticated` if the passkey is unknown or its response is invalid. */
@@ -184,13 +192,13 @@ export function createLocalSignIn(deps: {
       const { response: started, headers: answer } = await withAttempt(attempt, () =>
         auth.api.startSession({
           body: { userId },
-          headers: forLibrary(headers, address, null),
+          headers: toAuthLibraryHeaders(headers, address, null),
           returnHeaders: true,
         }),
       );
-      if (started === null) throw attempt.refusal ?? wrongPassword();
+      if (started === null) throw attempt.refusal ?? createWrongPasswordError();
       forgive();
-      return complete(answer.getSetCookie(), address);
+      return finalizeSession(answer.getSetCookie(), address);
     },
   };
 }
@@ -202,25 +210,25 @@ function isRefusal(error: unknown): boolean {
 }
 
 /** Five wrong codes end the sign-in, ten in a row lock it for a while. */
-function refusedCode(error: unknown, input: CodeAttempt): AppError {
+function toRejectedCodeError(error: unknown, input: CodeAttempt): AppError {
   const { code } = (error as { body?: { code?: unknown } }).body ?? {};
   if (code === "ACCOUNT_TEMPORARILY_LOCKED") {
     const userMessage = "Too many wrong codes. Try again in 15 min.";
     return new AppError({ code: "rate_limited", userMessage, retryable: true });
   }
   const over = code === "TOO_MANY_ATTEMPTS_REQUEST_NEW_CODE" || code === "INVALID_TWO_FACTOR_COOKIE";
-  return over ? tooLate() : wrongSecondFactor(input);
+  return over ? createExpiredSignInError() : createWrongCodeError(input);
 }
 
-const wrongPassword = () =>
+const createWrongPasswordError = () =>
   new AppError({ code: "unauthenticated", userMessage: "Wrong username or password." });
-const wrongSecondFactor = ({ recoveryCode }: CodeAttempt) =>
+const createWrongCodeError = ({ recoveryCode }: CodeAttempt) =>
   new AppError({
     code: "unauthenticated",
     field: "code",
     userMessage: recoveryCode === undefined ? wrongCodeWords : wrongRecoveryCodeWords,
   });
-const tooLate = () =>
+const createExpiredSignInError = () =>
   new AppError({
     code: "unauthenticated",
     userMessage: "This sign-in has expired. Enter your password again.",

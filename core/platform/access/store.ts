@@ -57,10 +57,15 @@ export type UserRow = NonNullable<Awaited<ReturnType<AccessStore["findUser"]>>>;
 export type AccessStore = ReturnType<typeof createAccessStore>;
 
 export function createAccessStore(db: Database) {
-  return { ...users(db), ...signIn(db), ...settings(db), ...tickets(db) };
+  return {
+    ...createUserQueries(db),
+    ...createSignInQueries(db),
+    ...createSettingQueries(db),
+    ...createTicketQueries(db),
+  };
 }
 
-function users(db: Database) {
+function createUserQueries(db: Database) {
   return {
     countUsers: () => db.prisma.user.count(),
     findUser: (id: string, tx: Tx = db.prisma) => tx.user.findUnique({ where: { id }, include: ways }),
@@ -101,7 +106,7 @@ function users(db: Database) {
   };
 }
 
-function signIn(db: Database) {
+function createSignInQueries(db: Database) {
   return {
     passwordHash: async (userId: string, tx: Tx = db.prisma) =>
       (await tx.account.findFirst({ where: { userId, providerId: credential } }))?.password ?? null,
@@ -155,7 +160,7 @@ function signIn(db: Database) {
   };
 }
 
-function settings(db: Database) {
+function createSettingQueries(db: Database) {
   return {
     readSetting: (key: string, tx: Tx = db.prisma) => readSetting(tx, key),
     settingsThatBegin: (prefix: string, tx: Tx = db.prisma) =>
@@ -168,7 +173,7 @@ function settings(db: Database) {
   };
 }
 
-function tickets(db: Database) {
+function createTicketQueries(db: Database) {
   return {
     addTicket: (ticket: NewTicket, tx: Tx = db.prisma) => tx.ticket.create({ data: ticket }),
     findTicket: (id: string) => db.prisma.ticket.findUnique({ where: { id } }),

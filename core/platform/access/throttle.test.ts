@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { isAppError } from "#core/kernel/errors.ts";
-import { createThrottle, networkOf } from "./throttle.ts";
+import { createThrottle, toClientNetwork } from "./throttle.ts";
 
 function setUp() {
   let nowMs = 1_000_000;
@@ -124,6 +124,6 @@ describe("the network of an address", () => {
     ["::1", "0:0:0:0::/64"],
     ["unknown", "unknown"],
   ])("%s is %s", (given, network) => {
-    expect(networkOf(given)).toBe(network);
+    expect(toClientNetwork(given)).toBe(network);
   });
 });

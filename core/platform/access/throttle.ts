@@ -21,11 +21,11 @@ export type Throttle = ReturnType<typeof createThrottle>;
 export function createThrottle(clock: Clock) {
   const failures = new Map<string, number[]>();
   // If the clock was set back, failures in the future must not block an account until then.
-  const recent = (key: string) =>
+  const getRecentFailures = (key: string) =>
     (failures.get(key) ?? []).filter((atMs) => Math.abs(clock.nowMs() - atMs) < windowMs);
 
   function assertAllowed(key: string, max: number): void {
-    const times = recent(key);
+    const times = getRecentFailures(key);
     const oldest = times.at(-max);
     if (times.length < max || oldest === undefined) return;
     const waitS = Math.max(1, Math.ceil((oldest + windowMs - clock.nowMs()) / 1_000));
@@ -39,35 +39,35 @@ export function createThrottle(clock: Clock) {
 
   /** The keys are sorted by their last failure, so expired and surplus entries are removed from the front. */
   function note(key: string, atMs: number): void {
-    const times = [...recent(key), atMs];
+    const times = [...getRecentFailures(key), atMs];
     failures.delete(key);
-    for (const [oldest, all] of failures) {
-      if (failures.size < keysMax && (all.at(-1) ?? 0) > atMs - windowMs) break;
+    for (const [oldest, failureTimes] of failures) {
+      if (failures.size < keysMax && (failureTimes.at(-1) ?? 0) > atMs - windowMs) break;
       failures.delete(oldest);
     }
     failures.set(key, times);
   }
 
   function takeBack(key: string, atMs: number): void {
-    const times = recent(key);
-    const own = times.lastIndexOf(atMs);
-    failures.set(key, own < 0 ? times : times.toSpliced(own, 1));
+    const times = getRecentFailures(key);
+    const attemptIndex = times.lastIndexOf(atMs);
+    failures.set(key, attemptIndex < 0 ? times : times.toSpliced(attemptIndex, 1));
   }
 
   return {
     /**
      * Counts an attempt as failed before the check, so that parallel attempts get no additional guesses.
-     * @param known the account signed in from this address recently.
+     * @param isFamiliarAddress the account signed in from this address recently.
      * @returns a function to call after a successful check.
      * @throws AppError `rate_limited` with the time of the next attempt.
      */
-    begin(account: string, address: string, known = false): () => void {
-      const from = networkOf(address);
+    begin(account: string, address: string, isFamiliarAddress = false): () => void {
+      const from = toClientNetwork(address);
       const name = account.toLowerCase();
       const [pair, every, source] = [`pair:${from} ${name}`, `account:${name}`, `address:${from}`];
       assertAllowed(pair, failuresPerPair);
       assertAllowed(source, failuresPerAddress);
-      if (!known) assertAllowed(every, failuresPerAccount);
+      if (!isFamiliarAddress) assertAllowed(every, failuresPerAccount);
       const atMs = clock.nowMs();
       for (const key of [pair, every, source]) note(key, atMs);
       return () => {
@@ -81,7 +81,7 @@ export function createThrottle(clock: Clock) {
 }
 
 /** Reduces an IPv6 address to its first 64 bits, because a customer can use all addresses in that range. */
-export function networkOf(address: string): string {
+export function toClientNetwork(address: string): string {
   if (!isIPv6(address)) return address;
   const parsed = ipaddr.IPv6.parse(address);
   if (parsed.isIPv4MappedAddress()) return parsed.toIPv4Address().toString();

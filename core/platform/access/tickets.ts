@@ -50,7 +50,7 @@ export function createTicketService(deps: {
   clock: Clock;
 }) {
   const { store, box, clock } = deps;
-  const signature = (id: string, kind: TicketKind, objectId: string, userId: string) =>
+  const signTicket = (id: string, kind: TicketKind, objectId: string, userId: string) =>
     box.sign("ticket", [id, kind, objectId, userId].join("\n")).slice(0, 32);
 
   return {
@@ -70,16 +70,16 @@ export function createTicketService(deps: {
       const { kind, objectId, userId, correlationId } = ticket;
       const contextJson = JSON.stringify(ticket.context ?? null);
       await store.addTicket({ id, kind, objectId, userId, correlationId, contextJson, expiresAt }, tx);
-      return { text: `${id}.${signature(id, kind, objectId, userId)}`, expiresAt };
+      return { text: `${id}.${signTicket(id, kind, objectId, userId)}`, expiresAt };
     },
 
     /** @throws TicketRefused with the same message for all reasons. */
     async redeem(kind: TicketKind, text: string, userId: string, use: TicketUse = "once"): Promise<Redeemed> {
-      const [id = "", given = ""] = text.split(".");
+      const [id = "", givenSignature = ""] = text.split(".");
       const row = await store.findTicket(id);
       if (row === null || row.kind !== kind) throw new TicketRefused("Unknown link.", null);
-      const wanted = Buffer.from(signature(row.id, kind, row.objectId, row.userId));
-      const got = Buffer.from(given);
+      const wanted = Buffer.from(signTicket(row.id, kind, row.objectId, row.userId));
+      const got = Buffer.from(givenSignature);
       if (wanted.length !== got.length || !timingSafeEqual(wanted, got))
         throw new TicketRefused("This link was changed.", null);
       const { objectId } = row;
@@ -105,8 +105,12 @@ export function createTicketService(deps: {
     async unused(): Promise<{ open: Set<string>; late: Set<string> }> {
       const rows = await store.unusedTickets();
       const isOpen = ({ expiresAt }: { expiresAt: Date }) => expiresAt.getTime() > clock.nowMs();
-      const idsOf = (some: typeof rows) => new Set(some.map(({ correlationId }) => correlationId));
-      return { open: idsOf(rows.filter(isOpen)), late: idsOf(rows.filter((row) => !isOpen(row))) };
+      const collectCorrelationIds = (some: typeof rows) =>
+        new Set(some.map(({ correlationId }) => correlationId));
+      return {
+        open: collectCorrelationIds(rows.filter(isOpen)),
+        late: collectCorrelationIds(rows.filter((row) => !isOpen(row))),
+      };
     },
 
     /** Deletes tickets that expired more than a day ago, and returns the unused ones. */

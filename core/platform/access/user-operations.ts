@@ -87,9 +87,9 @@ export function createUserOperations(deps: { access: AccessService }) {
         return { id };
       },
     }),
-    "people.disable": simple("person.disable", "disable"),
-    "people.enable": simple("person.enable", "enable"),
-    "people.remove": simple("person.remove", "remove"),
+    "people.disable": createUserActionOperation("person.disable", "disable"),
+    "people.enable": createUserActionOperation("person.enable", "enable"),
+    "people.remove": createUserActionOperation("person.remove", "remove"),
     "people.resetPassword": defineOperation({
       input: userRef,
       output: oneTimePassword,
@@ -119,7 +119,7 @@ export function createUserOperations(deps: { access: AccessService }) {
     }),
   };
 
-  function simple(auditAction: string, act: "disable" | "enable" | "remove") {
+  function createUserActionOperation(auditAction: string, act: "disable" | "enable" | "remove") {
     return defineOperation({
       input: userRef,
       output: userRef,

@@ -2,9 +2,9 @@ import type { Tx } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import type { Grant } from "#core/kernel/permission.ts";
-import { isLocal, type LocalSignIn, lockOut } from "./administrators.ts";
+import { describeAdministratorLockout, isLocal, type LocalSignIn } from "./administrators.ts";
 import { type Auth, providerId } from "./auth.ts";
-import { strongestRole, type UserView } from "./contract.ts";
+import { findStrongestRole, type UserView } from "./contract.ts";
 import { parseGrants, toGrantsJson } from "./grants.ts";
 import type { Passwords } from "./passwords.ts";
 import type { SecondFactor } from "./second-factor.ts";
@@ -28,7 +28,7 @@ export function createUsers(deps: {
   provider: string | null;
 }) {
   const { auth, store, clock, passwords, secondFactor } = deps;
-  const now = () => new Date(clock.nowMs());
+  const getCurrentDate = () => new Date(clock.nowMs());
 
   async function get(id: string, tx?: Tx): Promise<UserRow> {
     const user = await store.findUser(id, tx);
@@ -37,46 +37,54 @@ export function createUsers(deps: {
   }
 
   /** Runs a change, unless it would leave no administrator who can sign in without the identity provider. */
-  async function guarded(id: string, tx: Tx, after: Partial<UserRow> | null, work: () => Promise<unknown>) {
-    const all = await store.listUsers(tx);
+  async function changeUnlessLockedOut(
+    id: string,
+    tx: Tx,
+    after: Partial<UserRow> | null,
+    work: () => Promise<unknown>,
+  ) {
+    const currentUsers = await store.listUsers(tx);
     const before = await get(id, tx);
-    const changed = all.flatMap((user) =>
+    const changed = currentUsers.flatMap((user) =>
       user.id !== id ? [user] : after === null ? [] : [{ ...user, ...after }],
     );
-    const words = lockOut(all, changed, { ...deps, unproven: await unproven(tx) });
+    const words = describeAdministratorLockout(currentUsers, changed, {
+      ...deps,
+      unproven: await listOneTimePasswordUserIds(tx),
+    });
     if (words !== null) throw new AppError({ code: "conflict", userMessage: words });
     await work();
     return { before: toRecord(before), after: after === null ? null : toRecord({ ...before, ...after }) };
   }
 
   /** Users with an unused one-time password. */
-  async function unproven(tx?: Tx): Promise<Set<string>> {
+  async function listOneTimePasswordUserIds(tx?: Tx): Promise<Set<string>> {
     const prefix = userKeys.oneTime("");
     return new Set((await store.settingsThatBegin(prefix, tx)).map(({ key }) => key.slice(prefix.length)));
   }
 
-  async function localOnly(id: string, tx: Tx, words: string): Promise<UserRow> {
+  async function requireLocalUser(id: string, tx: Tx, words: string): Promise<UserRow> {
     const user = await get(id, tx);
     if (isLocal(user)) return user;
     throw new AppError({ code: "conflict", userMessage: words });
   }
-  const atProvider = () => deps.provider ?? "the identity provider";
+  const describeProvider = () => deps.provider ?? "the identity provider";
 
   return {
     get,
-    nameOf: async (id: string) => shownName(await get(id)),
+    nameOf: async (id: string) => getUserDisplayName(await get(id)),
 
     async list(callerId: string | null): Promise<UserView[]> {
       const users = await store.listUsers();
-      const counts = await store.countsByUser(now());
-      const waiting = await unproven();
+      const counts = await store.countsByUser(getCurrentDate());
+      const waiting = await listOneTimePasswordUserIds();
       return users.map((user) => ({
         ...toUserView(user, deps.provider),
         mustChangePassword: waiting.has(user.id),
         sessions: counts.sessions.get(user.id) ?? 0,
         tokens: counts.tokens.get(user.id) ?? 0,
         you: user.id === callerId,
-        keptBecause: lockOut(
+        keptBecause: describeAdministratorLockout(
           users,
           users.filter((other) => other !== user),
           { ...deps, unproven: waiting },
@@ -118,48 +126,54 @@ export function createUsers(deps: {
       if (account.password !== null) await passwords.set(user.id, account.password, tx);
       await store.setGrants(user.id, toGrantsJson(account.grants), account.from, tx);
       await store.changeUser(user.id, { breakGlass: account.breakGlass }, tx);
-      const given = account.password === null ? await passwords.giveOneTime(user.id, tx) : null;
-      return { id: user.id, password: given, record: toRecord(await get(user.id, tx)) };
+      const oneTimePassword = account.password === null ? await passwords.giveOneTime(user.id, tx) : null;
+      return { id: user.id, password: oneTimePassword, record: toRecord(await get(user.id, tx)) };
     },
 
     async setGrants(id: string, grants: readonly Grant[], from: string, tx: Tx): Promise<Changed> {
-      await localOnly(
+      await requireLocalUser(
         id,
         tx,
-        `Roles come from ${atProvider()} and are updated at every sign-in. Change the user's groups there.`,
+        `Roles come from ${describeProvider()} and are updated at every sign-in. Change the user's groups there.`,
       );
       const grantsJson = toGrantsJson(grants);
-      return guarded(id, tx, { grantsJson, grantsFrom: from }, () =>
+      return changeUnlessLockedOut(id, tx, { grantsJson, grantsFrom: from }, () =>
         store.setGrants(id, grantsJson, from, tx),
       );
     },
 
     /** Ends their sessions, too. */
     disable: (id: string, tx: Tx): Promise<Changed> =>
-      guarded(id, tx, { disabledAt: now() }, async () => {
-        await store.changeUser(id, { disabledAt: now() }, tx);
+      changeUnlessLockedOut(id, tx, { disabledAt: getCurrentDate() }, async () => {
+        await store.changeUser(id, { disabledAt: getCurrentDate() }, tx);
         await store.endSessions(id, null, tx);
       }),
     enable: (id: string, tx: Tx): Promise<Changed> =>
-      guarded(id, tx, { disabledAt: null }, () => store.changeUser(id, { disabledAt: null }, tx)),
+      changeUnlessLockedOut(id, tx, { disabledAt: null }, () =>
+        store.changeUser(id, { disabledAt: null }, tx),
+      ),
     remove: (id: string, tx: Tx): Promise<Changed> =>
-      guarded(id, tx, null, () => store.removeUser(id, now(), tx)),
+      changeUnlessLockedOut(id, tx, null, () => store.removeUser(id, getCurrentDate(), tx)),
 
     async setBreakGlass(id: string, breakGlass: boolean, tx: Tx): Promise<Changed> {
-      await localOnly(
+      await requireLocalUser(
         id,
         tx,
-        `This user signs in with ${atProvider()}, so they can't sign in while the provider is down.`,
+        `This user signs in with ${describeProvider()}, so they can't sign in while the provider is down.`,
       );
-      return guarded(id, tx, { breakGlass }, () => store.changeUser(id, { breakGlass }, tx));
+      return changeUnlessLockedOut(id, tx, { breakGlass }, () => store.changeUser(id, { breakGlass }, tx));
     },
 
     /** Sets a one-time password and ends the user's sessions. */
     async resetPassword(id: string, tx: Tx): Promise<{ name: string; password: string }> {
-      const user = await localOnly(id, tx, `This user signs in with ${atProvider()} and has no password.`);
+      const user = await requireLocalUser(
+        id,
+        tx,
+        `This user signs in with ${describeProvider()} and has no password.`,
+      );
       const password = await passwords.giveOneTime(id, tx);
       await store.endSessions(id, null, tx);
-      return { name: shownName(user), password };
+      return { name: getUserDisplayName(user), password };
     },
 
     /** Removes the authenticator app and all passkeys, for users who lost them. */
@@ -177,18 +191,19 @@ export function createUsers(deps: {
   };
 }
 
-export const shownName = (user: Pick<UserRow, "username" | "name">): string => user.username ?? user.name;
+export const getUserDisplayName = (user: Pick<UserRow, "username" | "name">): string =>
+  user.username ?? user.name;
 
 export function toRecord(user: UserRow): UserRecord {
   return {
-    name: shownName(user),
+    name: getUserDisplayName(user),
     grants: parseGrants(user.grantsJson),
     breakGlass: user.breakGlass,
     disabled: user.disabledAt !== null,
   };
 }
 
-export function waysOf(user: UserRow, provider: string | null): UserView["ways"] {
+export function toSignInMethods(user: UserRow, provider: string | null): UserView["ways"] {
   const foreign = user.accounts.some((account) => account.providerId === providerId);
   return {
     password: isLocal(user),
@@ -202,14 +217,14 @@ function toUserView(user: UserRow, provider: string | null) {
   const grants = parseGrants(user.grantsJson);
   return {
     id: user.id,
-    name: shownName(user),
+    name: getUserDisplayName(user),
     grants,
     grantsFrom: user.grantsFrom,
-    role: strongestRole(grants),
+    role: findStrongestRole(grants),
     breakGlass: user.breakGlass,
     disabledAt: user.disabledAt?.toISOString() ?? null,
     lastSignInAt: user.lastSignInAt?.toISOString() ?? null,
     createdAt: user.createdAt.toISOString(),
-    ways: waysOf(user, provider),
+    ways: toSignInMethods(user, provider),
   };
 }

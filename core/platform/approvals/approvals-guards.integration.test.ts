@@ -65,7 +65,8 @@ beforeAll(async () => {
   fixture = await openApprovalFixture();
   approvals = fixture.createApprovals({
     users: async () => accounts,
-    permissionOf: (operation) => (operation === "snapshots.get" ? "snapshot.read" : "cluster.manage"),
+    getRequiredPermission: (operation) =>
+      operation === "snapshots.get" ? "snapshot.read" : "cluster.manage",
     perform: (operation, caller, input, { cause }) => change(caller, { operation, input }, cause),
   });
 });

@@ -5,12 +5,17 @@ const ofAllClusters: Partial<Record<string, string>> = {
   copies: "change a destination",
   alerts: "change a notification channel",
 };
-const generalText = (operation: string): string | undefined => ofAllClusters[operation.split(".")[0] ?? ""];
+const describeGlobalOperation = (operation: string): string | undefined =>
+  ofAllClusters[operation.split(".")[0] ?? ""];
 
 /** Where a user needs the permission for a request. */
-export const scopesOf = ({ operation, clusterId, datacenter }: Scope & { operation: string }): Scope[] =>
-  generalText(operation) === undefined ? [{ clusterId, datacenter }] : [everywhere];
+export const getApprovalScopes = ({
+  operation,
+  clusterId,
+  datacenter,
+}: Scope & { operation: string }): Scope[] =>
+  describeGlobalOperation(operation) === undefined ? [{ clusterId, datacenter }] : [everywhere];
 
 /** The text for users who can't approve a request, and for alerts: without a name, location or recipient. */
-export const textForAll = ({ operation, text }: { operation: string; text: string }): string =>
-  generalText(operation) ?? text;
+export const describeRequestPublicly = ({ operation, text }: { operation: string; text: string }): string =>
+  describeGlobalOperation(operation) ?? text;

@@ -29,4 +29,4 @@ export const declineInput = approvalRef.extend({ reason: z.string().trim().max(5
 /** `waiting`: nothing has changed yet, because another user must approve it. */
 export const savedRef = z.object({ id: z.string(), waiting: z.boolean().default(false) });
 /** The answer of such an operation while it waits: the ID is that of the request. */
-export const waitingRef = (id: string) => ({ id, waiting: true });
+export const toWaitingResponse = (id: string) => ({ id, waiting: true });

@@ -1,5 +1,10 @@
-export { textForAll } from "./audience.ts";
+export { describeRequestPublicly } from "./audience.ts";
 export { createApprovalOperations } from "./operations.ts";
 export { findPlanId, type PlanRequest, type RequestedPlan } from "./plan-requests.ts";
-export { type ApprovalService, changedSinceRequest, createApprovalService, type Effect } from "./service.ts";
+export {
+  type ApprovalService,
+  createApprovalService,
+  createSettingsChangedError,
+  type Effect,
+} from "./service.ts";
 export { type ApprovalStore, createApprovalStore } from "./store.ts";

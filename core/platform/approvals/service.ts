@@ -9,9 +9,14 @@ import { type Caller, findCallerUserId, type RequestContext } from "#core/kernel
 import type { Permission } from "#core/kernel/permission.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { evaluate, type Reach, touches, type UserView } from "#core/platform/access/contract.ts";
+import {
+  evaluateAccess,
+  isPartlyInReach,
+  type Reach,
+  type UserView,
+} from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { scopesOf, textForAll } from "./audience.ts";
+import { describeRequestPublicly, getApprovalScopes } from "./audience.ts";
 import type { ApprovalList } from "./contract.ts";
 import { findPlanId, type PlanRequest, type RequestedPlan, shownInput } from "./plan-requests.ts";
 import type { ApprovalRecord, ApprovalStore } from "./store.ts";
@@ -41,7 +46,7 @@ export type ChangeRequest = {
 /** Older requests are probably no longer wanted. */
 const validMs = 7 * 24 * 3_600_000;
 const inputContext = encryptedColumns.Approval.sealedInput;
-export const changedSinceRequest = (): AppError =>
+export const createSettingsChangedError = (): AppError =>
   createConflictError(
     "The settings have changed since this was requested. Decline it and make the change again.",
   );
@@ -56,30 +61,31 @@ export function createApprovalService(deps: {
   clock: Clock;
   users: () => Promise<Pick<UserView, "id" | "grants" | "disabledAt" | "mustChangePassword">[]>;
   /** The permission that an operation requires. */
-  permissionOf: (operation: string) => Permission;
+  getRequiredPermission: (operation: string) => Permission;
   /** @returns null if the plan of a partial restore is gone or was used. */
   findPlan: (id: string) => Promise<RequestedPlan | null>;
   /** Runs an operation as the given caller. */
   perform: (operation: string, caller: Caller, input: object, request: RequestContext) => Promise<unknown>;
 }) {
   const { store, clusters, box, clock } = deps;
-  const oldestValid = () => new Date(clock.nowMs() - validMs);
+  const getExpiryCutoff = () => new Date(clock.nowMs() - validMs);
 
   async function find(id: string): Promise<ApprovalRecord> {
-    const found = await store.find(id);
-    if (found === null || found.at < oldestValid()) throw createNotFoundError("request");
-    return found;
+    const pendingRequest = await store.find(id);
+    if (pendingRequest === null || pendingRequest.at < getExpiryCutoff())
+      throw createNotFoundError("request");
+    return pendingRequest;
   }
 
-  const requirementOf = (change: RequestTarget) => ({
-    permission: deps.permissionOf(change.operation),
-    places: scopesOf(change),
+  const getRequiredAccess = (change: RequestTarget) => ({
+    permission: deps.getRequiredPermission(change.operation),
+    places: getApprovalScopes(change),
   });
 
   /** @returns why the caller can't make the requested change; null: they can. */
-  function refusalOf(caller: Caller, change: RequestTarget): string | null {
-    const { permission, places: scopes } = requirementOf(change);
-    const verdict = caller.kind === "system" ? null : evaluate(caller, permission, scopes);
+  function findRefusalReason(caller: Caller, change: RequestTarget): string | null {
+    const { permission, places: scopes } = getRequiredAccess(change);
+    const verdict = caller.kind === "system" ? null : evaluateAccess(caller, permission, scopes);
     return verdict?.allowed === false ? verdict.reason : null;
   }
 
@@ -89,13 +95,13 @@ export function createApprovalService(deps: {
     caller: Caller,
   ): Promise<boolean> {
     if (change.skipWithoutApprover !== true) return true;
-    const { permission, places: scopes } = requirementOf(change);
+    const { permission, places: scopes } = getRequiredAccess(change);
     return (await deps.users()).some(
       ({ id, grants, disabledAt, mustChangePassword }) =>
         id !== findCallerUserId(caller) &&
         disabledAt === null &&
         !mustChangePassword &&
-        evaluate({ grants }, permission, scopes).allowed,
+        evaluateAccess({ grants }, permission, scopes).allowed,
     );
   }
 
@@ -114,7 +120,7 @@ export function createApprovalService(deps: {
       inputJson: "null",
       sealedInput: box.encrypt(JSON.stringify(change.input), inputContext(id)),
     };
-    await store.removeBefore(oldestValid(), tx);
+    await store.removeBefore(getExpiryCutoff(), tx);
     await store.create({ id, operation, clusterId, datacenter, state, text, ...by, ...input }, tx);
     return id;
   }
@@ -135,7 +141,7 @@ export function createApprovalService(deps: {
   async function describePlanRequest(record: ApprovalRecord, planId: string, caller: Caller) {
     const plan = await deps.findPlan(planId);
     if (plan === null) return null;
-    const canRead = caller.kind === "system" || evaluate(caller, "restore.read", plan.scopes).allowed;
+    const canRead = caller.kind === "system" || evaluateAccess(caller, "restore.read", plan.scopes).allowed;
     return {
       recoveryId: planId,
       expiresAt: new Date(Math.min(plan.expiresAt.getTime(), record.at.getTime() + validMs)).toISOString(),
@@ -156,17 +162,19 @@ export function createApprovalService(deps: {
     async hold(context: ActContext, change: ChangeRequest): Promise<string | null> {
       const { caller } = context;
       const approved = context.request.cause?.kind === "approval" ? context.request.cause : null;
-      if (approved !== null && approved.state !== change.state) throw changedSinceRequest();
+      if (approved !== null && approved.state !== change.state) throw createSettingsChangedError();
       if (caller.kind === "system" || change.text === null || approved !== null) return null;
       if ((await clusters.get(change.clusterId)).restoreApproval !== "second-person") return null;
       return (await mustWait(change, caller)) ? request(context, change) : null;
     },
 
     async list(reach: Reach, caller: Caller): Promise<ApprovalList> {
-      const waiting = (await store.list(oldestValid())).filter((one) => touches(reach, one));
+      const waiting = (await store.list(getExpiryCutoff())).filter((pendingRequest) =>
+        isPartlyInReach(reach, pendingRequest),
+      );
       const names = await clusters.names();
       const labelOf = createDatacenterLabeler([...names.keys()].map((clusterId) => ({ clusterId })));
-      const shown = (text: string, clusterId: string, datacenter: string | null): string => {
+      const addDatacenterLabel = (text: string, clusterId: string, datacenter: string | null): string => {
         if (datacenter === null) return text;
         const dc = { clusterId, clusterName: names.get(clusterId) ?? clusterId, datacenter };
         return withLabel(text, dc, labelOf(dc));
@@ -182,11 +190,11 @@ export function createApprovalService(deps: {
           clusterId,
           clusterName: names.get(clusterId) ?? clusterId,
           datacenter,
-          ...requirementOf(record),
+          ...getRequiredAccess(record),
           text:
-            refusalOf(caller, record) === null
-              ? shown(text, clusterId, datacenter)
-              : textForAll({ operation, text }),
+            findRefusalReason(caller, record) === null
+              ? addDatacenterLabel(text, clusterId, datacenter)
+              : describeRequestPublicly({ operation, text }),
           byName,
           at: at.toISOString(),
           expiresAt: new Date(at.getTime() + validMs).toISOString(),
@@ -199,7 +207,7 @@ export function createApprovalService(deps: {
 
     /** The stored requests for these plans, newest first. The caller checks who can read the plans. */
     async listPlanRequests(planIds: readonly string[]): Promise<PlanRequest[]> {
-      const records = planIds.length === 0 ? [] : await store.list(oldestValid());
+      const records = planIds.length === 0 ? [] : await store.list(getExpiryCutoff());
       return records
         .filter((record) => planIds.includes(findPlanId(record) ?? ""))
         .map((record) => {
@@ -233,7 +241,7 @@ export function createApprovalService(deps: {
 
     /** @throws AppError `forbidden` for users who don't have the permission for the change either. */
     async decline(id: string, caller: Caller): Promise<void> {
-      const reason = refusalOf(caller, await find(id));
+      const reason = findRefusalReason(caller, await find(id));
       if (reason !== null) throw new AppError({ code: "forbidden", userMessage: `${reason}.` });
       await store.remove(id);
     },

@@ -1,15 +1,15 @@
 import { expect, it } from "vitest";
-import { actionFiltersOf } from "./action-filters.ts";
+import { buildActionFilters } from "./action-filters.ts";
 import { actionWords } from "./action-words.ts";
 
 it("every action has a label without IDs and placeholders", () => {
-  const labels = actionFiltersOf(Object.keys(actionWords)).map(({ label }) => label);
+  const labels = buildActionFilters(Object.keys(actionWords)).map(({ label }) => label);
   expect(labels.filter((label) => /[._{]|unknown/.test(label))).toEqual([]);
 });
 
 it("a group comes before its actions, and those with the same words share a choice", () => {
   expect(
-    actionFiltersOf(["person.disable", "snapshot.check", "snapshot.pin.request", "snapshot.verify"]),
+    buildActionFilters(["person.disable", "snapshot.check", "snapshot.pin.request", "snapshot.verify"]),
   ).toEqual([
     { value: "person.", label: "All user actions" },
     { value: "person.disable", label: "Disable a user" },

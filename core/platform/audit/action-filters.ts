@@ -1,6 +1,6 @@
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { AuditFacets } from "./contract.ts";
-import { wordingOf } from "./sentence.ts";
+import { getActionWording } from "./sentence.ts";
 import { targetWords } from "./target-words.ts";
 import { blankEntry } from "./terms.ts";
 
@@ -33,20 +33,21 @@ const labels = new Map([
   ["snapshot.pin", "pin or unpin a snapshot"],
 ]);
 
-function wordsFor(action: string): string {
+function describeAction(action: string): string {
   const requested = /^(.+\..+)\.request$/.exec(action)?.[1];
-  if (requested !== undefined) return `ask for approval to ${wordsFor(requested)}`;
-  const wording = labels.get(action) ?? wordingOf({ ...blankEntry, action });
+  if (requested !== undefined) return `ask for approval to ${describeAction(requested)}`;
+  const wording = labels.get(action) ?? getActionWording({ ...blankEntry, action });
   return wording.replace(/\{(\w+)\}/g, (_, kind: string) => targetWords[kind]?.unknown ?? action);
 }
 
-const labelOf = (action: string): string => wordsFor(action).replace(/^./, (letter) => letter.toUpperCase());
+const formatActionLabel = (action: string): string =>
+  describeAction(action).replace(/^./, (letter) => letter.toUpperCase());
 
 /** The choices of the filter by action. Actions of a group that have the same words share one. */
-export function actionFiltersOf(actions: readonly string[]): AuditFacets["actionFilters"] {
+export function buildActionFilters(actions: readonly string[]): AuditFacets["actionFilters"] {
   const groups = groupBy(actions, (action) => action.replace(/\..*/s, ""));
   return [...groups].flatMap(([group, members]) => [
     { value: `${group}.`, label: `All ${groupWords.get(group) ?? group} actions` },
-    ...[...groupBy(members, labelOf)].map(([label, same]) => ({ value: same.join(), label })),
+    ...[...groupBy(members, formatActionLabel)].map(([label, same]) => ({ value: same.join(), label })),
   ]);
 }

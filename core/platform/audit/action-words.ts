@@ -26,10 +26,10 @@ const setOrChange =
 export const isExpiry = ({ actorKind, actorName }: Told): boolean =>
   actorKind === "system" && actorName === "expiry";
 
-const signIn = ({ target }: Told): Wording =>
+const describeSignInMethod = ({ target }: Told): Wording =>
   target === "password" || target === "passkey" ? `sign in with a ${target}` : "sign in with {name}";
 
-function pin({ detail, outcome }: Told): Wording {
+function describePinChange({ detail, outcome }: Told): Wording {
   if (outcome !== "ok") return "change the pin of {snapshot}";
   return detail === "unpinned" ? "unpin {snapshot}" : "pin {snapshot}";
 }
@@ -180,13 +180,13 @@ export const actionWords: Readonly<Record<string, Words>> = {
   "secret.reveal": ({ detail, target }) =>
     detail?.startsWith("folder ")
       ? "reveal a folder's secrets in {snapshot}"
-      : `reveal a secret in ${snapshotOrPlan(target)}`,
+      : `reveal a secret in ${describeSnapshotOrPlan(target)}`,
   "session.confirm": "confirm their identity",
   "session.end": ({ target, actorName }) =>
     target === actorName ? "end one or more of their sessions" : "end the sessions of {user}",
   "session.password_accepted": "enter a valid password",
   "session.second_factor": "sign in with a {text}",
-  "session.sign_in": signIn,
+  "session.sign_in": describeSignInMethod,
   "session.sign_out": "sign out",
   "setup.first_admin": "create the first administrator, {name}",
   "sign_in_policy.get": "view the sign-in policy",
@@ -210,12 +210,12 @@ export const actionWords: Readonly<Record<string, Words>> = {
   "snapshot.list": "list the snapshots",
   "snapshot.look": "browse {snapshot}",
   "snapshot.note": "change the note of {snapshot}",
-  "snapshot.pin": pin,
+  "snapshot.pin": describePinChange,
   "snapshot.summary": "list the latest snapshots",
   "snapshot.take": ({ target }) =>
     `take a ${restoreSuffix.test(target) ? "safety " : ""}snapshot of {datacenter}`,
   "snapshot.upload": "upload {file}",
-  "snapshot.values": ({ target }) => `read a value in ${snapshotOrPlan(target)}`,
+  "snapshot.values": ({ target }) => `read a value in ${describeSnapshotOrPlan(target)}`,
   "snapshot.verify": "verify {snapshot} again",
   "token.create": "create {token}",
   "token.list": "list the API tokens",
@@ -223,6 +223,6 @@ export const actionWords: Readonly<Record<string, Words>> = {
   "token.use": "use {token}",
 };
 
-function snapshotOrPlan(target: string): string {
+function describeSnapshotOrPlan(target: string): string {
   return target.startsWith("part of ") ? "the plan to restore {selection}" : "{snapshot}";
 }

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { activityOf, restoredInstead } from "./activity.ts";
+import { findActuallyRestoredSnapshot, readSnapshotActivity } from "./activity.ts";
 import type { AuditEntry } from "./contract.ts";
 
 const entry = (number: number, change: Partial<AuditEntry>): AuditEntry =>
@@ -26,7 +26,7 @@ const audit = {
     ids.includes("x-2") ? [entry(2, { outcome: "intent" }), rollback] : [],
 };
 const of = async (id: string) =>
-  (await activityOf(audit, rollbacks, id)).events.map((event) => [event.entry, event.reallyOf]);
+  (await readSnapshotActivity(audit, rollbacks, id)).events.map((event) => [event.entry, event.reallyOf]);
 
 it("a rollback logged with the wrong snapshot is listed for the right one", async () => {
   expect(await of("s-before")).toEqual([
@@ -34,10 +34,10 @@ it("a rollback logged with the wrong snapshot is listed for the right one", asyn
     [1, null],
   ]);
   expect(await of("s-safety")).toEqual([[2, null]]);
-  expect([await restoredInstead(rollbacks, restore), await restoredInstead(rollbacks, rollback)]).toEqual([
-    null,
-    "s-safety",
-  ]);
+  expect([
+    await findActuallyRestoredSnapshot(rollbacks, restore),
+    await findActuallyRestoredSnapshot(rollbacks, rollback),
+  ]).toEqual([null, "s-safety"]);
 });
 
 it.each([
@@ -48,5 +48,5 @@ it.each([
     activity: async () => ({ events, more: false }),
     correlated: async (ids: readonly string[]) => (ids.includes("x-2") ? entries : []),
   };
-  expect((await activityOf(log, rollbacks, "s-safety")).events).toMatchObject([{ entry: 2 }]);
+  expect((await readSnapshotActivity(log, rollbacks, "s-safety")).events).toMatchObject([{ entry: 2 }]);
 });

@@ -17,29 +17,38 @@ export type Rollbacks = {
 type Event = AuditEntry & Pick<ActivityEvent, "reallyOf">;
 
 /** The events of a snapshot, including the rollbacks to it. */
-export async function activityOf(
+export async function readSnapshotActivity(
   audit: Pick<AuditService, "activity" | "correlated">,
   rollbacks: Rollbacks,
   id: string,
 ): Promise<{ events: Event[]; more: boolean }> {
   const { events, more } = await audit.activity(id);
-  const restoredBy = await rollbacks.restoredByRollbacks(restoresOf(events));
-  const known = new Set(events.map(({ correlationId }) => correlationId));
-  const missing = (await rollbacks.rollbacksTo(id)).filter((one) => !known.has(one));
+  const restoredBy = await rollbacks.restoredByRollbacks(getRestoreCorrelationIds(events));
+  const listedCorrelationIds = new Set(events.map(({ correlationId }) => correlationId));
+  const missing = (await rollbacks.rollbacksTo(id)).filter(
+    (rollbackId) => !listedCorrelationIds.has(rollbackId),
+  );
   const filedElsewhere = (await audit.correlated(missing)).filter(
     ({ action, outcome }) => action === "restore.run" && outcome !== "intent",
   );
-  const all = [...events.filter(isFirstFiling), ...filedElsewhere].map((event) => ({
+  const combinedEvents = [...events.filter(isFirstFiling), ...filedElsewhere].map((event) => ({
     ...event,
-    reallyOf: otherThan(id, restoredBy, event),
+    reallyOf: findOtherRestoredSnapshot(id, restoredBy, event),
   }));
-  all.sort((a, b) => b.at.localeCompare(a.at) || b.entry - a.entry);
-  return { events: all.slice(0, activityMax), more: more || all.length > activityMax };
+  combinedEvents.sort((a, b) => b.at.localeCompare(a.at) || b.entry - a.entry);
+  return { events: combinedEvents.slice(0, activityMax), more: more || combinedEvents.length > activityMax };
 }
 
 /** The affected snapshot, if the entry names another one. */
-export async function restoredInstead(rollbacks: Rollbacks, entry: AuditEntry): Promise<string | null> {
-  return otherThan(entry.snapshotId, await rollbacks.restoredByRollbacks(restoresOf([entry])), entry);
+export async function findActuallyRestoredSnapshot(
+  rollbacks: Rollbacks,
+  entry: AuditEntry,
+): Promise<string | null> {
+  return findOtherRestoredSnapshot(
+    entry.snapshotId,
+    await rollbacks.restoredByRollbacks(getRestoreCorrelationIds([entry])),
+    entry,
+  );
 }
 
 /** An access to the secrets of two datacenters has an entry for each. */
@@ -53,10 +62,10 @@ const isFirstFiling = (event: AuditEntry, _: number, events: readonly AuditEntry
       toScopeKey(other) !== toScopeKey(event),
   );
 
-const restoresOf = (entries: readonly AuditEntry[]): string[] =>
+const getRestoreCorrelationIds = (entries: readonly AuditEntry[]): string[] =>
   entries.filter(({ action }) => action === "restore.run").map(({ correlationId }) => correlationId);
 
-function otherThan(
+function findOtherRestoredSnapshot(
   id: string | null,
   restoredBy: ReadonlyMap<string, string>,
   { correlationId }: AuditEntry,

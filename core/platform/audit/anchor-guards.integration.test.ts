@@ -27,7 +27,7 @@ beforeAll(async () => {
   file = path.join(fixture.archives, "anchors.jsonl");
   for (const entry of [1, 2, 3]) {
     await fixture.audit.write(actOf(), "ok");
-    hashes.set(entry, await store.hashOf(entry));
+    hashes.set(entry, await store.readEntryHash(entry));
   }
   fixture.now.ms += 2 * dayMs;
   await fixture.audit.archive(1);

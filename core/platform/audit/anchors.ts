@@ -49,15 +49,19 @@ export function createAnchors(deps: {
   folderFiles: FolderFiles;
 }) {
   const { store, seals, clock, log, settings } = deps;
-  const own = settings.own === false ? null : path.join(deps.folder, ownAnchorsName);
-  const files = [own, settings.file].filter((file) => file !== null);
+  const ownFile = settings.own === false ? null : path.join(deps.folder, ownAnchorsName);
+  const files = [ownFile, settings.file].filter((file) => file !== null);
   const noteKey = (file: string) =>
-    deps.folderFiles.keyOf(`${isOfFile}${file === own ? "own" : path.resolve(file)}`);
+    deps.folderFiles.resolveSettingKey(`${isOfFile}${file === ownFile ? "own" : path.resolve(file)}`);
   const posted = { entry: 0 };
   let round: Promise<unknown> = Promise.resolve();
 
   /** The database stores one line of each file, to distinguish a deleted file from one that never existed. */
-  function faultOf(file: string, anchors: readonly Anchor[], noted: string | null): string | null {
+  function describeAnchorFileFault(
+    file: string,
+    anchors: readonly Anchor[],
+    noted: string | null,
+  ): string | null {
     if (noted === null) return null;
     const line = parseLine(noted);
     const isThere = anchors.some(({ entry, hash }) => entry === line?.entry && hash === line.hash);
@@ -69,18 +73,18 @@ export function createAnchors(deps: {
   }
 
   async function read(): Promise<KnownAnchors> {
-    const known: KnownAnchors = { anchors: [], fault: null };
+    const knownAnchors: KnownAnchors = { anchors: [], fault: null };
     for (const file of files) {
       // Read before the file: if a round writes both in between, the file already has the stored line.
       const noted = await store.setting(await noteKey(file));
       const anchors = await readAnchors(file);
-      known.fault ??= faultOf(file, anchors, noted);
-      known.anchors.push(...(file === own ? newest(anchors) : anchors));
+      knownAnchors.fault ??= describeAnchorFileFault(file, anchors, noted);
+      knownAnchors.anchors.push(...(file === ownFile ? selectAnchorsToCheck(anchors) : anchors));
     }
-    return known;
+    return knownAnchors;
   }
 
-  async function head(): Promise<Anchor | null> {
+  async function readHeadAnchor(): Promise<Anchor | null> {
     const { head: now } = await store.bounds();
     if (now === null) return null;
     // Later checks must not compare with a forged head.
@@ -93,18 +97,19 @@ export function createAnchors(deps: {
     const { entry } = last;
     if ((now?.entry ?? 0) < entry)
       throw new Error(`the log ends at entry ${now?.entry ?? 0}, but entry ${entry} was anchored`);
-    const hash = await store.hashOf(entry);
+    const hash = await store.readEntryHash(entry);
     // The rows of an archived segment are in its file; verifying looks there.
-    const isArchived = (one: SegmentRow) => entry <= one.lastEntry && one.seal === seals.segment(one);
+    const isArchived = (segment: SegmentRow) =>
+      entry <= segment.lastEntry && segment.seal === seals.segment(segment);
     if (hash === null && (await store.segments()).some(isArchived)) return;
     if (hash !== last.hash) throw new Error(`entry ${entry} was anchored with another hash`);
   }
 
   /** The last line of each file; null if it doesn't exist yet. @throws Error if lines were removed. */
-  async function lastOf(file: string, now: Anchor | null): Promise<Anchor | null> {
+  async function readLastAnchor(file: string, now: Anchor | null): Promise<Anchor | null> {
     const noted = await store.setting(await noteKey(file));
     const anchors = await readAnchors(file);
-    const fault = faultOf(file, anchors, noted);
+    const fault = describeAnchorFileFault(file, anchors, noted);
     if (fault !== null) throw new Error(fault);
     const last = anchors.at(-1) ?? null;
     if (last !== null) await assertHolds(last, now);
@@ -128,9 +133,12 @@ export function createAnchors(deps: {
   }
 
   /** @returns whether the head is now saved in all places. */
-  async function anchorNow(): Promise<boolean> {
+  async function saveHeadAnchor(): Promise<boolean> {
     const { url } = settings;
-    const attempt = async <T>(where: string, work: () => Promise<T>): Promise<{ value: T } | null> => {
+    const tryOrLogFailure = async <T>(
+      where: string,
+      work: () => Promise<T>,
+    ): Promise<{ value: T } | null> => {
       try {
         return { value: await work() };
       } catch (error) {
@@ -139,31 +147,31 @@ export function createAnchors(deps: {
         return null;
       }
     };
-    const found = await attempt("head", head);
-    if (found === null) return false;
-    const now = found.value;
+    const headResult = await tryOrLogFailure("head", readHeadAnchor);
+    if (headResult === null) return false;
+    const now = headResult.value;
     const lasts = new Map<string, Anchor | null>();
     for (const file of files) {
-      const last = await attempt("file", () => lastOf(file, now));
+      const last = await tryOrLogFailure("file", () => readLastAnchor(file, now));
       if (last === null) return false;
       lasts.set(file, last.value);
     }
     if (now === null) return true;
     let everywhere = true;
     for (const [file, last] of lasts)
-      everywhere = (await attempt("file", () => toFile(file, last, now))) !== null && everywhere;
-    const atUrl = url === null || (await attempt("url", () => toUrl(url, now))) !== null;
+      everywhere = (await tryOrLogFailure("file", () => toFile(file, last, now))) !== null && everywhere;
+    const atUrl = url === null || (await tryOrLogFailure("url", () => toUrl(url, now))) !== null;
     return everywhere && atUrl;
   }
 
   /** One round after the other, so that no line is written twice. */
-  function anchorInTurn(): Promise<boolean> {
-    const next = round.then(anchorNow);
+  function queueAnchorRound(): Promise<boolean> {
+    const next = round.then(saveHeadAnchor);
     round = next;
     return next;
   }
 
-  const rounds = createRounds(anchorInTurn, {
+  const rounds = createRounds(queueAnchorRound, {
     name: "audit anchors",
     everyMs: settings.everyMs,
     firstAfterMs: 0,
@@ -173,7 +181,7 @@ export function createAnchors(deps: {
 
   return {
     read,
-    anchorNow: anchorInTurn,
+    anchorNow: queueAnchorRound,
     start(): void {
       if (files.length > 0 || settings.url !== null) rounds.start();
     },
@@ -181,7 +189,7 @@ export function createAnchors(deps: {
     async stop(): Promise<void> {
       if (!rounds.isStarted()) return;
       await rounds.stop();
-      await anchorInTurn();
+      await queueAnchorRound();
     },
   };
 }
@@ -190,8 +198,10 @@ export function createAnchors(deps: {
  * The latest of our own anchors. The chain proves all earlier ones, and checking each would read an archive file. If
  * the numbers decrease, the file was changed, so all of them are checked.
  */
-function newest(anchors: readonly Anchor[]): readonly Anchor[] {
-  const isGrowing = anchors.every((one, at) => at === 0 || one.entry > (anchors[at - 1]?.entry ?? 0));
+function selectAnchorsToCheck(anchors: readonly Anchor[]): readonly Anchor[] {
+  const isGrowing = anchors.every(
+    (currentAnchor, at) => at === 0 || currentAnchor.entry > (anchors[at - 1]?.entry ?? 0),
+  );
   return isGrowing ? anchors.slice(-1) : anchors;
 }
 

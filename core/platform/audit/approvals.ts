@@ -25,7 +25,10 @@ export function createApprovalReader(db: Database) {
       requestIds,
       entries.map(({ correlationId }) => correlationId),
     );
-    return [...(await fullRestores(store, steps)), ...(await otherActions(store, approvals))];
+    return [
+      ...(await readApprovedFullRestores(store, steps)),
+      ...(await readOtherApprovedActions(store, approvals)),
+    ];
   }
 
   return {
@@ -49,7 +52,7 @@ export function createApprovalReader(db: Database) {
   };
 }
 
-async function fullRestores(
+async function readApprovedFullRestores(
   store: ApprovalEntries,
   steps: readonly LinkedEntry[],
 ): Promise<ApprovedAction[]> {
@@ -66,7 +69,7 @@ async function fullRestores(
   return actions;
 }
 
-async function otherActions(
+async function readOtherApprovedActions(
   store: ApprovalEntries,
   approvals: readonly LinkedEntry[],
 ): Promise<ApprovedAction[]> {
@@ -84,13 +87,13 @@ async function otherActions(
     const requests = await store.requests(approval.targetId ?? "");
     if (requests.length > 0) actions.push(toApprovedAction(requests, approval, effects));
     else if (effect.action === "recovery.apply")
-      actions.push(toApprovedAction(await unlinkedRequests(store, effect), approval, effects));
+      actions.push(toApprovedAction(await findUnlinkedRequests(store, effect), approval, effects));
   }
   return actions;
 }
 
 /** Versions up to 1.6 didn't link a request to its approval. It is one of those with the same plan and reason. */
-async function unlinkedRequests(store: ApprovalEntries, start: LinkedEntry): Promise<LinkedEntry[]> {
+async function findUnlinkedRequests(store: ApprovalEntries, start: LinkedEntry): Promise<LinkedEntry[]> {
   return (await store.ofRestores([start.targetId ?? ""])).filter(
     ({ action, outcome, reason, actorName }) =>
       action === "recovery.apply.request" &&

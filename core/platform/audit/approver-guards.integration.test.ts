@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type AuditFixture, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
 import type { AuditOutcome } from "./contract.ts";
-import { systemRequest, systemSubject } from "./system-subject.ts";
+import { createSystemRequest, createSystemSubject } from "./system-subject.ts";
 
 type Step = Record<"action" | "by" | "target" | "reason" | "http" | "correlation", string> & {
   outcome: AuditOutcome;
@@ -66,8 +66,8 @@ it.each<[string, string | null, Step[]]>([
   const own = (id: string): string => `${id}.${stories}`;
   let last = 0;
   for (const { target, http, correlation, outcome, ...step } of steps) {
-    const subject = systemSubject({ ...step, target: { id: own(target), label: target }, correlationId: own(correlation) });
-    last = await audit.write({ ...subject, request: { ...systemRequest(), requestId: own(http) } }, outcome);
+    const subject = createSystemSubject({ ...step, target: { id: own(target), label: target }, correlationId: own(correlation) });
+    last = await audit.write({ ...subject, request: { ...createSystemRequest(), requestId: own(http) } }, outcome);
   }
   const entry = await audit.get(last);
   const users = (await audit.approvals.ofEntries([entry]))(entry);

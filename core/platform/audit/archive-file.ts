@@ -34,7 +34,7 @@ export type ArchiveCheck = {
 };
 
 /** The file name of a segment. */
-export const archiveName = (firstEntry: number, lastEntry: number): string =>
+export const formatSegmentFileName = (firstEntry: number, lastEntry: number): string =>
   `audit-${firstEntry}-${lastEntry}.jsonl.gz`;
 
 /** Writes the file under a temporary name first, so that a file with the final name is complete. */
@@ -63,7 +63,7 @@ export async function writeArchive(
   } finally {
     await folder.close();
   }
-  return { fileBytes: bytes.length, fileSha256: sha256(bytes) };
+  return { fileBytes: bytes.length, fileSha256: hashSegmentBytes(bytes) };
 }
 
 const archivedRow = z.tuple([
@@ -72,7 +72,7 @@ const archivedRow = z.tuple([
   z.string().nullable(),
 ]);
 
-export const sha256 = (bytes: Buffer): string => createHash("sha256").update(bytes).digest("hex");
+export const hashSegmentBytes = (bytes: Buffer): string => createHash("sha256").update(bytes).digest("hex");
 
 /** @throws Error when the file can't be read, or is no archive of an audit log. */
 export async function readArchive(
@@ -84,7 +84,7 @@ export async function readArchive(
   return {
     header: header.parse(JSON.parse(first)),
     rows: await mapWithBreaks(lines, (line) => archivedRow.parse(JSON.parse(line))),
-    fileSha256: sha256(bytes),
+    fileSha256: hashSegmentBytes(bytes),
   };
 }
 
@@ -107,7 +107,7 @@ export async function verifyArchive(
 }
 
 /** The first entry of a segment that isn't the original one, or null. */
-export async function firstChanged(
+export async function findFirstChangedEntry(
   rows: readonly StoredRow[],
   { firstEntry, previousHash }: Pick<ArchiveHeader, "firstEntry" | "previousHash">,
   seals: Seals,
@@ -123,18 +123,23 @@ export async function checkArchive(
   rows: readonly StoredRow[],
   seals: Seals,
 ): Promise<Pick<ArchiveCheck, "ok" | "broken">> {
-  const bad = (entry: number | null, words: string) => ({ ok: false, broken: { entry, words } });
+  const createBrokenResult = (entry: number | null, words: string) => ({
+    ok: false,
+    broken: { entry, words },
+  });
   if (facts.seal !== seals.segment({ ...facts, fileSha256: null }))
-    return bad(null, "The file header was not signed with this log's key.");
-  const changed = await firstChanged(rows, facts, seals);
+    return createBrokenResult(null, "The file header was not signed with this log's key.");
+  const changed = await findFirstChangedEntry(rows, facts, seals);
   if (changed !== null)
-    return bad(
+    return createBrokenResult(
       changed,
       `Line ${changed - facts.firstEntry + 2} doesn't match the original entry ${changed}.`,
     );
   const entry = facts.firstEntry + rows.length;
   const previousHash = rows.at(-1)?.[1] ?? facts.previousHash;
-  if (entry !== facts.lastEntry + 1) return bad(entry, `The file ends before entry ${facts.lastEntry}.`);
-  if (previousHash !== facts.lastHash) return bad(facts.lastEntry, "The last hash doesn't match the header.");
+  if (entry !== facts.lastEntry + 1)
+    return createBrokenResult(entry, `The file ends before entry ${facts.lastEntry}.`);
+  if (previousHash !== facts.lastHash)
+    return createBrokenResult(facts.lastEntry, "The last hash doesn't match the header.");
   return { ok: true, broken: null };
 }

@@ -52,28 +52,28 @@ export const toFields = (row: Columns): CanonicalFields => [
 ];
 
 /** This text is hashed in UTF-8. */
-export const canonicalOf = (fields: CanonicalFields): string => JSON.stringify(fields);
+export const toCanonicalText = (fields: CanonicalFields): string => JSON.stringify(fields);
 
 const positionOf = Object.fromEntries(hashedColumns.map((column, at) => [column, at + 1])) as Record<
   Column,
   number
 >;
 /** A column of a row as stored. */
-export const columnOf = (fields: CanonicalFields, column: Column): string | number | null =>
+export const getAuditColumn = (fields: CanonicalFields, column: Column): string | number | null =>
   fields[positionOf[column]] ?? null;
-export const entryOf = ([fields]: StoredRow): number => Number(columnOf(fields, "entry"));
+export const getEntryNumber = ([fields]: StoredRow): number => Number(getAuditColumn(fields, "entry"));
 
 /**
  * The text as every database returns it, because the hash covers what is read. A lone surrogate has no UTF-8, and PostgreSQL can't
  * store the character 0. Otherwise one reason with such a character would break the chain.
  */
-export const storable = (text: string): string =>
+export const toStorableText = (text: string): string =>
   /[\0\ud800-\udfff\uffff]/.test(text)
     ? Buffer.from(text.replaceAll("\0", "␀").replaceAll(hashedNull, "\ufffd"), "utf8").toString("utf8")
     : text;
 
 /** SHA-256 over the hash before, a newline and the canonical form; hex. */
-export const chainHash = (previousHash: string, canonical: string): string =>
+export const computeChainHash = (previousHash: string, canonical: string): string =>
   hash("sha256", `${previousHash}\n${canonical}`, "hex");
 
 export type Seals = ReturnType<typeof createSeals>;
@@ -81,7 +81,7 @@ export type Seals = ReturnType<typeof createSeals>;
 /** A key that a rotation has replaced, and the last entry that it signed. */
 export type EarlierKey = { chainKey: string; lastEntry: number };
 
-function sealWith(chainKey: string) {
+function createSigner(chainKey: string) {
   const key = createSecretKey(chainKey, "utf8");
   return (text: string) => createHmac("sha256", key).update(text).digest("hex");
 }
@@ -93,14 +93,18 @@ function sealWith(chainKey: string) {
  * @param earlierKeys oldest first
  */
 export function createSeals(chainKey: string, earlierKeys: readonly EarlierKey[] = []) {
-  const seal = sealWith(chainKey);
-  const earlier = earlierKeys.map((one) => ({ lastEntry: one.lastEntry, seal: sealWith(one.chainKey) }));
-  const sealAt = (entry: number) => earlier.find(({ lastEntry }) => entry <= lastEntry)?.seal ?? seal;
+  const seal = createSigner(chainKey);
+  const earlier = earlierKeys.map((earlierKey) => ({
+    lastEntry: earlierKey.lastEntry,
+    seal: createSigner(earlierKey.chainKey),
+  }));
+  const getSignerForEntry = (entry: number) =>
+    earlier.find(({ lastEntry }) => entry <= lastEntry)?.seal ?? seal;
   return {
-    row: (entry: number, rowHash: string) => sealAt(entry)(`entry\n${entry}\n${rowHash}`),
+    row: (entry: number, rowHash: string) => getSignerForEntry(entry)(`entry\n${entry}\n${rowHash}`),
     head: (entry: number, headHash: string) => seal(`head\n${entry}\n${headHash}`),
     segment: (facts: SegmentFacts) =>
-      (facts.fileSha256 === null ? sealAt(facts.lastEntry) : seal)(
+      (facts.fileSha256 === null ? getSignerForEntry(facts.lastEntry) : seal)(
         [
           "segment",
           facts.firstEntry,

@@ -1,13 +1,13 @@
 import {
   type CanonicalFields,
-  canonicalOf,
   canonicalVersion,
-  chainHash,
-  columnOf,
-  entryOf,
+  computeChainHash,
+  getAuditColumn,
+  getEntryNumber,
   type Link,
   type Seals,
   type StoredRow,
+  toCanonicalText,
 } from "./canonical.ts";
 import { type BrokenEntry, firstPreviousHash } from "./contract.ts";
 
@@ -19,8 +19,8 @@ export function isIntact(row: StoredRow, entry: number, previousHash: string, se
   const [fields, hash, seal] = row;
   return (
     hash !== null &&
-    columnOf(fields, "entry") === entry &&
-    hash === chainHash(previousHash, canonicalOf(fields)) &&
+    getAuditColumn(fields, "entry") === entry &&
+    hash === computeChainHash(previousHash, toCanonicalText(fields)) &&
     seal === seals.row(entry, hash)
   );
 }
@@ -28,7 +28,7 @@ export function isIntact(row: StoredRow, entry: number, previousHash: string, se
 const hexChars = 64;
 
 /**
- * Follows lines (`chainLineSql`) while they are in their original position and unchanged. The JSON text from SQLite is the
+ * Follows lines (`buildChainLineSql`) while they are in their original position and unchanged. The JSON text from SQLite is the
  * canonical form, byte for byte; otherwise the hash differs. Parsing and rebuilding the rows would cost as much as
  * hashing.
  * @returns the link after the last good line, and whether all were good.
@@ -40,7 +40,7 @@ export function followLines(text: string, from: Link, seals: Seals): Link & { wh
     const canonical = line.slice(2 * hexChars);
     const good =
       canonical.startsWith(`["${canonicalVersion}",${entry + 1},`) &&
-      hash === chainHash(before, canonical) &&
+      hash === computeChainHash(before, canonical) &&
       line.slice(hexChars, 2 * hexChars) === seals.row(entry + 1, hash);
     if (!good) return { entry, hash: before, whole: false };
     entry += 1;
@@ -53,7 +53,7 @@ export function followLines(text: string, from: Link, seals: Seals): Link & { wh
  * Finds out what happened to the first changed row. A row's seal includes its number, so a moved row still shows its
  * original position, and the missing row can be searched in the rest of the log.
  */
-export async function diagnose(
+export async function diagnoseBrokenEntry(
   row: StoredRow,
   expected: { entry: number; previousHash: string; lastEntry: number },
   rowsOf: RowsOf,
@@ -61,50 +61,54 @@ export async function diagnose(
 ): Promise<BrokenEntry> {
   const { entry, previousHash } = expected;
   const [fields, hash, seal] = row;
-  if (entryOf(row) > entry) return missing(entry, entryOf(row) - 1);
-  if (entryOf(row) < entry)
+  if (getEntryNumber(row) > entry) return createMissingFinding(entry, getEntryNumber(row) - 1);
+  if (getEntryNumber(row) < entry)
     return {
-      entry: entryOf(row),
+      entry: getEntryNumber(row),
       kind: "inserted",
       words: "This entry is older than the start of the log.",
     };
-  const canonical = canonicalOf(fields);
+  const canonical = toCanonicalText(fields);
   const isSigned = hash !== null && seal === seals.row(entry, hash);
-  if (hash === chainHash(previousHash, canonical))
+  if (hash === computeChainHash(previousHash, canonical))
     return {
       entry,
       kind: "forged",
       words:
         "The hash is correct but not signed with this log's key. The entry was changed and its hash recalculated.",
     };
-  if (isSigned && hash === chainHash(firstPreviousHash, canonical))
+  if (isSigned && hash === computeChainHash(firstPreviousHash, canonical))
     return {
       entry,
       kind: "head",
       words:
         "The head of the chain was missing or forged when this entry was written. Earlier entries may have been deleted.",
     };
-  return isSigned ? ofContent(row, expected, rowsOf) : explainPosition(row, expected, rowsOf, seals);
+  return isSigned
+    ? diagnoseChangedContent(row, expected, rowsOf)
+    : explainPosition(row, expected, rowsOf, seals);
 }
 
-const missing = (first: number, last: number): BrokenEntry => ({
+const createMissingFinding = (first: number, last: number): BrokenEntry => ({
   entry: first,
   kind: "missing",
   words: first === last ? `Entry ${first} was deleted.` : `Entries ${first} to ${last} were deleted.`,
 });
 
 /** Hash and seal belong here, but the text doesn't: it was changed, or exchanged with that of another entry. */
-async function ofContent(
+async function diagnoseChangedContent(
   [fields]: StoredRow,
   { entry, lastEntry, previousHash }: { entry: number; lastEntry: number; previousHash: string },
   rowsOf: RowsOf,
 ): Promise<BrokenEntry> {
-  const at = (other: number): CanonicalFields => fields.map((value, index) => (index === 1 ? other : value));
+  const renumberFields = (other: number): CanonicalFields =>
+    fields.map((value, index) => (index === 1 ? other : value));
   let before: string | null = previousHash;
   for await (const batch of rowsOf(entry, lastEntry)) {
     for (const [otherFields, hash] of batch) {
       const other = Number(otherFields[1]);
-      if (before !== null && hash === chainHash(before, canonicalOf(at(other)))) return swapped(entry, other);
+      if (before !== null && hash === computeChainHash(before, toCanonicalText(renumberFields(other))))
+        return createReorderedFinding(entry, other);
       before = hash;
     }
   }
@@ -124,10 +128,10 @@ async function explainPosition(
   for await (const batch of rowsOf(entry, lastEntry)) {
     for (const other of batch) {
       const [, otherHash, otherSeal] = other;
-      if (otherHash !== null && otherSeal === seals.row(entry, otherHash)) stray ??= entryOf(other);
-      if (mayBelong(entryOf(other))) home ??= entryOf(other);
+      if (otherHash !== null && otherSeal === seals.row(entry, otherHash)) stray ??= getEntryNumber(other);
+      if (mayBelong(getEntryNumber(other))) home ??= getEntryNumber(other);
     }
-    if (stray !== null && home !== null) return swapped(entry, stray);
+    if (stray !== null && home !== null) return createReorderedFinding(entry, stray);
   }
   // If a row was removed and the others moved up, the last one belongs after the end.
   if (home === null && mayBelong(lastEntry + 1)) home = lastEntry + 1;
@@ -150,7 +154,7 @@ async function explainPosition(
   };
 }
 
-const swapped = (entry: number, other: number): BrokenEntry => ({
+const createReorderedFinding = (entry: number, other: number): BrokenEntry => ({
   entry,
   kind: "reordered",
   words: `This entry was moved. The original entry is now number ${other}.`,

@@ -26,23 +26,29 @@ export async function* exportRows(
   format: ExportFormat,
 ): AsyncGenerator<string, void, undefined> {
   let cursor: Cursor | null = null;
-  if (format === "csv") yield csv([csvColumns]);
-  if (format === "sheet") yield `${byteOrderMark}${csv([sheetColumns])}`;
+  if (format === "csv") yield formatCsv([csvColumns]);
+  if (format === "sheet") yield `${byteOrderMark}${formatCsv([sheetColumns])}`;
   for (;;) {
     const rows = await reads.step(filter, cursor, stepRows);
     const entries = rows.map(toEntry);
-    if (entries.length > 0) yield await textOf(reads, entries, format);
+    if (entries.length > 0) yield await formatEntries(reads, entries, format);
     const last = rows.at(-1);
     if (last === undefined || rows.length < stepRows) return;
     cursor = toCursor(last);
   }
 }
 
-async function textOf(reads: AuditReads, entries: AuditEntry[], format: ExportFormat): Promise<string> {
+async function formatEntries(
+  reads: AuditReads,
+  entries: AuditEntry[],
+  format: ExportFormat,
+): Promise<string> {
   if (format === "jsonl") return entries.map((entry) => `${JSON.stringify(entry)}\n`).join("");
-  if (format === "csv") return csv(entries.map(toCells));
-  const clusterOf = await reads.clustersOf(entries);
-  return csv(entries.map((entry) => [...toSheetCells(entry), "UTC", asText(clusterOf(entry)?.name ?? "")]));
+  if (format === "csv") return formatCsv(entries.map(toCells));
+  const clusterOf = await reads.loadClusterLookup(entries);
+  return formatCsv(
+    entries.map((entry) => [...toSheetCells(entry), "UTC", asText(clusterOf(entry)?.name ?? "")]),
+  );
 }
 
 const toCells = (entry: AuditEntry) =>
@@ -82,7 +88,7 @@ export function exportName(format: ExportFormat, { from, to }: Pick<Filter, "fro
 }
 
 /** Adds an apostrophe to cells that a spreadsheet would treat as a formula. */
-const csv = (rows: readonly (readonly (string | number | null)[])[]) =>
+const formatCsv = (rows: readonly (readonly (string | number | null)[])[]) =>
   stringify(
     rows.map((row) => [...row]),
     { escape_formulas: true, record_delimiter: "windows" },

@@ -34,7 +34,7 @@ export function createFeeds({ receivers, ...deps }: Deps & { receivers: readonly
   return {
     sentThrough: async (): Promise<number> =>
       Math.min(...(await Promise.all(feeds.map((feed) => feed.sentThrough())))),
-    has: (name: string): boolean => receivers.some((one) => one.name === name),
+    has: (name: string): boolean => receivers.some((receiver) => receiver.name === name),
     failing: (): Failing[] => feeds.flatMap((feed) => feed.failing() ?? []),
     start(): void {
       for (const feed of feeds) feed.start();
@@ -56,7 +56,7 @@ function createFeed({ store, clock, log }: Deps, { name, send }: Receiver) {
     if (clock.monotonicMs() < nextMs) return;
     const rows = await store.chainRows((await sentThrough()) + 1, 2 ** 31 - 1, entriesAtOnce);
     const entries = rows.map(toEntry);
-    const lines = linesOf(entries);
+    const lines = toBatchLines(entries);
     const [first, last] = [entries[0], entries[lines.length - 1]];
     try {
       if (last !== undefined) await send(lines.join(""));
@@ -94,7 +94,7 @@ function createFeed({ store, clock, log }: Deps, { name, send }: Receiver) {
 }
 
 /** The lines of as many entries as fit into one request, and of at least one. `log` tells them from other output. */
-function linesOf(entries: readonly AuditEntry[]): string[] {
+function toBatchLines(entries: readonly AuditEntry[]): string[] {
   const lines: string[] = [];
   let bytes = 0;
   for (const entry of entries) {

@@ -1,8 +1,8 @@
 import type { DownloadName } from "#core/kernel/download-name.ts";
-import { rowsSql } from "./page-sql.ts";
+import { buildRowsByEntrySql } from "./page-sql.ts";
 import { toEntry } from "./rows.ts";
 import type { AuditStore } from "./store.ts";
-import { actionKey, type Term } from "./terms.ts";
+import { type Term, toActionSearchKey } from "./terms.ts";
 
 /** Snapshots only share a name if they have the same datacenter name, raft index and second. */
 const deletionsMax = 100;
@@ -14,10 +14,14 @@ const deletionsMax = 100;
 export async function toFileTerm(store: AuditStore, name: DownloadName): Promise<Term> {
   const { queryJson, dialect, onDatabase } = store;
   const term = { text: name.fileName, keys: [] };
-  const phrase = onDatabase.phraseOf([term, { text: "", keys: [actionKey("snapshot.delete")] }], {}, false);
+  const phrase = onDatabase.buildSearchPhrase(
+    [term, { text: "", keys: [toActionSearchKey("snapshot.delete")] }],
+    {},
+    false,
+  );
   const range = { low: 1, high: (await store.bounds()).last ?? 0 };
   const entries = await onDatabase.matches(queryJson, phrase, range, "older", deletionsMax);
-  const deletedIds = (await store.rows(rowsSql(dialect, entries))).flatMap(
+  const deletedIds = (await store.rows(buildRowsByEntrySql(dialect, entries))).flatMap(
     (row) => toEntry(row).targetId ?? [],
   );
   return { ...term, ids: [...(await store.snapshotsNamed(name)), ...deletedIds] };

@@ -19,14 +19,14 @@ export function createFiling(store: Pick<AuditStore, "filesAmong">) {
       findWriter = lookup;
     },
 
-    async targetOf({ action, target }: ActSubject, tx?: Tx): Promise<Target> {
+    async resolveTarget({ action, target }: ActSubject, tx?: Tx): Promise<Target> {
       // A restore also names a snapshot, but is about its target. The source gets `restore.send`.
       if (!target.id?.startsWith("s-") && !action.startsWith("drill.")) return target;
       const ids = [target.id, target.snapshotId].filter((id) => id != null);
       for (const file of await store.filesAmong(ids, tx)) {
         const writer = await findWriter(file.id);
         if (writer !== null)
-          filedTargets.set(target, moved(filedTargets.get(target) ?? target, file, writer));
+          filedTargets.set(target, moveTargetToWriter(filedTargets.get(target) ?? target, file, writer));
       }
       return filedTargets.get(target) ?? target;
     },
@@ -34,13 +34,13 @@ export function createFiling(store: Pick<AuditStore, "filesAmong">) {
 }
 
 /** An entry has one datacenter, but a comparison can show the secrets of two. The second gets an entry of its own. */
-export function secondScopeOf({ action, target }: ActSubject, outcome: AuditOutcome): Scope | null {
+export function findSecondScope({ action, target }: ActSubject, outcome: AuditOutcome): Scope | null {
   if (outcome !== "ok" || !secretActions.split(",").includes(action)) return null;
   const [first, second] = target.scopes?.filter(({ clusterId }) => clusterId !== null) ?? [];
   return first && second && toScopeKey(first) !== toScopeKey(second) ? second : null;
 }
 
-function moved(target: Target, file: Scope & { id: string }, writer: Scope): Target {
+function moveTargetToWriter(target: Target, file: Scope & { id: string }, writer: Scope): Target {
   const { label, scopes = [] } = target;
   return {
     ...target,

@@ -12,12 +12,12 @@ const idName = "folder-id";
 const foldersKey = "audit.folders";
 
 /** The folder of each host, and the archive files that each folder has had, by their first entry. */
-const known = z.object({
+const foldersSchema = z.object({
   hosts: z.record(z.string(), z.string()),
   archives: z.record(z.string(), z.array(z.number())),
 });
-const storedFolders = defineStoredJson("the list of audit folders", known);
-type FolderRegister = z.infer<typeof known>;
+const storedFolders = defineStoredJson("the list of audit folders", foldersSchema);
+type FolderRegister = z.infer<typeof foldersSchema>;
 
 export type FolderFiles = ReturnType<typeof createFolderFiles>;
 
@@ -47,21 +47,23 @@ export function createFolderFiles({
   async function identify(): Promise<string> {
     const file = path.join(folder, idName);
     const before = await readKnown();
-    const found = (await readFile(file, "utf8").catch(nullIfMissing))?.trim() ?? "";
-    const id = found || before?.hosts[host] || randomUUID();
-    if (found === "") {
+    const idInFile = (await readFile(file, "utf8").catch(nullIfMissing))?.trim() ?? "";
+    const id = idInFile || before?.hosts[host] || randomUUID();
+    if (idInFile === "") {
       await makeFolder(folder);
       await writeFile(file, `${id}\n`, { mode: 0o600 });
       inheritFolderOwner(file);
     }
     if (before?.hosts[host] === id) return id;
     // The first folder that the database knows has all files from before. They came from SQLite together.
-    const archives = before?.archives ?? { [id]: (await store.segments()).map((one) => one.firstEntry) };
+    const archives = before?.archives ?? {
+      [id]: (await store.segments()).map((segment) => segment.firstEntry),
+    };
     await save({ hosts: { ...before?.hosts, [host]: id }, archives });
     if (before === null) await store.renameSettings("audit.anchors:", `:${id}`);
     return id;
   }
-  const idOf = () => {
+  const loadFolderId = () => {
     identified ??= identify().catch((error: unknown) => {
       identified = null;
       throw error;
@@ -71,20 +73,22 @@ export function createFolderFiles({
 
   return {
     /** The key of a setting about a file of this folder. */
-    keyOf: async (key: string): Promise<string> => (isOnly ? key : `${key}:${await idOf()}`),
+    resolveSettingKey: async (key: string): Promise<string> =>
+      isOnly ? key : `${key}:${await loadFolderId()}`,
     /** Whether the archive file with this first entry must be in the folder. */
     async hadArchive(firstEntry: number): Promise<boolean> {
       if (isOnly) return true;
-      const id = await idOf();
+      const id = await loadFolderId();
       return (await readKnown())?.archives[id]?.includes(firstEntry) ?? false;
     },
     async noteArchives(firstEntries: readonly number[]): Promise<void> {
       if (isOnly || firstEntries.length === 0) return;
-      const id = await idOf();
+      const id = await loadFolderId();
       const { hosts, archives } = (await readKnown()) ?? { hosts: { [host]: id }, archives: {} };
       const had = archives[id] ?? [];
-      const all = [...new Set([...had, ...firstEntries])];
-      if (all.length > had.length) await save({ hosts, archives: { ...archives, [id]: all } });
+      const mergedEntries = [...new Set([...had, ...firstEntries])];
+      if (mergedEntries.length > had.length)
+        await save({ hosts, archives: { ...archives, [id]: mergedEntries } });
     },
   };
 }

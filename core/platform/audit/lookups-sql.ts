@@ -1,9 +1,9 @@
 import type { SqlDialect } from "#core/engine/db/index.ts";
 import { givenEntry, type Sql, sql } from "./filter-sql.ts";
-import { storedRowSql } from "./row-sql.ts";
+import { buildStoredRowSql } from "./row-sql.ts";
 
 /** The distinct values of an indexed column. Jumps from value to value in the index instead of reading all of it. */
-export const valuesSql = (
+export const buildDistinctValuesSql = (
   { jsonText, jsonList }: SqlDialect,
   column: "actorName" | "action",
   limit: number,
@@ -17,7 +17,7 @@ export const valuesSql = (
       FROM (SELECT "value" FROM "jump" WHERE "value" IS NOT NULL LIMIT ${limit}) AS "values"`);
 
 /** The number of entries, calculated from the first and last one; an array of one number. */
-export const sizeOfLogSql = ({ jsonText, jsonArray }: SqlDialect): Sql =>
+export const buildLogSizeSql = ({ jsonText, jsonArray }: SqlDialect): Sql =>
   sql(
     `SELECT ${jsonText(
       jsonArray(`coalesce((SELECT "entry" FROM "AuditHead" WHERE "id" = 1), 0)
@@ -25,34 +25,39 @@ export const sizeOfLogSql = ({ jsonText, jsonArray }: SqlDialect): Sql =>
     )} AS "json"`,
   );
 
-export const oneSql = (dialect: SqlDialect, entry: number): Sql =>
-  sql(`SELECT ${storedRowSql(dialect)} AS "json" FROM "AuditEntry" WHERE "entry" = ${givenEntry}`, [entry]);
+export const buildSingleEntrySql = (dialect: SqlDialect, entry: number): Sql =>
+  sql(`SELECT ${buildStoredRowSql(dialect)} AS "json" FROM "AuditEntry" WHERE "entry" = ${givenEntry}`, [
+    entry,
+  ]);
 
-export const correlatedSql = (dialect: SqlDialect, correlationId: string, limit: number): Sql =>
+export const buildCorrelatedEntriesSql = (dialect: SqlDialect, correlationId: string, limit: number): Sql =>
   sql(
-    `SELECT ${storedRowSql(dialect)} AS "json" FROM "AuditEntry" WHERE "correlationId" = ? ORDER BY "entry" LIMIT ${limit}`,
+    `SELECT ${buildStoredRowSql(dialect)} AS "json" FROM "AuditEntry" WHERE "correlationId" = ? ORDER BY "entry" LIMIT ${limit}`,
     [correlationId],
   );
 
 /** The outcomes of actions that have an intent entry: correlation ID, action, entry. */
-export const endsSql = (dialect: SqlDialect, begun: readonly { correlationId: string }[]): Sql =>
+export const buildOutcomeEntriesSql = (
+  dialect: SqlDialect,
+  begun: readonly { correlationId: string }[],
+): Sql =>
   sql(
     `SELECT ${dialect.jsonText(dialect.jsonList(dialect.jsonArray(`"correlationId"`, `"action"`, `"entry"`)))} AS "json"
       FROM "AuditEntry" WHERE "correlationId" IN (${dialect.texts("?")}) AND ${dialect.unindexed(`"outcome"`)} <> 'intent'`,
     [JSON.stringify(begun.map(({ correlationId }) => correlationId))],
   );
 
-const ended = (row: string) => `EXISTS (SELECT 1 FROM "AuditEntry" AS "end"
+const buildHasOutcomeSql = (row: string) => `EXISTS (SELECT 1 FROM "AuditEntry" AS "end"
   WHERE "end"."correlationId" = ${row}."correlationId" AND "end"."outcome" <> 'intent')`;
 
 /** The events of a snapshot, newest first; an intent entry only if it has no outcome yet. */
-export function activitySql(dialect: SqlDialect, snapshotId: string, limit: number): Sql {
+export function buildActivitySql(dialect: SqlDialect, snapshotId: string, limit: number): Sql {
   const order = `ORDER BY "at" DESC, "entry" DESC LIMIT ${limit}`;
   const by = (column: "targetId" | "snapshotId") =>
     `SELECT "at", "entry" FROM (SELECT "at", "entry" FROM "AuditEntry" WHERE "${column}" = ?
-      AND NOT (${dialect.unindexed(`"outcome"`)} = 'intent' AND ${ended(`"AuditEntry"`)}) ${order}) AS "by"`;
+      AND NOT (${dialect.unindexed(`"outcome"`)} = 'intent' AND ${buildHasOutcomeSql(`"AuditEntry"`)}) ${order}) AS "by"`;
   return sql(
-    `SELECT ${storedRowSql(dialect)} AS "json" FROM
+    `SELECT ${buildStoredRowSql(dialect)} AS "json" FROM
       (SELECT "entry" AS "hit" FROM (${by("targetId")} UNION ${by("snapshotId")}) AS "both" ${order}) AS "hits"
       LEFT JOIN "AuditEntry" ON "entry" = "hit" ORDER BY "at" DESC, "entry" DESC`,
     [snapshotId, snapshotId],
@@ -62,7 +67,7 @@ export function activitySql(dialect: SqlDialect, snapshotId: string, limit: numb
 /** Intents from an entry on that no outcome followed, oldest first. */
 export const openIntentsSql = (dialect: SqlDialect, fromEntry: number): Sql =>
   sql(
-    `SELECT ${storedRowSql(dialect)} AS "json" FROM "AuditEntry" WHERE "outcome" = 'intent' AND "entry" >= ?
-      AND NOT ${ended(`"AuditEntry"`)} ORDER BY "entry"`,
+    `SELECT ${buildStoredRowSql(dialect)} AS "json" FROM "AuditEntry" WHERE "outcome" = 'intent' AND "entry" >= ?
+      AND NOT ${buildHasOutcomeSql(`"AuditEntry"`)} ORDER BY "entry"`,
     [fromEntry],
   );

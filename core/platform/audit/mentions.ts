@@ -5,7 +5,7 @@ import type { AuditStore } from "./store.ts";
 /** The target of these is a datacenter, so only the detail names the offered snapshot. */
 const offerActions = ["datacenter.went_back", "snapshot.dismiss"];
 
-const namedIds = ({ action, targetId, snapshotId, detail }: AuditEntry) => [
+const getMentionedIds = ({ action, targetId, snapshotId, detail }: AuditEntry) => [
   targetId,
   snapshotId,
   offerActions.includes(action) ? /\bs-\w+/.exec(detail ?? "")?.[0] : null,
@@ -16,14 +16,15 @@ export async function readMentions(
   store: Pick<AuditStore, "mentioned">,
   entries: readonly AuditEntry[],
 ): Promise<(entry: AuditEntry) => Mentions> {
-  const notedId = ({ reason }: AuditEntry) => parseRestoreNote(reason ?? "")?.id;
-  const ids = new Set(entries.flatMap((entry) => [...namedIds(entry), notedId(entry)]));
+  const findRestoreIdInReason = ({ reason }: AuditEntry) => parseRestoreNote(reason ?? "")?.id;
+  const ids = new Set(entries.flatMap((entry) => [...getMentionedIds(entry), findRestoreIdInReason(entry)]));
   const { snapshots, restores, partialRestores } = await store.mentioned([...ids].filter((id) => id != null));
   return (entry) => ({
     snapshots: snapshots
-      .filter(({ id }) => namedIds(entry).includes(id))
+      .filter(({ id }) => getMentionedIds(entry).includes(id))
       .map(({ id, takenAt }) => ({ id, takenAt: takenAt.toISOString() })),
-    restoredTo: restores.find(({ id }) => id === notedId(entry))?.snapshotTakenAt?.toISOString() ?? null,
+    restoredTo:
+      restores.find(({ id }) => id === findRestoreIdInReason(entry))?.snapshotTakenAt?.toISOString() ?? null,
     sentToClusterId:
       entry.action === "restore.send"
         ? ([...restores, ...partialRestores].find(({ id }) => id === entry.targetId)?.clusterId ?? null)

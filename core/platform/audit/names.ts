@@ -36,7 +36,7 @@ export const exportFormats = ["csv", "jsonl", "sheet"] as const;
 export type ExportFormat = (typeof exportFormats)[number];
 
 /** "Object Lock days: 30 → 0", or "token: changed" for a secret. */
-export const editText = ({
+export const formatAuditEdit = ({
   label,
   before,
   after,
@@ -47,7 +47,8 @@ export const editText = ({
 }): string => (before === null ? `${label}: ${after}` : `${label}: ${before} → ${after}`);
 
 /** The detail of an incomplete download. Reports find signed entries by these words, so they can never change. */
-export const interruptedDetail = (sentBytes: number | "%"): string => `interrupted after ${sentBytes} bytes`;
+export const formatInterruptedDetail = (sentBytes: number | "%"): string =>
+  `interrupted after ${sentBytes} bytes`;
 
 /** In the detail of a small partial restore, the names of its keys follow these words. */
 export const keyNamesLead = " Keys: ";

@@ -6,7 +6,7 @@ import { fillLog, plausibleRows } from "#testing/data/audit-log.ts";
 import { type AuditFixture, actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { databaseUrlOf, isOnPostgresql } from "#testing/test-records.ts";
-import { type Columns, storable } from "./canonical.ts";
+import { type Columns, toStorableText } from "./canonical.ts";
 
 let fixture: AuditFixture;
 
@@ -34,7 +34,7 @@ it("any text can be written without breaking the chain, and is read as it was st
   for (const reason of texts) await fixture.audit.write(actOf({ reason }), "ok");
   expect(await fixture.audit.verify()).toMatchObject({ state: "intact", entries: texts.length });
   for (const [at, reason] of texts.entries())
-    expect((await fixture.audit.get(at + 1)).reason).toBe(storable(reason));
+    expect((await fixture.audit.get(at + 1)).reason).toBe(toStorableText(reason));
 });
 
 it("a log with any text still verifies after a move from SQLite, which stored the character 0", async () => {

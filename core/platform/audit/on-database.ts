@@ -27,7 +27,7 @@ export type OnDatabase = {
    * and a rare outcome are combined there, not row by row. Those are checked again in any case.
    * @param isOpen whether the last word of the last term can be incomplete
    */
-  phraseOf: (terms: readonly Term[], filter: Filter, isOpen: boolean) => string;
+  buildSearchPhrase: (terms: readonly Term[], filter: Filter, isOpen: boolean) => string;
   /** Entries of a range that a phrase finds, in the direction's order of entries. */
   matches: (
     ask: (query: Sql) => Promise<number[]>,

@@ -1,15 +1,15 @@
 import { postgresqlDialect } from "#core/engine/db/index.ts";
-import { type CanonicalFields, columnOf, entryOf, hashedColumns } from "./canonical.ts";
-import { type Direction, folded, sql } from "./filter-sql.ts";
+import { type CanonicalFields, getAuditColumn, getEntryNumber, hashedColumns } from "./canonical.ts";
+import { type Direction, normalizeSearchText, sql } from "./filter-sql.ts";
 import { type OnDatabase, searchedColumns } from "./on-database.ts";
-import { type Range, walks } from "./page-sql.ts";
-import { ownOrIntentSql, storedRowSql } from "./row-sql.ts";
+import { buildWhereClauses, type Range } from "./page-sql.ts";
+import { buildOwnOrIntentSql, buildStoredRowSql } from "./row-sql.ts";
 import { parseStoredRow } from "./rows.ts";
 
-const hexSql = (text: string): string => `encode(convert_to(coalesce(${text}, ''), 'UTF8'), 'hex')`;
+const buildHexSql = (text: string): string => `encode(convert_to(coalesce(${text}, ''), 'UTF8'), 'hex')`;
 /** The keys of `terms.ts` for the entry `"row"`. */
-const keysSql = `('=zza' || ${hexSql(`"row"."action"`)} || ' =zzc' || ${hexSql(ownOrIntentSql("clusterId"))}
-  || CASE WHEN ("row"."actorKind" = 'token') THEN ' =zzt' || ${hexSql(`"row"."actorId"`)} ELSE '' END)::tsvector`;
+const keysSql = `('=zza' || ${buildHexSql(`"row"."action"`)} || ' =zzc' || ${buildHexSql(buildOwnOrIntentSql("clusterId"))}
+  || CASE WHEN ("row"."actorKind" = 'token') THEN ' =zzt' || ${buildHexSql(`"row"."actorId"`)} ELSE '' END)::tsvector`;
 
 const added = [...hashedColumns, "hash", "seal"];
 // If the head has moved, this selects and so writes nothing. An error would end the transaction.
@@ -19,7 +19,7 @@ const appendSql = `WITH "added" AS (INSERT INTO "AuditEntry" (${added.map((name)
   "searchable" AS (INSERT INTO "AuditSearch" ("entry", "words") SELECT "entry", ?::tsvector || ${keysSql} FROM "added" AS "row")
   UPDATE "AuditHead" SET "entry" = "added"."entry", "hash" = ?, "seal" = ? FROM "added" WHERE "id" = 1`;
 
-const unsearchableSql = `SELECT ${storedRowSql(postgresqlDialect)} AS "json" FROM "AuditEntry"
+const unsearchableSql = `SELECT ${buildStoredRowSql(postgresqlDialect)} AS "json" FROM "AuditEntry"
   WHERE "entry" > (SELECT coalesce(max("entry"), 0) FROM "AuditSearch") ORDER BY "entry" LIMIT 2000`;
 const fillSql = `INSERT INTO "AuditSearch" ("entry", "words")
   SELECT "entry", ("given"."value" ->> 1)::tsvector || ${keysSql} FROM ${postgresqlDialect.elements("?", "given")}
@@ -31,32 +31,32 @@ const fillSql = `INSERT INTO "AuditSearch" ("entry", "words")
  */
 export const onPostgresql: OnDatabase = {
   async append(tx, { fields, hash, seal, previousHash, headSeal }) {
-    const before = Number(columnOf(fields, "entry")) - 1;
+    const before = Number(getAuditColumn(fields, "entry")) - 1;
     const values = [...fields.slice(1), hash, seal, before, previousHash, toVector(fields), hash, headSeal];
     return (await tx.$executeRawUnsafe(appendSql, ...values)) > 0;
   },
 
   async fillSearch(tx) {
     for (let filled = 0; ; ) {
-      const found = await tx.$queryRawUnsafe<{ json: string }[]>(unsearchableSql);
-      if (found.length === 0) return filled;
-      const rows = found.map(({ json }) => parseStoredRow(json));
+      const unindexedRows = await tx.$queryRawUnsafe<{ json: string }[]>(unsearchableSql);
+      if (unindexedRows.length === 0) return filled;
+      const rows = unindexedRows.map(({ json }) => parseStoredRow(json));
       await tx.$executeRawUnsafe(
         fillSql,
-        JSON.stringify(rows.map((row) => [entryOf(row), toVector(row[0])])),
+        JSON.stringify(rows.map((row) => [getEntryNumber(row), toVector(row[0])])),
       );
       filled += rows.length;
     }
   },
 
-  phraseOf(terms, { outcome, actor = "" }, isOpen) {
+  buildSearchPhrase(terms, { outcome, actor = "" }, isOpen) {
     const wanted = terms.map(({ text, keys, outcomes = [], ids = [] }, at) => {
       const end = isOpen && at === terms.length - 1 ? ":*" : "";
-      const texts = text === "" ? [] : [typedWords(text).join(" <-> ") + end];
-      const objects = ids.map((id) => typedWords(id).join(" <-> "));
+      const texts = text === "" ? [] : [splitTypedText(text).join(" <-> ") + end];
+      const objects = ids.map((id) => splitTypedText(id).join(" <-> "));
       return `(${[...texts, ...objects, ...[...keys, ...outcomes].map((key) => `=${key}`)].join(" | ")})`;
     });
-    return [...wanted, ...marked(outcome), ...typedWords(actor)].join(" & ");
+    return [...wanted, ...toUnsearchableTokens(outcome), ...splitTypedText(actor)].join(" & ");
   },
 
   /**
@@ -64,30 +64,30 @@ export const onPostgresql: OnDatabase = {
    * small part of the range, and then as much as should have the missing matches.
    */
   async matches(ask, phrase, { low, high }, direction, limit) {
-    const found: number[] = [];
+    const matchingEntries: number[] = [];
     let looked = 0;
-    while (looked <= high - low && found.length < limit) {
-      const missing = limit - found.length;
-      const next = looked === 0 ? firstEntries : Math.ceil((1.2 * looked * missing) / found.length);
+    while (looked <= high - low && matchingEntries.length < limit) {
+      const missing = limit - matchingEntries.length;
+      const next = looked === 0 ? firstEntries : Math.ceil((1.2 * looked * missing) / matchingEntries.length);
       const part =
         direction === "older"
           ? { low: Math.max(low, high - looked - next + 1), high: high - looked }
           : { low: low + looked, high: Math.min(high, low + looked + next - 1) };
-      found.push(...(await ask(matchesSql(phrase, part, direction, missing))));
+      matchingEntries.push(...(await ask(matchesSql(phrase, part, direction, missing))));
       looked += next;
     }
-    return found;
+    return matchingEntries;
   },
 
   rareMatchesSql(phrase, plan) {
-    const found = walks(postgresqlDialect, plan, []).map((where) =>
+    const subqueries = buildWhereClauses(postgresqlDialect, plan, []).map((where) =>
       sql(`SELECT "entry" FROM "AuditEntry" WHERE ${where.text}`, where.params),
     );
-    if (found.length === 0) return sql(`SELECT '[]' AS "json"`);
+    if (subqueries.length === 0) return sql(`SELECT '[]' AS "json"`);
     return sql(
-      `SELECT ${entriesSql} FROM (SELECT "entry" FROM "AuditSearch" JOIN (${found.map((one) => one.text).join(" UNION ALL ")}) AS "wanted" USING ("entry")
+      `SELECT ${entriesSql} FROM (SELECT "entry" FROM "AuditSearch" JOIN (${subqueries.map((subquery) => subquery.text).join(" UNION ALL ")}) AS "wanted" USING ("entry")
         WHERE "words" @@ ?::tsquery ORDER BY "entry" DESC) AS "found"`,
-      [...found.flatMap((one) => one.params), phrase],
+      [...subqueries.flatMap((subquery) => subquery.params), phrase],
     );
   },
 };
@@ -111,14 +111,15 @@ const wordOrGap = /[\p{L}\p{N}\p{Co}]{1,500}|\0/gu;
 
 /** The words of an entry in the format of a `tsvector`: `dc1:1 s:2 7f3k2m:3 … =ok`. */
 function toVector(fields: CanonicalFields): string {
-  const text = (column: (typeof hashedColumns)[number]) => String(columnOf(fields, column) ?? "");
-  const words = wordsOf(searchedColumns.map(text).join(gap));
+  const getColumnText = (column: (typeof hashedColumns)[number]) =>
+    String(getAuditColumn(fields, column) ?? "");
+  const words = splitWordsAndGaps(searchedColumns.map(getColumnText).join(gap));
   const placed = words.flatMap((word, index) => (word === gap ? [] : [`${word}:${index + 1}`]));
-  return [...placed, ...marked(text("outcome"))].join(" ");
+  return [...placed, ...toUnsearchableTokens(getColumnText("outcome"))].join(" ");
 }
 
 /** Words that users can't search for. */
-const marked = (text = ""): string[] => wordsOf(text).map((word) => `=${word}`);
+const toUnsearchableTokens = (text = ""): string[] => splitWordsAndGaps(text).map((word) => `=${word}`);
 
-const wordsOf = (text: string): string[] => folded(text).match(wordOrGap) ?? [];
-const typedWords = (text: string): string[] => wordsOf(text).filter((word) => word !== gap);
+const splitWordsAndGaps = (text: string): string[] => normalizeSearchText(text).match(wordOrGap) ?? [];
+const splitTypedText = (text: string): string[] => splitWordsAndGaps(text).filter((word) => word !== gap);

@@ -2,7 +2,7 @@ import { sqliteDialect } from "#core/engine/db/index.ts";
 import { hashedColumns } from "./canonical.ts";
 import { sql, toWords } from "./filter-sql.ts";
 import { type OnDatabase, searchedColumns } from "./on-database.ts";
-import { walks } from "./page-sql.ts";
+import { buildWhereClauses } from "./page-sql.ts";
 
 const appended = [...hashedColumns, "hash", "seal", "previousHash", "headSeal"];
 /** A view whose trigger adds the row and moves the head. It is defined in the migration. */
@@ -25,16 +25,20 @@ export const onSqlite: OnDatabase = {
 
   fillSearch: () => Promise.resolve(0),
 
-  phraseOf(terms, { outcome = "", actor = "" }, isOpen) {
+  buildSearchPhrase(terms, { outcome = "", actor = "" }, isOpen) {
     const wanted = terms.map(({ text, keys, outcomes = [], ids = [] }, at) => {
       const end = isOpen && at === terms.length - 1 ? "*" : "";
-      const texts = inColumns(searchedColumns, text).map((phrase) => phrase + end);
-      const named = keys.flatMap((key) => inColumns(["keys"], key));
-      const results = outcomes.flatMap((result) => inColumns(["outcome"], result));
-      const objects = ids.flatMap((id) => inColumns(searchedColumns, id));
-      return `(${[...texts, ...objects, ...named, ...results].join(" OR ")})`;
+      const texts = toColumnPhrases(searchedColumns, text).map((phrase) => phrase + end);
+      const keyPhrases = keys.flatMap((key) => toColumnPhrases(["keys"], key));
+      const results = outcomes.flatMap((result) => toColumnPhrases(["outcome"], result));
+      const objects = ids.flatMap((id) => toColumnPhrases(searchedColumns, id));
+      return `(${[...texts, ...objects, ...keyPhrases, ...results].join(" OR ")})`;
     });
-    return [...wanted, ...inColumns(["outcome"], outcome), ...inColumns(["actorName"], actor)].join(" AND ");
+    return [
+      ...wanted,
+      ...toColumnPhrases(["outcome"], outcome),
+      ...toColumnPhrases(["actorName"], actor),
+    ].join(" AND ");
   },
 
   matches: (ask, phrase, range, direction, limit) =>
@@ -48,22 +52,22 @@ export const onSqlite: OnDatabase = {
 
   /** Reads the matches of the search only once. */
   rareMatchesSql(phrase, plan) {
-    const found = walks(sqliteDialect, plan, []).map((where) =>
+    const subqueries = buildWhereClauses(sqliteDialect, plan, []).map((where) =>
       sql(`SELECT "entry" FROM "AuditEntry" WHERE ${where.text}`, where.params),
     );
-    if (found.length === 0) return sql(`SELECT '[]' AS "json"`);
+    if (subqueries.length === 0) return sql(`SELECT '[]' AS "json"`);
     return sql(
-      `WITH "wanted" AS MATERIALIZED (${found.map((one) => one.text).join(" UNION ALL ")})
+      `WITH "wanted" AS MATERIALIZED (${subqueries.map((subquery) => subquery.text).join(" UNION ALL ")})
         SELECT json_group_array("rowid") AS "json" FROM (SELECT "rowid" FROM "AuditSearch" WHERE "AuditSearch" MATCH ?
           AND "rowid" BETWEEN (SELECT min("entry") FROM "wanted") AND (SELECT max("entry") FROM "wanted")
           AND +"rowid" IN (SELECT "entry" FROM "wanted") ORDER BY "rowid" DESC)`,
-      [...found.flatMap((one) => one.params), phrase],
+      [...subqueries.flatMap((subquery) => subquery.params), phrase],
     );
   },
 };
 
 /** The user's text as a phrase in which nothing is left of FTS5's language; none if it has no words. */
-function inColumns(columns: readonly string[], text: string): string[] {
+function toColumnPhrases(columns: readonly string[], text: string): string[] {
   const { words } = toWords(text.normalize("NFC"));
   return words.length === 0 ? [] : [`{${columns.join(" ")}} : "${words.join(" ")}"`];
 }

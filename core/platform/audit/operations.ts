@@ -6,8 +6,8 @@ import { listFieldEdits } from "#core/kernel/edits.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { type OperationTarget, requireTicketOwnerId } from "#core/kernel/operation.ts";
 import { everywhere } from "#core/kernel/scope.ts";
-import { actionFiltersOf } from "./action-filters.ts";
-import { activityOf, type Rollbacks, restoredInstead } from "./activity.ts";
+import { buildActionFilters } from "./action-filters.ts";
+import { findActuallyRestoredSnapshot, type Rollbacks, readSnapshotActivity } from "./activity.ts";
 import {
   type AuditEntry,
   activity,
@@ -27,7 +27,7 @@ import {
   lastChainReport,
   withoutKeyNames,
 } from "./contract.ts";
-import { sentenceOf } from "./sentence.ts";
+import { buildAuditSentence } from "./sentence.ts";
 import type { AuditService } from "./service.ts";
 import type { Shown } from "./target-words.ts";
 
@@ -53,11 +53,11 @@ export type AuditOperationDeps = {
 
 // Readers of the log see all of it, because its entries can't be separated by cluster.
 const wholeLog = { kind: "audit", id: null, label: "audit log", scopes: [everywhere] };
-const log = () => wholeLog;
-const reading = { permission: "audit.read" as const, audit: "none" as const, target: log };
+const getWholeLogTarget = () => wholeLog;
+const reading = { permission: "audit.read" as const, audit: "none" as const, target: getWholeLogTarget };
 
 /** Removed clusters count for the labels, because the log still has their entries. */
-async function createWithWords(audit: AuditService, entries: readonly AuditEntry[]) {
+async function createEntryDescriber(audit: AuditService, entries: readonly AuditEntry[]) {
   const mentionsOf = await audit.mentions(entries);
   const approvalOf = await audit.approvals.ofEntries(entries);
   const clusters = await audit.clusters();
@@ -71,7 +71,7 @@ async function createWithWords(audit: AuditService, entries: readonly AuditEntry
     return {
       ...entry,
       approval,
-      sentence: sentenceOf({ ...entry, cluster, labelOf, approval }),
+      sentence: buildAuditSentence({ ...entry, cluster, labelOf, approval }),
       edits: listFieldEdits(entry),
       mentions: mentionsOf(entry),
       token: tokens.find(({ id }) => id === entry.actorId) ?? null,
@@ -84,10 +84,10 @@ async function createWithWords(audit: AuditService, entries: readonly AuditEntry
 }
 
 export function createAuditOperations(deps: AuditOperationDeps) {
-  return { ...readingOperations(deps), ...keepingOperations(deps) };
+  return { ...createReadOperations(deps), ...createMaintenanceOperations(deps) };
 }
 
-function readingOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
+function createReadOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
   return {
     "audit.list": defineOperation({
       api: ["GET /audit", "List audit log entries, newest first"],
@@ -97,7 +97,7 @@ function readingOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
       ...reading,
       run: async (_, input) => {
         const page = await audit.list(input);
-        return { ...page, rows: page.rows.map(await createWithWords(audit, page.rows)) };
+        return { ...page, rows: page.rows.map(await createEntryDescriber(audit, page.rows)) };
       },
     }),
     "audit.get": defineOperation({
@@ -107,16 +107,22 @@ function readingOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
       auditAction: "audit.get",
       ...reading,
       run: async (_, input) => {
-        const found = await audit.get(input.entry);
-        const approvalOf = await audit.approvals.ofEntries(found.correlated);
-        const linkedIds = approvalOf(found)?.correlationIds.filter((id) => id !== found.correlationId);
+        const entryDetail = await audit.get(input.entry);
+        const approvalOf = await audit.approvals.ofEntries(entryDetail.correlated);
+        const linkedIds = approvalOf(entryDetail)?.correlationIds.filter(
+          (id) => id !== entryDetail.correlationId,
+        );
         const linked = await audit.correlated(linkedIds ?? []);
-        const withWords = await createWithWords(audit, [found, ...found.correlated, ...linked]);
+        const withWords = await createEntryDescriber(audit, [
+          entryDetail,
+          ...entryDetail.correlated,
+          ...linked,
+        ]);
         return {
-          ...withWords(found),
-          correlated: found.correlated.map(withWords),
+          ...withWords(entryDetail),
+          correlated: entryDetail.correlated.map(withWords),
           linked: linked.map(withWords),
-          reallyOf: await restoredInstead(rollbacks, found),
+          reallyOf: await findActuallyRestoredSnapshot(rollbacks, entryDetail),
         };
       },
     }),
@@ -130,7 +136,7 @@ function readingOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
         return {
           actors,
           actions,
-          actionFilters: actionFiltersOf(actions),
+          actionFilters: buildActionFilters(actions),
           tokenCreators: [...new Set((await audit.tokens()).flatMap(({ creator }) => creator ?? []))],
           clusters: await audit.clusters(),
           beginsAt: await audit.beginsAt(),
@@ -159,33 +165,39 @@ function readingOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
       audit: "none",
       auditAction: "audit.custody",
       seenWith: "snapshot.read",
-      target: (_, { id }) => scopeOf(id).catch((error: unknown) => deletedTarget(audit, id, error)),
+      target: (_, { id }) =>
+        scopeOf(id).catch((error: unknown) => loadDeletedSnapshotTarget(audit, id, error)),
       run: async ({ reach }, { id }) => {
-        const { events, more } = await activityOf(audit, rollbacks, id);
+        const { events, more } = await readSnapshotActivity(audit, rollbacks, id);
         const approvalOf = await audit.approvals.ofEntries(
           events.filter(({ action }) => action === "restore.run" || action === "recovery.apply"),
         );
-        const shown = events.map((event) => ({
-          ...(reach === null ? event : ofThisAlone(event, id)),
+        const visibleEvents = events.map((event) => ({
+          ...(reach === null ? event : hideOtherSide(event, id)),
           // Deleted keys are the target's, which this reader may not see.
           detail: event.detail && withoutKeyNames(event.detail),
           approval: approvalOf(event) ?? undefined,
         }));
-        return { events: shown, more };
+        return { events: visibleEvents, more };
       },
     }),
   };
 }
 
 /** A deleted snapshot has no row, so the entry of its deletion says who may see it. @throws `error` for other IDs. */
-async function deletedTarget(audit: AuditService, id: string, error: unknown): Promise<OperationTarget> {
-  const deletion = isAppError(error) && error.code === "not_found" ? await audit.deletionOf(id) : null;
+async function loadDeletedSnapshotTarget(
+  audit: AuditService,
+  id: string,
+  error: unknown,
+): Promise<OperationTarget> {
+  const deletion =
+    isAppError(error) && error.code === "not_found" ? await audit.findSnapshotDeletion(id) : null;
   if (deletion === null) throw error;
   const { target: label, clusterId, datacenter } = deletion;
   return { kind: "snapshot", id, label, scopes: [{ clusterId, datacenter }] };
 }
 
-function keepingOperations({ audit, issueTicket }: AuditOperationDeps) {
+function createMaintenanceOperations({ audit, issueTicket }: AuditOperationDeps) {
   return {
     "audit.verify": defineOperation({
       api: ["POST /audit/verify", "Verify the whole hash chain"],
@@ -194,7 +206,7 @@ function keepingOperations({ audit, issueTicket }: AuditOperationDeps) {
       permission: "audit.read",
       audit: "act",
       auditAction: "audit.verify",
-      target: log,
+      target: getWholeLogTarget,
       judge: ({ readError }) =>
         readError === null ? { outcome: "ok" } : { outcome: "failed", detail: readError },
       run: () => audit.verify(),
@@ -211,8 +223,8 @@ function keepingOperations({ audit, issueTicket }: AuditOperationDeps) {
       permission: "audit.read",
       audit: "long-act",
       auditAction: "audit.export",
-      target: log,
-      detail: exportWords,
+      target: getWholeLogTarget,
+      detail: describeExportFilter,
       run: async (context, input) => {
         const userId = requireTicketOwnerId(context.caller);
         const { correlationId, tx } = context;
@@ -231,7 +243,7 @@ function keepingOperations({ audit, issueTicket }: AuditOperationDeps) {
       permission: "audit.manage",
       audit: "act",
       auditAction: "audit.archive",
-      target: log,
+      target: getWholeLogTarget,
       detail: (input) => `keep ${input.keepDays} days`,
       run: (_, input) => audit.archive(input.keepDays),
     }),
@@ -242,12 +254,12 @@ function keepingOperations({ audit, issueTicket }: AuditOperationDeps) {
  * Hides the other side of a comparison or restore, which can be in a cluster that this reader may not see. Users who
  * may see everything get the full entry.
  */
-function ofThisAlone<Event extends { action: string }>(event: Event, id: string): Event {
+function hideOtherSide<Event extends { action: string }>(event: Event, id: string): Event {
   return { ...event, target: event.action.startsWith("restore.") ? `a datacenter from ${id}` : id };
 }
 
 /** `csv, action=snapshot.take, outcome=denied`: the exported part of the log. */
-function exportWords({ format, ...filter }: AuditExportContext): string {
+function describeExportFilter({ format, ...filter }: AuditExportContext): string {
   const conditions = Object.entries(filter).flatMap(([name, value]) =>
     value === undefined || value === "" ? [] : [`${name}=${value}`],
   );

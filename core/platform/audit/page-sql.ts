@@ -1,20 +1,20 @@
 import type { SqlDialect } from "#core/engine/db/index.ts";
 import { countMax } from "./contract.ts";
 import {
-  all,
-  beyondSql,
+  buildBeyondCursorSql,
+  buildTimeConditions,
+  buildUnindexedCondition,
+  buildUpToCursorSql,
   type Condition,
   type Cursor,
   type Direction,
   type Filter,
-  notBeyondSql,
-  residualSql,
+  joinConditionsWithAnd,
   type Sql,
   sql,
-  timeSql,
   toUnindexed,
 } from "./filter-sql.ts";
-import { storedRowSql } from "./row-sql.ts";
+import { buildStoredRowSql } from "./row-sql.ts";
 
 /** `driver`: the condition whose index is read. `residual`: the conditions checked for each of its rows. */
 export type Plan = { driver: Condition | null; residual: Condition[]; time: Sql[] };
@@ -23,20 +23,20 @@ const newestFirst = `ORDER BY "at" DESC, "entry" DESC`;
 const orders = { older: newestFirst, newer: `ORDER BY "at", "entry"` };
 
 /** The number of matches per condition, up to a limit. Each count uses only the index. */
-export function sizesSql(
+export function buildMatchCountsSql(
   { jsonText, jsonArray }: SqlDialect,
   conditions: readonly Condition[],
   filter: Filter,
 ): Sql {
-  const size = ({ column, values }: Condition) =>
+  const buildCountQueries = ({ column, values }: Condition) =>
     values.map((value) => {
-      const where = all([sql(`"${column}" = ?`, [value]), ...timeSql(filter)]);
+      const where = joinConditionsWithAnd([sql(`"${column}" = ?`, [value]), ...buildTimeConditions(filter)]);
       return sql(
         `(SELECT count(*) FROM (SELECT 1 FROM "AuditEntry" WHERE ${where.text} LIMIT ${countMax + 1}) AS "some")`,
         where.params,
       );
     });
-  const sizes = conditions.map(size);
+  const sizes = conditions.map(buildCountQueries);
   const sums = sizes.map((parts) => parts.map((part) => part.text).join(" + ") || "0");
   return sql(
     `SELECT ${jsonText(jsonArray(...sums))} AS "json"`,
@@ -44,41 +44,49 @@ export function sizesSql(
   );
 }
 
-/** @param sizes as `sizesSql` answers; the rarest condition leads. */
+/** @param sizes as `buildMatchCountsSql` answers; the rarest condition leads. */
 export function toPlan(conditions: readonly Condition[], sizes: readonly number[], filter: Filter): Plan {
   const sorted = conditions
     .map((condition, index) => ({ condition, size: sizes[index] ?? 0 }))
-    .sort((one, other) => one.size - other.size)
+    .sort((first, other) => first.size - other.size)
     .map(({ condition }) => condition);
   return {
     driver: sorted[0] ?? null,
     residual: [...sorted.slice(1), ...toUnindexed(filter)],
-    time: timeSql(filter),
+    time: buildTimeConditions(filter),
   };
 }
 
 /** One query per value of the driver. Each is sorted, but the combination has to be sorted again. */
-export function walks(dialect: SqlDialect, plan: Plan, extra: readonly Sql[]): Sql[] {
+export function buildWhereClauses(dialect: SqlDialect, plan: Plan, extra: readonly Sql[]): Sql[] {
   const { driver } = plan;
-  const beside = [...plan.time, ...extra, ...plan.residual.map((one) => residualSql(dialect, one))];
-  if (driver === null) return [all(beside)];
-  return driver.values.map((value) => all([sql(`"${driver.column}" = ?`, [value]), ...beside]));
+  const beside = [
+    ...plan.time,
+    ...extra,
+    ...plan.residual.map((condition) => buildUnindexedCondition(dialect, condition)),
+  ];
+  if (driver === null) return [joinConditionsWithAnd(beside)];
+  return driver.values.map((value) =>
+    joinConditionsWithAnd([sql(`"${driver.column}" = ?`, [value]), ...beside]),
+  );
 }
 
 /** The number of rows checked per statement. It takes about 10 ms, during which the process does nothing else. */
 const stretchRows = 4_000;
 
 /** The cursor at the end of the driver's next group of rows; no row if there are fewer. */
-export function stretchSql(
+export function buildBatchEndCursorSql(
   dialect: SqlDialect,
   plan: Plan,
   cursor: Cursor | null,
   direction: Direction,
 ): Sql {
   const order = orders[direction];
-  const parts = walks(dialect, { ...plan, residual: [] }, beyondSql(cursor, direction)).map((where) =>
-    walkSql(`"at", "entry"`, where, order, stretchRows),
-  );
+  const parts = buildWhereClauses(
+    dialect,
+    { ...plan, residual: [] },
+    buildBeyondCursorSql(cursor, direction),
+  ).map((where) => walkSql(`"at", "entry"`, where, order, stretchRows));
   if (parts.length === 0) return sql(`SELECT 'null' AS "json"`);
   return sql(
     `SELECT ${dialect.jsonText(dialect.jsonObject({ at: `"at"`, entry: `"entry"` }))} AS "json"
@@ -95,7 +103,7 @@ const walkSql = (columns: string, where: Sql, order: string, limit: number): Sql
   );
 
 /** The rows between two cursors in the direction's order, without the first cursor's row. */
-export function pageSql(
+export function buildEntryPageSql(
   dialect: SqlDialect,
   plan: Plan,
   { from, through }: { from: Cursor | null; through: Cursor | null },
@@ -103,13 +111,15 @@ export function pageSql(
   limit: number,
 ): Sql {
   const order = orders[direction];
-  const extra = [...beyondSql(from, direction), ...notBeyondSql(through, direction)];
-  const hits = walks(dialect, plan, extra).map((where) => walkSql(`"at", "entry"`, where, order, limit));
+  const extra = [...buildBeyondCursorSql(from, direction), ...buildUpToCursorSql(through, direction)];
+  const hits = buildWhereClauses(dialect, plan, extra).map((where) =>
+    walkSql(`"at", "entry"`, where, order, limit),
+  );
   if (hits.length === 0) return sql(`SELECT '' AS "json" WHERE false`);
   const union = hits.map((hit) => hit.text).join(" UNION ALL ");
   return sql(
     // Every match has its row. With any other join, SQLite might read the whole log.
-    `SELECT ${storedRowSql(dialect)} AS "json" FROM
+    `SELECT ${buildStoredRowSql(dialect)} AS "json" FROM
       (SELECT "entry" AS "hit" FROM (${union}) AS "walks" ${order} LIMIT ${limit}) AS "hits"
       LEFT JOIN "AuditEntry" ON "entry" = "hit" ${order}`,
     hits.flatMap((hit) => hit.params),
@@ -121,11 +131,13 @@ export function pageSql(
  * number of rows. Returns [found, checked].
  */
 export function countSql(dialect: SqlDialect, plan: Plan, newerThan: Cursor | null): Sql {
-  const checked = all(plan.residual.map((one) => residualSql(dialect, one)));
+  const checked = joinConditionsWithAnd(
+    plan.residual.map((condition) => buildUnindexedCondition(dialect, condition)),
+  );
   // Which rows are looked at only matters where some don't count. PostgreSQL might sort for it.
   const order = plan.residual.length === 0 ? "" : newestFirst;
   const lean = { ...plan, residual: [] };
-  const sources = walks(dialect, lean, beyondSql(newerThan, "newer")).map((where) =>
+  const sources = buildWhereClauses(dialect, lean, buildBeyondCursorSql(newerThan, "newer")).map((where) =>
     sql(
       `SELECT "good" FROM (SELECT ${checked.text} AS "good" FROM "AuditEntry" WHERE ${where.text} ${order} LIMIT ${countMax + 1}) AS "walk"`,
       [...checked.params, ...where.params],
@@ -146,28 +158,31 @@ export type Range = { low: number; high: number };
 const unsureEntries = 1_000;
 
 /** The range of entries in the filter's time, as an array; null if there are none. */
-export function rangeSql({ jsonText, jsonArray }: SqlDialect, { from, to }: Filter): Sql {
-  const end = (want: "min" | "max", where: Sql | undefined, order: string) =>
+export function buildEntryRangeSql({ jsonText, jsonArray }: SqlDialect, { from, to }: Filter): Sql {
+  const buildBoundSql = (want: "min" | "max", where: Sql | undefined, order: string) =>
     where === undefined
       ? sql(`(SELECT ${want}("entry") FROM "AuditEntry")`)
       : sql(
           `(SELECT ${want}("entry") FROM (SELECT "entry" FROM "AuditEntry" WHERE ${where.text} ${order} LIMIT ${unsureEntries}) AS "end")`,
           where.params,
         );
-  const low = end("min", timeSql({ from })[0], orders.newer);
-  const high = end("max", timeSql({ to })[0], orders.older);
+  const low = buildBoundSql("min", buildTimeConditions({ from })[0], orders.newer);
+  const high = buildBoundSql("max", buildTimeConditions({ to })[0], orders.older);
   return sql(`SELECT ${jsonText(jsonArray(low.text, high.text))} AS "json"`, [...low.params, ...high.params]);
 }
 
 /** Applies the other conditions to these entries, sorted by entry. */
-export function leftOfSql(
+export function buildFilterEntriesSql(
   dialect: SqlDialect,
   plan: Plan,
   entries: readonly number[],
   direction: Direction,
 ): Sql {
   const checks = plan.driver === null ? plan.residual : [plan.driver, ...plan.residual];
-  const where = all([...plan.time, ...checks.map((one) => residualSql(dialect, one))]);
+  const where = joinConditionsWithAnd([
+    ...plan.time,
+    ...checks.map((condition) => buildUnindexedCondition(dialect, condition)),
+  ]);
   return sql(
     `SELECT ${dialect.jsonText(dialect.jsonList(`"entry"`))} AS "json" FROM (SELECT "entry" FROM "AuditEntry"
       WHERE "entry" IN (${dialect.integers("?")}) AND ${where.text.replaceAll('"at"', dialect.unindexed('"at"'))}
@@ -176,9 +191,9 @@ export function leftOfSql(
   );
 }
 
-export const rowsSql = (dialect: SqlDialect, entries: readonly number[]): Sql =>
+export const buildRowsByEntrySql = (dialect: SqlDialect, entries: readonly number[]): Sql =>
   sql(
-    `SELECT ${storedRowSql(dialect)} AS "json" FROM "AuditEntry" WHERE "entry" IN (${dialect.integers("?")})
+    `SELECT ${buildStoredRowSql(dialect)} AS "json" FROM "AuditEntry" WHERE "entry" IN (${dialect.integers("?")})
       ORDER BY "entry" DESC`,
     [JSON.stringify(entries)],
   );

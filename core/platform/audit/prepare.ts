@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { canonicalOf, chainHash, entryOf, type Seals } from "./canonical.ts";
+import { computeChainHash, getEntryNumber, type Seals, toCanonicalText } from "./canonical.ts";
 import { firstPreviousHash } from "./contract.ts";
 import type { AuditStore, Bounds, Head } from "./store.ts";
 
@@ -18,11 +18,11 @@ export async function prepareChain(
   seals: Seals,
   isUpgrade: boolean,
 ): Promise<{ chained: number; fault: string | null }> {
-  const chained = isUpgrade && (await store.isUnchained()) ? await chainAll(store, seals) : 0;
-  return { chained, fault: await faultAtEnd(store, seals, await store.bounds()) };
+  const chained = isUpgrade && (await store.isUnchained()) ? await buildHashChain(store, seals) : 0;
+  return { chained, fault: await findChainEndFault(store, seals, await store.bounds()) };
 }
 
-function chainAll(store: AuditStore, seals: Seals): Promise<number> {
+function buildHashChain(store: AuditStore, seals: Seals): Promise<number> {
   return store.inLongTransaction(async (tx) => {
     const { last } = await store.bounds(tx);
     let hash: string = firstPreviousHash;
@@ -32,8 +32,8 @@ function chainAll(store: AuditStore, seals: Seals): Promise<number> {
       const rows = await store.chainRows(entry + 1, last ?? 0, batchRows, tx);
       if (rows.length === 0) break;
       const links: Head[] = rows.map((row) => {
-        entry = entryOf(row);
-        hash = chainHash(hash, canonicalOf(row[0]));
+        entry = getEntryNumber(row);
+        hash = computeChainHash(hash, toCanonicalText(row[0]));
         return { entry, hash, seal: seals.row(entry, hash) };
       });
       count += links.length;
@@ -45,7 +45,7 @@ function chainAll(store: AuditStore, seals: Seals): Promise<number> {
   });
 }
 
-async function faultAtEnd(
+async function findChainEndFault(
   store: AuditStore,
   seals: Seals,
   { head, last, segments }: Bounds,

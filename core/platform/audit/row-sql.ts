@@ -5,7 +5,7 @@ const columns = hashedColumns.map((column) => `"${column}"`);
 const [entryColumn, ...textColumns] = columns;
 
 /** SQL that returns the canonical form of a row. Both databases return the same bytes. */
-function canonicalSql({ database, jsonArray }: SqlDialect): string {
+function buildCanonicalSql({ database, jsonArray }: SqlDialect): string {
   if (database === "sqlite") return jsonArray(`'${canonicalVersion}'`, ...columns);
   // PostgreSQL's json_build_array adds spaces between the values. Its arrays don't, but all their values have the same type.
   const texts = `substr(to_json(ARRAY[${textColumns.join(", ")}])::text, 2)`;
@@ -13,11 +13,12 @@ function canonicalSql({ database, jsonArray }: SqlDialect): string {
 }
 
 /** SQL that converts a row to a line: hash, seal, canonical form. The JSON contains no line breaks. */
-export const chainLineSql = (dialect: SqlDialect): string => `"hash" || "seal" || ${canonicalSql(dialect)}`;
+export const buildChainLineSql = (dialect: SqlDialect): string =>
+  `"hash" || "seal" || ${buildCanonicalSql(dialect)}`;
 
 /** SQL that returns a row as a StoredRow, for use in other JSON. */
-export function storedRowJson(dialect: SqlDialect): string {
-  const canonical = canonicalSql(dialect);
+export function buildStoredRowJsonSql(dialect: SqlDialect): string {
+  const canonical = buildCanonicalSql(dialect);
   // SQLite knows that it is JSON. Parsing it again would take as long as creating it.
   return dialect.jsonArray(
     dialect.database === "sqlite" ? canonical : dialect.json(canonical),
@@ -27,13 +28,14 @@ export function storedRowJson(dialect: SqlDialect): string {
 }
 
 /** SQL that returns a row as the text of a StoredRow. */
-export const storedRowSql = (dialect: SqlDialect): string => dialect.jsonText(storedRowJson(dialect));
+export const buildStoredRowSql = (dialect: SqlDialect): string =>
+  dialect.jsonText(buildStoredRowJsonSql(dialect));
 
 /** SQL for a column of the intent that belongs to the entry `"row"`. With FILTER, only the correlation ID can choose the index. */
-export const ofIntentSql = (column: Column): string =>
+export const buildIntentColumnSql = (column: Column): string =>
   `(SELECT max("intent"."${column}") FILTER (WHERE "intent"."outcome" = 'intent') FROM "AuditEntry" AS "intent"
     WHERE "intent"."correlationId" = "row"."correlationId")`;
 
 /** Earlier versions wrote many outcomes without the cluster and the datacenter that their intents have. */
-export const ownOrIntentSql = (column: "clusterId" | "datacenter"): string =>
-  `coalesce("row"."${column}", ${ofIntentSql(column)})`;
+export const buildOwnOrIntentSql = (column: "clusterId" | "datacenter"): string =>
+  `coalesce("row"."${column}", ${buildIntentColumnSql(column)})`;

@@ -1,8 +1,8 @@
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
-import { type Column, columnOf, type StoredRow } from "./canonical.ts";
+import { type Column, getAuditColumn, type StoredRow } from "./canonical.ts";
 import { type AuditEntry, actorKinds, auditOutcomes } from "./contract.ts";
 
-/** Parses the result of `storedRowSql`. Its structure doesn't depend on the values in the columns. */
+/** Parses the result of `buildStoredRowSql`. Its structure doesn't depend on the values in the columns. */
 export const parseStoredRow = (text: string): StoredRow => parseTransientJson(text);
 export const parseStoredRows = (text: string): StoredRow[] => parseTransientJson(text);
 
@@ -10,31 +10,32 @@ export const parseStoredRows = (text: string): StoredRow[] => parseTransientJson
  * Converts a row for display. Unreadable values of a manipulated row become "unknown"; the chain reports the problem.
  */
 export function toEntry([fields, hash]: StoredRow): AuditEntry {
-  const text = (column: Column) => String(columnOf(fields, column) ?? "");
-  const maybe = (column: Column) => (columnOf(fields, column) === null ? null : text(column));
+  const getText = (column: Column) => String(getAuditColumn(fields, column) ?? "");
+  const getTextOrNull = (column: Column) =>
+    getAuditColumn(fields, column) === null ? null : getText(column);
   return {
-    entry: Number(columnOf(fields, "entry")),
-    at: toIso(text("at")),
-    actorKind: actorKinds.find((known) => known === text("actorKind")) ?? "unknown",
-    actorId: maybe("actorId"),
-    actorName: text("actorName"),
-    role: text("role"),
-    signedInWith: maybe("signedInWith"),
-    address: text("address"),
-    userAgent: maybe("userAgent"),
-    door: text("door"),
-    action: text("action"),
-    target: text("target"),
-    targetId: maybe("targetId"),
-    snapshotId: maybe("snapshotId"),
-    clusterId: maybe("clusterId"),
-    datacenter: maybe("datacenter"),
-    reason: maybe("reason"),
-    outcome: auditOutcomes.find((known) => known === text("outcome")) ?? "unknown",
-    detail: maybe("detail"),
-    changes: parseChanges(maybe("changesJson")),
-    requestId: text("requestId"),
-    correlationId: text("correlationId"),
+    entry: Number(getAuditColumn(fields, "entry")),
+    at: toIso(getText("at")),
+    actorKind: actorKinds.find((actorKind) => actorKind === getText("actorKind")) ?? "unknown",
+    actorId: getTextOrNull("actorId"),
+    actorName: getText("actorName"),
+    role: getText("role"),
+    signedInWith: getTextOrNull("signedInWith"),
+    address: getText("address"),
+    userAgent: getTextOrNull("userAgent"),
+    door: getText("door"),
+    action: getText("action"),
+    target: getText("target"),
+    targetId: getTextOrNull("targetId"),
+    snapshotId: getTextOrNull("snapshotId"),
+    clusterId: getTextOrNull("clusterId"),
+    datacenter: getTextOrNull("datacenter"),
+    reason: getTextOrNull("reason"),
+    outcome: auditOutcomes.find((outcome) => outcome === getText("outcome")) ?? "unknown",
+    detail: getTextOrNull("detail"),
+    changes: parseChanges(getTextOrNull("changesJson")),
+    requestId: getText("requestId"),
+    correlationId: getText("correlationId"),
     hash,
   };
 }
@@ -50,13 +51,13 @@ export function parseChanges(json: string | null): AuditEntry["changes"] {
   try {
     const read: unknown = JSON.parse(json ?? "null");
     if (typeof read !== "object" || read === null) return null;
-    return { before: side(read, "before"), after: side(read, "after") };
+    return { before: getChangeSide(read, "before"), after: getChangeSide(read, "after") };
   } catch {
     return null;
   }
 }
 
-function side(changes: object, name: "before" | "after"): Record<string, unknown> | null {
+function getChangeSide(changes: object, name: "before" | "after"): Record<string, unknown> | null {
   const value: unknown = name in changes ? changes[name as keyof typeof changes] : null;
   return typeof value === "object" && value !== null ? (value as Record<string, unknown>) : null;
 }

@@ -3,9 +3,9 @@ import { findDownloadName } from "#core/kernel/download-name.ts";
 import { countMax } from "./contract.ts";
 import { toFileTerm } from "./file-term.ts";
 import { type Direction, type Filter, toWords } from "./filter-sql.ts";
-import { leftOfSql, type Plan, type Range, rangeSql } from "./page-sql.ts";
+import { buildEntryRangeSql, buildFilterEntriesSql, type Plan, type Range } from "./page-sql.ts";
 import type { AuditStore } from "./store.ts";
-import { actionKey, clusterKey, type Names, type Term, toTerms } from "./terms.ts";
+import { type Names, type Term, toActionSearchKey, toClusterSearchKey, toTerms } from "./terms.ts";
 
 type Store = Pick<AuditStore, "queryJson" | "dialect" | "onDatabase">;
 export type SearchResult = {
@@ -43,29 +43,33 @@ export async function search(
   filter: Filter,
   { plan, rare, names, ...page }: Page & { plan: Plan; rare: boolean; names: Names },
 ): Promise<SearchResult> {
-  const [low, high] = await store.queryJson<[number | null, number | null]>(rangeSql(store.dialect, filter));
-  const terms = termsOf(filter, plan, await typedTerms(store, filter, names));
+  const [low, high] = await store.queryJson<[number | null, number | null]>(
+    buildEntryRangeSql(store.dialect, filter),
+  );
+  const terms = combineSearchTerms(filter, plan, await resolveTypedTerms(store, filter, names));
   if (low === null || high === null || terms === null)
     return { entries: [], more: false, total: 0, totalIsExact: true, offset: 0 };
-  const asked = { plan, terms, range: { low, high } };
-  const known = await knownOf(store, filter, asked, rare);
-  const entries = await pageOf(store, asked, known, page);
-  const shown = entries.slice(0, page.limit);
-  if (page.direction === "newer") shown.reverse();
-  const first = shown[0];
+  const query = { plan, terms, range: { low, high } };
+  const cachedSearch = await loadSearchMatches(store, filter, query, rare);
+  const entries = await readMatchPage(store, query, cachedSearch, page);
+  const pageEntries = entries.slice(0, page.limit);
+  if (page.direction === "newer") pageEntries.reverse();
+  const first = pageEntries[0];
   return {
-    entries: shown,
+    entries: pageEntries,
     more: entries.length > page.limit,
-    total: Math.min(known.left.length, countMax),
-    totalIsExact: known.looked === known.matching.length && known.left.length <= countMax,
-    offset: first === undefined ? 0 : Math.min(known.left.filter((one) => one > first).length, countMax),
+    total: Math.min(cachedSearch.left.length, countMax),
+    totalIsExact:
+      cachedSearch.looked === cachedSearch.matching.length && cachedSearch.left.length <= countMax,
+    offset:
+      first === undefined ? 0 : Math.min(cachedSearch.left.filter((entry) => entry > first).length, countMax),
   };
 }
 
 /** Only the search table knows the cluster of every entry. */
 export const needsSearch = ({ q = "", clusterId = "" }: Filter): boolean => q !== "" || clusterId !== "";
 
-async function typedTerms(store: AuditStore, { q = "" }: Filter, names: Names): Promise<Term[]> {
+async function resolveTypedTerms(store: AuditStore, { q = "" }: Filter, names: Names): Promise<Term[]> {
   const file = findDownloadName(q);
   return file === null
     ? toTerms(q, names)
@@ -73,17 +77,17 @@ async function typedTerms(store: AuditStore, { q = "" }: Filter, names: Names): 
 }
 
 /** The filter's cluster, its actions and then its text. null: no entry can match. */
-function termsOf({ q = "", clusterId = "" }: Filter, plan: Plan, typed: Term[]): Term[] | null {
+function combineSearchTerms({ q = "", clusterId = "" }: Filter, plan: Plan, typed: Term[]): Term[] | null {
   const chosen = [plan.driver, ...plan.residual].find((condition) => condition?.column === "action")?.values;
   if ((q !== "" && typed.length === 0) || chosen?.length === 0) return null;
   return [
-    ...(clusterId === "" ? [] : [{ text: "", keys: [clusterKey(clusterId)] }]),
-    ...(chosen === undefined ? [] : [{ text: "", keys: chosen.map(actionKey) }]),
+    ...(clusterId === "" ? [] : [{ text: "", keys: [toClusterSearchKey(clusterId)] }]),
+    ...(chosen === undefined ? [] : [{ text: "", keys: chosen.map(toActionSearchKey) }]),
     ...typed,
   ];
 }
 
-async function knownOf(
+async function loadSearchMatches(
   { queryJson, dialect, onDatabase }: Store,
   filter: Filter,
   { plan, range, terms }: Search,
@@ -92,13 +96,14 @@ async function knownOf(
   const isAll = plan.driver === null && plan.residual.length + plan.time.length === 0;
   // If a rare condition could be used instead, find out whether the text has more matches than that.
   const most = isAll || rare ? countMax : matchMax;
-  const newest = (phrase: string) => onDatabase.matches(queryJson, phrase, range, "older", most + 1);
-  let phrase = onDatabase.phraseOf(terms, filter, false);
-  let matching = await newest(phrase);
+  const findNewestMatches = (phrase: string) =>
+    onDatabase.matches(queryJson, phrase, range, "older", most + 1);
+  let phrase = onDatabase.buildSearchPhrase(terms, filter, false);
+  let matching = await findNewestMatches(phrase);
   // Treats a very frequent word as complete, because reading all words with this beginning would take long.
   if (toWords(filter.q ?? "").isOpen && matching.length <= most) {
-    phrase = onDatabase.phraseOf(terms, filter, true);
-    matching = await newest(phrase);
+    phrase = onDatabase.buildSearchPhrase(terms, filter, true);
+    matching = await findNewestMatches(phrase);
   }
   const isWhole = matching.length <= most;
   if (isAll) return { phrase, matching, left: matching, looked: matching.length, whole: isWhole };
@@ -106,13 +111,20 @@ async function knownOf(
     const left = await queryJson<number[]>(onDatabase.rareMatchesSql(phrase, plan));
     return { phrase, matching: left, left, looked: left.length, whole: true };
   }
-  const left = await queryJson<number[]>(leftOfSql(dialect, plan, matching.slice(0, lookMax), "older"));
+  const left = await queryJson<number[]>(
+    buildFilterEntriesSql(dialect, plan, matching.slice(0, lookMax), "older"),
+  );
   return { phrase, matching, left, looked: Math.min(matching.length, lookMax), whole: isWhole };
 }
 
 /** One entry more than the page needs, if there is one, in the direction's order. */
-async function pageOf(store: Store, asked: Search, known: CachedSearch, page: Page): Promise<number[]> {
-  const { matching, left, looked, whole } = known;
+async function readMatchPage(
+  store: Store,
+  query: Search,
+  cachedSearch: CachedSearch,
+  page: Page,
+): Promise<number[]> {
+  const { matching, left, looked, whole } = cachedSearch;
   const lowest = matching[looked - 1] ?? 0;
   const bound = page.bound ?? Number.MAX_SAFE_INTEGER;
   if (page.direction === "newer") {
@@ -121,21 +133,24 @@ async function pageOf(store: Store, asked: Search, known: CachedSearch, page: Pa
         .filter((entry) => entry > bound)
         .reverse()
         .slice(0, page.limit + 1);
-    return walk(store, asked, known.phrase, bound, page);
+    return walk(store, query, cachedSearch.phrase, bound, page);
   }
-  const found = left.filter((entry) => entry < bound);
-  for (let from = looked; found.length <= page.limit && from < matching.length; from += lookMax) {
+  const matchingEntries = left.filter((entry) => entry < bound);
+  for (let from = looked; matchingEntries.length <= page.limit && from < matching.length; from += lookMax) {
     const next = matching.slice(from, from + lookMax).filter((entry) => entry < bound);
     if (next.length > 0)
-      found.push(...(await store.queryJson<number[]>(leftOfSql(store.dialect, asked.plan, next, "older"))));
+      matchingEntries.push(
+        ...(await store.queryJson<number[]>(buildFilterEntriesSql(store.dialect, query.plan, next, "older"))),
+      );
     await nextTurn();
   }
   const end = matching.at(-1);
-  if (whole || end === undefined || found.length > page.limit) return found.slice(0, page.limit + 1);
-  return [...found, ...(await walk(store, asked, known.phrase, Math.min(end, bound), page))].slice(
-    0,
-    page.limit + 1,
-  );
+  if (whole || end === undefined || matchingEntries.length > page.limit)
+    return matchingEntries.slice(0, page.limit + 1);
+  return [
+    ...matchingEntries,
+    ...(await walk(store, query, cachedSearch.phrase, Math.min(end, bound), page)),
+  ].slice(0, page.limit + 1);
 }
 
 /** Reads the matches of the text from an entry on until the page is full. */
@@ -146,15 +161,18 @@ async function walk(
   from: number,
   { direction, limit }: Page,
 ): Promise<number[]> {
-  const found: number[] = [];
+  const matchingEntries: number[] = [];
   const left = { ...range };
   for (let at = from; ; ) {
     if (direction === "older") left.high = Math.min(left.high, at - 1);
     else left.low = Math.max(left.low, at + 1);
     const matching = await onDatabase.matches(queryJson, phrase, left, direction, countMax);
-    found.push(...(await queryJson<number[]>(leftOfSql(dialect, plan, matching, direction))));
+    matchingEntries.push(
+      ...(await queryJson<number[]>(buildFilterEntriesSql(dialect, plan, matching, direction))),
+    );
     const last = matching.at(-1);
-    if (last === undefined || matching.length < countMax || found.length > limit) return found;
+    if (last === undefined || matching.length < countMax || matchingEntries.length > limit)
+      return matchingEntries;
     at = last;
     await nextTurn();
   }

@@ -1,8 +1,14 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { nullIfMissing } from "#core/kernel/missing-file.ts";
-import { archiveName, readArchive, sha256 } from "./archive-file.ts";
-import { canonicalOf, chainHash, entryOf, type Seals, type StoredRow } from "./canonical.ts";
+import { formatSegmentFileName, hashSegmentBytes, readArchive } from "./archive-file.ts";
+import {
+  computeChainHash,
+  getEntryNumber,
+  type Seals,
+  type StoredRow,
+  toCanonicalText,
+} from "./canonical.ts";
 import type { BrokenEntry } from "./contract.ts";
 import type { FolderFiles } from "./folder-files.ts";
 import type { AuditStore, Bounds, SegmentRow } from "./store.ts";
@@ -30,14 +36,17 @@ export async function checkSegment(
   { walk, bounds, anchored, archives, noteUnread }: Context,
 ): Promise<BrokenEntry | null> {
   const { firstEntry: entry, lastEntry, file } = segment;
-  const bad = (words: string): BrokenEntry => ({ entry, kind: "archive", words });
+  const createArchiveFinding = (words: string): BrokenEntry => ({ entry, kind: "archive", words });
   if (segment.seal !== seals.segment(segment))
-    return bad(`The record of ${file} was not signed with this log's key.`);
+    return createArchiveFinding(`The record of ${file} was not signed with this log's key.`);
   if (entry !== walk.entry + 1 || segment.previousHash !== walk.hash)
-    return { ...bad(`The record of an archive file before ${file} is missing.`), entry: walk.entry + 1 };
+    return {
+      ...createArchiveFinding(`The record of an archive file before ${file} is missing.`),
+      entry: walk.entry + 1,
+    };
   // The seal doesn't cover the name, and a changed record must not make this read other files.
-  if (file !== archiveName(entry, lastEntry))
-    return bad(`The record of entry ${entry} refers to the wrong file.`);
+  if (file !== formatSegmentFileName(entry, lastEntry))
+    return createArchiveFinding(`The record of entry ${entry} refers to the wrong file.`);
   const where = path.join(folder, file);
   const [read] = await Promise.allSettled([readFile(where).catch(nullIfMissing)]);
   const bytes = read.status === "fulfilled" ? read.value : null;
@@ -49,45 +58,55 @@ export async function checkSegment(
   if (bytes === null) {
     if (!(await folderFiles.hadArchive(entry))) archives.elsewhere += 1;
     else if (read.status === "rejected") noteUnread(`The archive file ${file}`, read.reason);
-    else return bad(`The archive file ${file} is missing.`);
-    return inserted(firstUnlinked(rowsLeft, segment, seals));
+    else return createArchiveFinding(`The archive file ${file} is missing.`);
+    return toInsertedFinding(findFirstUnlinkedRow(rowsLeft, segment, seals));
   }
   archives.here.push(entry);
-  if (sha256(bytes) !== segment.fileSha256) return bad(`The archive file ${file} was changed.`);
-  const inside = [...anchored.keys()].filter((one) => one >= entry && one <= lastEntry);
+  if (hashSegmentBytes(bytes) !== segment.fileSha256)
+    return createArchiveFinding(`The archive file ${file} was changed.`);
+  const inside = [...anchored.keys()].filter(
+    (anchoredEntry) => anchoredEntry >= entry && anchoredEntry <= lastEntry,
+  );
   if (inside.length === 0 && rowsLeft.length === 0) return null;
   const { rows } = await readArchive(where);
-  const wrong = inside.sort((a, b) => a - b).find((one) => rows[one - entry]?.[1] !== anchored.get(one));
-  if (wrong !== undefined) return disagrees(wrong);
-  return inserted(rowsLeft.find((row) => !isSame(row, rows[entryOf(row) - entry])));
+  const wrong = inside
+    .sort((a, b) => a - b)
+    .find((anchoredEntry) => rows[anchoredEntry - entry]?.[1] !== anchored.get(anchoredEntry));
+  if (wrong !== undefined) return createAnchorMismatchFinding(wrong);
+  return toInsertedFinding(rowsLeft.find((row) => !isSame(row, rows[getEntryNumber(row) - entry])));
 }
 
-const inserted = (row: StoredRow | undefined): BrokenEntry | null =>
+const toInsertedFinding = (row: StoredRow | undefined): BrokenEntry | null =>
   row === undefined
     ? null
     : {
-        entry: entryOf(row),
+        entry: getEntryNumber(row),
         kind: "inserted",
         words: "This entry was archived, but the log contains a different one.",
       };
 
 /** Without the archive file, only the seals of the rows and the links between them can be checked. */
-function firstUnlinked(rows: readonly StoredRow[], segment: SegmentRow, seals: Seals): StoredRow | undefined {
+function findFirstUnlinkedRow(
+  rows: readonly StoredRow[],
+  segment: SegmentRow,
+  seals: Seals,
+): StoredRow | undefined {
   let before: Walk = { entry: segment.firstEntry - 1, hash: segment.previousHash };
   return rows.find((row) => {
     const [fields, hash, seal] = row;
-    const entry = entryOf(row);
+    const entry = getEntryNumber(row);
     const isSealed = hash !== null && seal === seals.row(entry, hash);
-    const isLinked = entry !== before.entry + 1 || hash === chainHash(before.hash, canonicalOf(fields));
+    const isLinked =
+      entry !== before.entry + 1 || hash === computeChainHash(before.hash, toCanonicalText(fields));
     before = { entry, hash: hash ?? "" };
     return !isSealed || !isLinked;
   });
 }
 
 const isSame = (row: StoredRow, other: StoredRow | undefined) =>
-  other !== undefined && row[1] === other[1] && canonicalOf(row[0]) === canonicalOf(other[0]);
+  other !== undefined && row[1] === other[1] && toCanonicalText(row[0]) === toCanonicalText(other[0]);
 
-export const disagrees = (entry: number): BrokenEntry => ({
+export const createAnchorMismatchFinding = (entry: number): BrokenEntry => ({
   entry,
   kind: "anchor",
   words: "The hash of this entry doesn't match its anchor.",

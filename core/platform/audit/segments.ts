@@ -6,19 +6,19 @@ import { dayMs } from "#core/kernel/durations.ts";
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { makeFolder } from "#core/kernel/owner.ts";
 import {
-  archiveName,
   checkArchive,
-  firstChanged,
+  findFirstChangedEntry,
+  formatSegmentFileName,
+  hashSegmentBytes,
   readArchive,
-  sha256,
   writeArchive,
 } from "./archive-file.ts";
-import { canonicalOf, columnOf, type Seals, type StoredRow } from "./canonical.ts";
+import { getAuditColumn, type Seals, type StoredRow, toCanonicalText } from "./canonical.ts";
 import { type ArchiveReport, type AuditSegment, firstPreviousHash, segmentEntries } from "./contract.ts";
 import type { FolderFiles } from "./folder-files.ts";
 import { toIso, toStoredTime } from "./rows.ts";
 import type { AuditStore, SegmentRow } from "./store.ts";
-import { batches } from "./verify.ts";
+import { createRowBatchReader } from "./verify.ts";
 import { mapWithBreaks } from "./with-breaks.ts";
 
 /** Small enough not to delay other writes. */
@@ -51,8 +51,10 @@ export function createSegments(deps: Deps) {
     for (const { firstEntry, lastEntry, fileSha256 } of segments) {
       if (first === null || first > lastEntry) continue;
       // The file can be damaged, or on another host that is gone. Then these rows are all that is left.
-      const bytes = await readFile(path.join(folder, archiveName(firstEntry, lastEntry))).catch(() => null);
-      if (bytes === null || sha256(bytes) !== fileSha256) continue;
+      const bytes = await readFile(path.join(folder, formatSegmentFileName(firstEntry, lastEntry))).catch(
+        () => null,
+      );
+      if (bytes === null || hashSegmentBytes(bytes) !== fileSha256) continue;
       for (let from = firstEntry; from <= lastEntry; from += removeBatch) {
         signal.throwIfAborted();
         removed += await store.removeEntries(from, Math.min(from + removeBatch - 1, lastEntry));
@@ -62,27 +64,30 @@ export function createSegments(deps: Deps) {
     return removed;
   }
 
-  async function archiveNext(before: SegmentRow | undefined, cutoff: string): Promise<SegmentRow | null> {
+  async function archiveNextSegment(
+    before: SegmentRow | undefined,
+    cutoff: string,
+  ): Promise<SegmentRow | null> {
     const firstEntry = (before?.lastEntry ?? 0) + 1;
     const lastEntry = firstEntry + size - 1;
     // The last row is usually too recent, so the others needn't be read.
     const [end] = await store.chainRows(lastEntry, lastEntry, 1);
-    if (end === undefined || timeOf(end) >= cutoff || lastEntry > (await deps.sentThrough())) return null;
+    if (end === undefined || getRowTime(end) >= cutoff || lastEntry > (await deps.sentThrough())) return null;
     const rows: StoredRow[] = [];
-    for await (const batch of batches(store, signal)(firstEntry, lastEntry)) rows.push(...batch);
+    for await (const batch of createRowBatchReader(store, signal)(firstEntry, lastEntry)) rows.push(...batch);
     const previousHash = before?.lastHash ?? firstPreviousHash;
-    const changed = await firstChanged(rows, { firstEntry, previousHash }, seals);
+    const changed = await findFirstChangedEntry(rows, { firstEntry, previousHash }, seals);
     // A broken segment isn't archived, so that it can be examined.
     if (changed !== null)
       throw createConflictError(
         `Entry ${changed} was changed. Nothing is archived until you verify the log.`,
       );
     const lastHash = rows.at(-1)?.[1] ?? previousHash;
-    const times = rows.map(timeOf).sort();
+    const times = rows.map(getRowTime).sort();
     const [firstAt = "", lastAt = ""] = [times[0], times.at(-1)];
     if (rows.length !== size || lastAt >= cutoff) return null;
     const facts = { firstEntry, lastEntry, previousHash, lastHash };
-    const file = archiveName(firstEntry, lastEntry);
+    const file = formatSegmentFileName(firstEntry, lastEntry);
     const written = await writeArchive(path.join(folder, file), rows, facts, seals);
     await readBack(path.join(folder, file), rows, written.fileSha256, seals);
     const seal = seals.segment({ ...facts, fileSha256: written.fileSha256 });
@@ -104,7 +109,7 @@ export function createSegments(deps: Deps) {
       let removed = await removeArchived(segments);
       const archived: SegmentRow[] = [];
       for (;;) {
-        const segment = await archiveNext(archived.at(-1) ?? segments.at(-1), cutoff);
+        const segment = await archiveNextSegment(archived.at(-1) ?? segments.at(-1), cutoff);
         if (segment === null) break;
         archived.push(segment);
         removed += await removeArchived([segment]);
@@ -119,7 +124,7 @@ export function createSegments(deps: Deps) {
   };
 }
 
-const timeOf = ([fields]: StoredRow) => String(columnOf(fields, "at"));
+const getRowTime = ([fields]: StoredRow) => String(getAuditColumn(fields, "at"));
 
 async function readBack(
   file: string,
@@ -129,7 +134,7 @@ async function readBack(
 ): Promise<void> {
   const read = await readArchive(file);
   const isSame = ([fields]: StoredRow, index: number) =>
-    canonicalOf(fields) === canonicalOf(rows[index]?.[0] ?? []);
+    toCanonicalText(fields) === toCanonicalText(rows[index]?.[0] ?? []);
   const same =
     read.fileSha256 === fileSha256 &&
     read.rows.length === rows.length &&

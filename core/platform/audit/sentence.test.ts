@@ -4,13 +4,13 @@ import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import { listFieldEdits } from "#core/kernel/edits.ts";
 import { operationTable } from "#testing/data/operation-table.ts";
 import { actionWords } from "./action-words.ts";
-import { auditOutcomes, editText } from "./contract.ts";
-import { sentenceText } from "./sentence.ts";
+import { auditOutcomes, formatAuditEdit } from "./contract.ts";
+import { formatAuditSentence } from "./sentence.ts";
 import type { Shown } from "./target-words.ts";
 
 const usual = { actorKind: "person", actorName: "ada", targetId: null, outcome: "ok" } as const;
 const said = (action: string, target: string, more: Partial<Shown> = {}) =>
-  sentenceText({ ...usual, detail: null, changes: null, action, target, ...more });
+  formatAuditSentence({ ...usual, detail: null, changes: null, action, target, ...more });
 
 /** The actions that the code names, in operations and outside of them. */
 function actionsInSources(): string[] {
@@ -97,7 +97,7 @@ it.each<[string, string, Partial<Shown>, string]>([
 it("an edit lists only what changed, also inside stored JSON, and a secret without values", () => {
   const before = { name: "a", config: { lockDays: "30" }, rulesJson: '{"daily":7,"weekly":4}' };
   const after = { name: "a", config: { lockDays: "0" }, rulesJson: '{"daily":1,"weekly":4}', key: "changed" };
-  expect(listFieldEdits({ changes: { before, after } }).map(editText)).toEqual([
+  expect(listFieldEdits({ changes: { before, after } }).map(formatAuditEdit)).toEqual([
     "Object Lock days: 30 → 0",
     "rules daily: 7 → 1",
     "key: changed",

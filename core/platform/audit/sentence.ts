@@ -1,6 +1,6 @@
 import { actionWords, isExpiry, type Wording } from "./action-words.ts";
 import type { AuditOutcome, SentencePart, Told } from "./contract.ts";
-import { name, type Shown, targetWords, words } from "./target-words.ts";
+import { type Shown, targetWords, toNamePart, toPlainPart } from "./target-words.ts";
 import { pastTenses, type Verb } from "./verbs.ts";
 
 /** The parts of Snapkeep that act without a user. */
@@ -25,48 +25,53 @@ const vagueTargets = ["a link", "clusters", "snapshots"];
 const waiting = /^(.+\..+)\.request$/;
 
 /** Who did what, as a sentence without a full stop. It claims that something was done only if the outcome is `ok`. */
-export function sentenceOf(entry: Shown): SentencePart[] {
-  const wording = wordingOf(entry);
+export function buildAuditSentence(entry: Shown): SentencePart[] {
+  const wording = getActionWording(entry);
   // Nobody is signed in yet, so there is no actor. The detail has the username.
   const isFailedSignIn =
     entry.actorKind === "unknown" && entry.outcome !== "ok" && wording.startsWith("sign in");
-  if (isFailedSignIn) return partsOf(wording.replace("sign in", "Failed sign-in"), entry);
-  const told = inOutcome(wording, isExpiry(entry) ? "ok" : entry.outcome);
-  return [actorOf(entry), words(" "), ...partsOf(told, entry), ...approvalParts(entry)];
+  if (isFailedSignIn) return fillSentenceTemplate(wording.replace("sign in", "Failed sign-in"), entry);
+  const conjugatedWording = conjugateForOutcome(wording, isExpiry(entry) ? "ok" : entry.outcome);
+  return [
+    buildActorPart(entry),
+    toPlainPart(" "),
+    ...fillSentenceTemplate(conjugatedWording, entry),
+    ...buildApprovalParts(entry),
+  ];
 }
 
 /** Programs read a sentence from its start, so the other user comes last. */
-function approvalParts({ action, approval }: Shown): SentencePart[] {
+function buildApprovalParts({ action, approval }: Shown): SentencePart[] {
   // Nobody requests or approves a restore's safety snapshot.
   if (approval == null || action === "snapshot.take") return [];
-  const requested = [words("requested by "), name(approval.requestedBy)];
-  const approved = [words("approved by "), name(approval.approvedBy)];
-  if (action.endsWith(".request")) return [words(" ("), ...approved, words(")")];
-  if (action === "approval.agree" || action === "restore.approve") return [words(", "), ...requested];
-  return [words(" ("), ...requested, words(", "), ...approved, words(")")];
+  const requested = [toPlainPart("requested by "), toNamePart(approval.requestedBy)];
+  const approved = [toPlainPart("approved by "), toNamePart(approval.approvedBy)];
+  if (action.endsWith(".request")) return [toPlainPart(" ("), ...approved, toPlainPart(")")];
+  if (action === "approval.agree" || action === "restore.approve") return [toPlainPart(", "), ...requested];
+  return [toPlainPart(" ("), ...requested, toPlainPart(", "), ...approved, toPlainPart(")")];
 }
 
-const partsOf = (template: string, entry: Shown): SentencePart[] =>
+const fillSentenceTemplate = (template: string, entry: Shown): SentencePart[] =>
   template.split(/\{(\w+)\}/).flatMap((text, at) => {
-    if (at % 2 === 1) return targetOf(text, entry);
-    return text === "" ? [] : [words(text)];
+    if (at % 2 === 1) return buildTargetParts(text, entry);
+    return text === "" ? [] : [toPlainPart(text)];
   });
 
-export const sentenceText = (entry: Shown): string =>
-  sentenceOf(entry)
+export const formatAuditSentence = (entry: Shown): string =>
+  buildAuditSentence(entry)
     .map(({ text }) => text)
     .join("");
 
-export function wordingOf(entry: Told): Wording {
-  const [, asked] = waiting.exec(entry.action) ?? [];
-  const action = asked ?? entry.action;
-  const found = Object.hasOwn(actionWords, action) ? actionWords[action] : undefined;
-  if (found === undefined) return "run the action {action} on {name}";
-  const wording = typeof found === "string" ? found : found(entry);
-  return asked === undefined ? wording : `ask for approval to ${wording}`;
+export function getActionWording(entry: Told): Wording {
+  const [, requestedAction] = waiting.exec(entry.action) ?? [];
+  const action = requestedAction ?? entry.action;
+  const template = Object.hasOwn(actionWords, action) ? actionWords[action] : undefined;
+  if (template === undefined) return "run the action {action} on {name}";
+  const wording = typeof template === "string" ? template : template(entry);
+  return requestedAction === undefined ? wording : `ask for approval to ${wording}`;
 }
 
-function inOutcome(wording: Wording, outcome: AuditOutcome): string {
+function conjugateForOutcome(wording: Wording, outcome: AuditOutcome): string {
   switch (outcome) {
     case "ok":
       return wording.replace(/^\w+/, (verb) => pastTenses[verb as Verb]);
@@ -83,7 +88,7 @@ function inOutcome(wording: Wording, outcome: AuditOutcome): string {
   }
 }
 
-function targetOf(kind: string, entry: Shown): SentencePart[] {
+function buildTargetParts(kind: string, entry: Shown): SentencePart[] {
   const { action, outcome, target, targetId } = entry;
   const reader = targetWords[kind];
   if (reader === undefined) return [{ text: action, kind: "code" }];
@@ -91,12 +96,12 @@ function targetOf(kind: string, entry: Shown): SentencePart[] {
     outcome === "denied" &&
     targetId === null &&
     (operationName.test(target) || vagueTargets.includes(target));
-  return isMissing ? [words(reader.unknown)] : reader.read(target, entry);
+  return isMissing ? [toPlainPart(reader.unknown)] : reader.read(target, entry);
 }
 
-function actorOf({ actorKind, actorName, action }: Told): SentencePart {
+function buildActorPart({ actorKind, actorName, action }: Told): SentencePart {
   if (actorKind === "unknown")
-    return words(action === "session.password_accepted" ? "A user" : "An unauthenticated client");
-  if (actorKind !== "system") return name(actorName);
-  return name(systemActors.get(actorName) ?? actorName.replace(/^command line/, "The command line"));
+    return toPlainPart(action === "session.password_accepted" ? "A user" : "An unauthenticated client");
+  if (actorKind !== "system") return toNamePart(actorName);
+  return toNamePart(systemActors.get(actorName) ?? actorName.replace(/^command line/, "The command line"));
 }

@@ -8,7 +8,7 @@ import { createTurns } from "#core/kernel/turns.ts";
 import { type AnchorSettings, createAnchors } from "./anchors.ts";
 import { createApprovalReader } from "./approvals.ts";
 import { createSeals, type EarlierKey } from "./canonical.ts";
-import { knownClusters } from "./clusters.ts";
+import { listAuditClusters } from "./clusters.ts";
 import type {
   AuditEntry,
   AuditOutcome,
@@ -19,7 +19,7 @@ import type {
 } from "./contract.ts";
 import { exportRows } from "./export.ts";
 import { createFeeds, type Receiver } from "./feeds.ts";
-import { createFiling, secondScopeOf } from "./filing.ts";
+import { createFiling, findSecondScope } from "./filing.ts";
 import { createFolderFiles } from "./folder-files.ts";
 import { openIntentsSql } from "./lookups-sql.ts";
 import { readMentions } from "./mentions.ts";
@@ -28,8 +28,8 @@ import { createReads } from "./reads.ts";
 import { toEntry, toStoredTime } from "./rows.ts";
 import { createSegments } from "./segments.ts";
 import { createAuditStore, type NewAuditEntry } from "./store.ts";
-import { systemSubject } from "./system-subject.ts";
-import { knownTokens } from "./tokens.ts";
+import { createSystemSubject } from "./system-subject.ts";
+import { listAuditTokens } from "./tokens.ts";
 import { verifyChain } from "./verify.ts";
 
 export type AuditSubject = ActSubject;
@@ -101,16 +101,16 @@ export function createAuditService(deps: AuditDeps) {
     detail: string | null = null,
     tx?: Tx,
   ): Promise<number> {
-    const target = await filing.targetOf(subject, tx);
+    const target = await filing.resolveTarget(subject, tx);
     const at = toStoredTime(new Date(clock.nowMs()));
     const row = {
-      ...actor(subject.caller),
-      ...common({ ...subject, target }),
+      ...toActorFields(subject.caller),
+      ...toSubjectFields({ ...subject, target }),
       outcome,
-      detail: shortened(detail),
+      detail: truncateText(detail),
     };
     const entry = await store.append({ at, ...row }, tx);
-    const second = secondScopeOf({ ...subject, target }, outcome);
+    const second = findSecondScope({ ...subject, target }, outcome);
     if (second !== null)
       await store.append({ at, ...row, clusterId: second.clusterId, datacenter: second.datacenter }, tx);
     return entry;
@@ -122,13 +122,13 @@ export function createAuditService(deps: AuditDeps) {
     get,
     facets,
     activity,
-    clusters: () => knownClusters(store),
-    tokens: () => knownTokens(store),
+    clusters: () => listAuditClusters(store),
+    tokens: () => listAuditTokens(store),
     mentions: (entries: readonly AuditEntry[]) => readMentions(store, entries),
     approvals: createApprovalReader(db),
     setWriterLookup: filing.setWriterLookup,
     correlated: reads.correlated,
-    deletionOf: reads.deletionOf,
+    findSnapshotDeletion: reads.findSnapshotDeletion,
     beginsAt: reads.beginsAt,
     anchors,
     feeds,
@@ -149,7 +149,11 @@ export function createAuditService(deps: AuditDeps) {
       if (chained === 0) return;
       log.warn({ entries: chained }, "entries from before the chain were chained");
       await write(
-        systemSubject({ action: "audit.chain", by: "snapkeep", target: { id: null, label: "audit log" } }),
+        createSystemSubject({
+          action: "audit.chain",
+          by: "snapkeep",
+          target: { id: null, label: "audit log" },
+        }),
         "ok",
         `${chained} entries from before the chain`,
       );
@@ -228,10 +232,10 @@ function toOpenAct(row: AuditEntry): AuditSubject {
     snapshotId: row.snapshotId,
     ...(clusterId === null ? {} : { scopes: [{ clusterId, datacenter }] }),
   };
-  return systemSubject({ action, by: "restart", target, reason, correlationId });
+  return createSystemSubject({ action, by: "restart", target, reason, correlationId });
 }
 
-function actor(
+function toActorFields(
   caller: Caller | null,
 ): Pick<NewAuditEntry, "actorKind" | "actorId" | "actorName" | "role" | "signedInWith"> {
   if (caller === null)
@@ -263,11 +267,11 @@ function actor(
  */
 const textCharsMax = 2_000;
 
-function shortened<Text extends string | null>(text: Text): Text | string {
+function truncateText<Text extends string | null>(text: Text): Text | string {
   return text === null || text.length <= textCharsMax ? text : `${text.slice(0, textCharsMax - 1)}…`;
 }
 
-function common({ action, request, target, reason, correlationId, changes }: AuditSubject) {
+function toSubjectFields({ action, request, target, reason, correlationId, changes }: AuditSubject) {
   const { requestId, address, userAgent, door } = request;
   // One side of a comparison can be an upload without a cluster.
   const scope = target.scopes?.find(({ clusterId }) => clusterId !== null) ?? target.scopes?.[0];
@@ -276,12 +280,12 @@ function common({ action, request, target, reason, correlationId, changes }: Aud
     userAgent,
     door,
     action,
-    target: shortened(target.label),
-    targetId: shortened(target.id),
+    target: truncateText(target.label),
+    targetId: truncateText(target.id),
     snapshotId: target.snapshotId ?? null,
     clusterId: scope?.clusterId ?? null,
     datacenter: scope?.datacenter ?? null,
-    reason: shortened(reason),
+    reason: truncateText(reason),
     changesJson: changes === undefined || changes === null ? null : JSON.stringify(changes),
     requestId,
     correlationId,

@@ -10,21 +10,21 @@ import type { DownloadName } from "#core/kernel/download-name.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import {
   type Columns,
-  canonicalOf,
-  chainHash,
+  computeChainHash,
   hashedColumns,
   type Link,
   type Seals,
   type StoredRow,
-  storable,
+  toCanonicalText,
   toFields,
+  toStorableText,
 } from "./canonical.ts";
 import { firstPreviousHash } from "./contract.ts";
 import { givenEntry, type Sql, sql } from "./filter-sql.ts";
 import type { NewRow, OnDatabase } from "./on-database.ts";
 import { onPostgresql } from "./on-postgresql.ts";
 import { onSqlite } from "./on-sqlite.ts";
-import { chainLineSql, storedRowJson } from "./row-sql.ts";
+import { buildChainLineSql, buildStoredRowJsonSql } from "./row-sql.ts";
 import { parseStoredRow, parseStoredRows } from "./rows.ts";
 
 /** The data of a new entry. The store adds the entry number, the hash and the seal. */
@@ -118,13 +118,13 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
    */
   let knownHead: Link | null = null;
 
-  async function appendIn(tx: Tx, newEntry: NewAuditEntry): Promise<number> {
+  async function appendInTransaction(tx: Tx, newEntry: NewAuditEntry): Promise<number> {
     if (knownHead !== null) {
       const { hash: previousHash, entry: last } = knownHead;
       const entry = await appendAfterHead(tx, newEntry, { entry: last + 1, previousHash });
       if (entry !== null) return entry;
     }
-    const position = await nextPosition(tx);
+    const position = await lockNextPosition(tx);
     const appended = position.followsHead ? await appendAfterHead(tx, newEntry, position) : null;
     if (appended !== null) return appended;
     // The head is missing, forged or behind the last row, so the row and a new head are written separately.
@@ -152,8 +152,8 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
   }
 
   function toChainedRow(newEntry: NewAuditEntry, { entry, previousHash }: ChainPosition): NewRow {
-    const fields = toFields({ ...storableRow(newEntry), entry });
-    const hash = chainHash(previousHash, canonicalOf(fields));
+    const fields = toFields({ ...toStorableRow(newEntry), entry });
+    const hash = computeChainHash(previousHash, toCanonicalText(fields));
     return { fields, hash, seal: seals.row(entry, hash), previousHash, headSeal: seals.head(entry, hash) };
   }
 
@@ -161,7 +161,7 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
    * The position of the next row. A missing or forged head isn't repaired from the last row, because that would hide a
    * truncated log. Instead, the row starts a new chain, and verifying always finds the break.
    */
-  async function nextPosition(tx: Tx): Promise<ChainPosition & { followsHead: boolean }> {
+  async function lockNextPosition(tx: Tx): Promise<ChainPosition & { followsHead: boolean }> {
     const [locked] = await queryTexts(boundsSql.lockHead, tx);
     if (locked !== undefined) {
       const [head, last] = parseTransientJson<[Head, number | null]>(locked);
@@ -189,8 +189,8 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
     async restoredBefore(entry: number): Promise<number | null> {
       const latest = dialect.jsonText(dialect.jsonArray(`max("entry")`));
       const query = `SELECT ${latest} AS "json" FROM "AuditEntry" WHERE "action" = 'records.restore' AND "entry" <= ${givenEntry}`;
-      const [found] = await queryJson<[number | null]>(sql(query, [entry]));
-      return found;
+      const [restoreEntry] = await queryJson<[number | null]>(sql(query, [entry]));
+      return restoreEntry;
     },
 
     /** The IDs of the stored snapshots with this file name. */
@@ -219,15 +219,15 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
 
     /** Adds a row. With `tx`, it is committed or rolled back together with the change it describes. */
     async append(entry: NewAuditEntry, tx?: Tx): Promise<number> {
-      if (tx !== undefined && tx !== db.prisma) return appendIn(tx, entry);
-      return db.transaction((own) => appendIn(own, entry));
+      if (tx !== undefined && tx !== db.prisma) return appendInTransaction(tx, entry);
+      return db.transaction((ownTx) => appendInTransaction(ownTx, entry));
     },
 
     rows: async (query: Sql): Promise<StoredRow[]> => (await queryTexts(query)).map(parseStoredRow),
     /** Entries from `first` to `through` in order; at most `limit`. */
     async chainRows(first: number, through: number, limit: number, tx?: Tx): Promise<StoredRow[]> {
       const query = sql(
-        `SELECT ${dialect.jsonText(dialect.jsonList(storedRowJson(dialect)))} AS "json" FROM ${entriesSql(limit)}`,
+        `SELECT ${dialect.jsonText(dialect.jsonList(buildStoredRowJsonSql(dialect)))} AS "json" FROM ${buildEntryRangeSubquery(limit)}`,
         [first, through],
       );
       const [text = "[]"] = await queryTexts(query, tx);
@@ -236,13 +236,13 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
     /** The same rows as lines, for the regular check, which rarely finds anything. Rows without a hash have no line. */
     async chainLines(first: number, through: number, limit: number): Promise<string> {
       const query = sql(
-        `SELECT coalesce(string_agg(${chainLineSql(dialect)}, '\n'), '') AS "json" FROM ${entriesSql(limit)}`,
+        `SELECT coalesce(string_agg(${buildChainLineSql(dialect)}, '\n'), '') AS "json" FROM ${buildEntryRangeSubquery(limit)}`,
         [first, through],
       );
       return (await queryTexts(query))[0] ?? "";
     },
     /** The hash of an entry; null if it doesn't exist. */
-    async hashOf(entry: number): Promise<string | null> {
+    async readEntryHash(entry: number): Promise<string | null> {
       const query = sql(
         `SELECT coalesce("hash", '') AS "json" FROM "AuditEntry" WHERE "entry" = ${givenEntry}`,
         [entry],
@@ -288,10 +288,10 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
       const { head, segments } = await queryJson<Bounds>(boundsSql.bounds, tx);
       if (head !== null && head.seal === seals.head(head.entry, head.hash))
         await tx.$executeRawUnsafe(putHeadSql, head.entry, head.hash, next.head(head.entry, head.hash));
-      for (const one of segments.filter((segment) => segment.seal === seals.segment(segment)))
+      for (const validSegment of segments.filter((segment) => segment.seal === seals.segment(segment)))
         await tx.auditSegment.updateMany({
-          where: { firstEntry: one.firstEntry },
-          data: { seal: next.segment(one) },
+          where: { firstEntry: validSegment.firstEntry },
+          data: { seal: next.segment(validSegment) },
         });
     },
     /** @returns the number of deleted rows. */
@@ -311,10 +311,13 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
 }
 
 /** Rows of a range of entries, in order. */
-const entriesSql = (limit: number): string =>
+const buildEntryRangeSubquery = (limit: number): string =>
   `(SELECT * FROM "AuditEntry" WHERE "entry" BETWEEN ${givenEntry} AND ${givenEntry} ORDER BY "entry" LIMIT ${limit}) AS "entries"`;
 
-function storableRow(row: NewAuditEntry): NewAuditEntry {
-  const entries = Object.entries(row).map(([name, value]) => [name, value === null ? null : storable(value)]);
+function toStorableRow(row: NewAuditEntry): NewAuditEntry {
+  const entries = Object.entries(row).map(([name, value]) => [
+    name,
+    value === null ? null : toStorableText(value),
+  ]);
   return Object.fromEntries(entries) as NewAuditEntry;
 }

@@ -2,7 +2,7 @@ import { newCorrelationId, newRequestId } from "#core/kernel/ids.ts";
 import type { ActSubject, RequestContext } from "#core/kernel/operation.ts";
 
 /** The request context of Snapkeep's own actions. */
-export const systemRequest = (): RequestContext => ({
+export const createSystemRequest = (): RequestContext => ({
   requestId: newRequestId(),
   address: "local",
   userAgent: null,
@@ -10,7 +10,7 @@ export const systemRequest = (): RequestContext => ({
 });
 
 /** The subject of an action that no user requested. `by` names the part of Snapkeep: `restart`, `expiry`. */
-export function systemSubject(act: {
+export function createSystemSubject(act: {
   action: string;
   by: string;
   target: ActSubject["target"];
@@ -22,7 +22,7 @@ export function systemSubject(act: {
   return {
     action,
     caller: { kind: "system", name: by },
-    request: systemRequest(),
+    request: createSystemRequest(),
     target,
     reason,
     correlationId,

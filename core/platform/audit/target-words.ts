@@ -10,18 +10,21 @@ export type Shown = Told & { cluster?: AuditCluster | null; labelOf?: LabelOf; a
 type Parts = SentencePart[];
 type Target = { unknown: string; read: (label: string, entry: Shown) => Parts };
 
-export const words = (text: string): SentencePart => ({ text, kind: "words" });
-export const name = (text: string): SentencePart => ({ text, kind: "name" });
-const code = (text: string): SentencePart => ({ text, kind: "code" });
+export const toPlainPart = (text: string): SentencePart => ({ text, kind: "words" });
+export const toNamePart = (text: string): SentencePart => ({ text, kind: "name" });
+const toCodePart = (text: string): SentencePart => ({ text, kind: "code" });
 
-const named = (noun: string, unknown = `a ${noun}`): Target => ({
+const createNamedTarget = (noun: string, unknown = `a ${noun}`): Target => ({
   unknown,
-  read: (label) => [words(`the ${noun} `), name(label)],
+  read: (label) => [toPlainPart(`the ${noun} `), toNamePart(label)],
 });
-const plain = (unknown: string, toPart = name): Target => ({ unknown, read: (label) => [toPart(label)] });
+const createPlainTarget = (unknown: string, toPart = toNamePart): Target => ({
+  unknown,
+  read: (label) => [toPart(label)],
+});
 
 /** `dc1 in prod` or `dc1`. Other texts stay, such as `all datacenters in prod`. */
-function datacenterText(stored: string, { cluster, labelOf }: Shown): string {
+function formatStoredDatacenter(stored: string, { cluster, labelOf }: Shown): string {
   const [, datacenter, clusterName = cluster?.name ?? ""] = /^(\S+)(?: in (.+))?$/s.exec(stored) ?? [];
   if (datacenter === undefined || labelOf === undefined) return stored;
   return labelOf({ clusterId: cluster?.id ?? null, clusterName, datacenter });
@@ -31,14 +34,17 @@ function datacenterText(stored: string, { cluster, labelOf }: Shown): string {
 function readSnapshot(label: string, entry: Shown): Parts {
   const [, datacenter = "archive", id] = /^(?:(.*), )?(s-\S+)$/s.exec(label) ?? [];
   if (id === undefined || datacenter.includes(" and ")) return readComparison(label, entry);
-  const of = datacenter === "archive" ? [] : [words(" of "), name(datacenterText(datacenter, entry))];
-  return [words("snapshot "), code(id), ...of];
+  const of =
+    datacenter === "archive"
+      ? []
+      : [toPlainPart(" of "), toNamePart(formatStoredDatacenter(datacenter, entry))];
+  return [toPlainPart("snapshot "), toCodePart(id), ...of];
 }
 
 /** `s-7f3k and dc1 in prod (live)`. The live side can be in another cluster than the entry. */
 function readComparison(label: string, entry: Shown): Parts {
-  const labelled = (stored: string) => datacenterText(stored, { ...entry, cluster: null });
-  return [name(label.replace(/(?<=^| and )\S+ in .+?(?= \(live\))/g, labelled))];
+  const toDatacenterLabel = (stored: string) => formatStoredDatacenter(stored, { ...entry, cluster: null });
+  return [toNamePart(label.replace(/(?<=^| and )\S+ in .+?(?= \(live\))/g, toDatacenterLabel))];
 }
 
 /** A safety snapshot has the target of its restore, which ends like this. */
@@ -47,12 +53,18 @@ export const restoreSuffix = / from s-\S+(?: \(rollback of \S+\))?$/;
 /** `dc1 in prod from s-7f3k (rollback of r-2m9x)`. */
 function readRestore(label: string, entry: Shown, preposition: string): Parts {
   const [, datacenter, id = ""] = /^(.*) from (\S+)(?: \(rollback of \S+\))?$/s.exec(label) ?? [];
-  if (datacenter === undefined) return [code(label)];
-  return [name(datacenterText(datacenter, entry)), words(` ${preposition} `), code(id)];
+  if (datacenter === undefined) return [toCodePart(label)];
+  return [
+    toNamePart(formatStoredDatacenter(datacenter, entry)),
+    toPlainPart(` ${preposition} `),
+    toCodePart(id),
+  ];
 }
 
-function selectionPart(stored: string): SentencePart {
-  return /^(?:all keys|every missing \S+)$/.test(stored) ? words(stored) : code(stored.replace(/\/\*$/, "/"));
+function toSelectionPart(stored: string): SentencePart {
+  return /^(?:all keys|every missing \S+)$/.test(stored)
+    ? toPlainPart(stored)
+    : toCodePart(stored.replace(/\/\*$/, "/"));
 }
 
 /** `part of s-7f3k (payments/*, app/name) into dc1 in prod`. Earlier versions wrote no selection. */
@@ -60,27 +72,36 @@ function parseSelection(label: string, entry: Shown) {
   const [, selected, datacenter] = /^part of \S+ (?:\((.*)\) )?into (.*)$/s.exec(label) ?? [];
   if (datacenter === undefined) return null;
   const [, names, more = ""] = /^(.*?)( and [\d,]+ more)?$/s.exec(selected ?? "") ?? [];
-  const all = names ? names.split(", ") : [];
-  const listed = all.flatMap((one, at) => [...(at === 0 ? [] : [words(", ")]), selectionPart(one)]);
+  const selectionNames = names ? names.split(", ") : [];
+  const listed = selectionNames.flatMap((selectionName, at) => [
+    ...(at === 0 ? [] : [toPlainPart(", ")]),
+    toSelectionPart(selectionName),
+  ]);
   return {
-    selected: more === "" ? listed : [...listed, words(more)],
-    isKeys: all.length > 0 && more === "" && all.every((one) => one.endsWith("*") || one === "all keys"),
-    where: [words(" in "), name(datacenterText(datacenter, entry))],
+    selected: more === "" ? listed : [...listed, toPlainPart(more)],
+    isKeys:
+      selectionNames.length > 0 &&
+      more === "" &&
+      selectionNames.every((selectionName) => selectionName.endsWith("*") || selectionName === "all keys"),
+    where: [toPlainPart(" in "), toNamePart(formatStoredDatacenter(datacenter, entry))],
   };
 }
 
 function readSelection(label: string, entry: Shown): Parts {
-  const found = parseSelection(label, entry);
-  if (found === null) return [code(label)];
-  return [...(found.selected.length === 0 ? [words("keys or records")] : found.selected), ...found.where];
+  const parsedSelection = parseSelection(label, entry);
+  if (parsedSelection === null) return [toCodePart(label)];
+  return [
+    ...(parsedSelection.selected.length === 0 ? [toPlainPart("keys or records")] : parsedSelection.selected),
+    ...parsedSelection.where,
+  ];
 }
 
 /** With the numbers of the outcome, which earlier versions wrote as "2 of 2 recovered". */
 function readRestored(label: string, entry: Shown): Parts {
   const { outcome, detail } = entry;
-  const found = parseSelection(label, entry);
-  if (found === null || outcome !== "ok") return readSelection(label, entry);
-  const { selected, isKeys, where } = found;
+  const parsedSelection = parseSelection(label, entry);
+  if (parsedSelection === null || outcome !== "ok") return readSelection(label, entry);
+  const { selected, isKeys, where } = parsedSelection;
   const [, done, total] = /^([\d,]+) of ([\d,]+) re/.exec(detail ?? "") ?? [];
   const isNothing = /^(?:Everything|There was nothing)/.test(detail ?? "");
   if (done === undefined && !isNothing) return readSelection(label, entry);
@@ -89,52 +110,55 @@ function readRestored(label: string, entry: Shown): Parts {
   const noun = `${isKeys ? "key" : "record"}${total === "1" ? "" : "s"}`;
   const count = `${done === total ? done : `${done} of ${total}`} ${noun}`;
   const isAll = selected.length === 1 && selected[0]?.text === "all keys";
-  const of = selected.length === 0 || isAll ? [] : [words(" from "), ...selected];
-  return [words(isNothing ? "nothing" : count), ...of, ...where];
+  const of = selected.length === 0 || isAll ? [] : [toPlainPart(" from "), ...selected];
+  return [toPlainPart(isNothing ? "nothing" : count), ...of, ...where];
 }
 
 function readDestination(label: string, { changes }: Told): Parts {
   const location = (changes?.after ?? changes?.before)?.location;
-  const where = typeof location === "string" ? [words(" ("), code(location), words(")")] : [];
-  return [words("the destination "), name(label), ...where];
+  const where =
+    typeof location === "string" ? [toPlainPart(" ("), toCodePart(location), toPlainPart(")")] : [];
+  return [toPlainPart("the destination "), toNamePart(label), ...where];
 }
 
 /** What can be in the braces of `action-words.ts`. `unknown` is for entries that name no target. */
 export const targetWords: Readonly<Record<string, Target>> = {
-  address: plain("a cluster", code),
+  address: createPlainTarget("a cluster", toCodePart),
   alerts: {
     unknown: "alerts",
     read: (label, entry) => [
-      name(label.replace(/(?<=(?:alerts|”) of )\S+ in .+$/s, (stored) => datacenterText(stored, entry))),
+      toNamePart(
+        label.replace(/(?<=(?:alerts|”) of )\S+ in .+$/s, (stored) => formatStoredDatacenter(stored, entry)),
+      ),
     ],
   },
-  channel: named("notification channel"),
-  cluster: named("cluster"),
+  channel: createNamedTarget("notification channel"),
+  cluster: createNamedTarget("cluster"),
   comparison: { unknown: "two snapshots", read: readComparison },
   // After a restart, the target of a snapshot is `dc1, s-7f3k`.
   datacenter: {
     unknown: "a datacenter",
     read: (label, entry) => [
-      name(datacenterText(label.replace(/, s-\S+$/, "").replace(restoreSuffix, ""), entry)),
+      toNamePart(formatStoredDatacenter(label.replace(/, s-\S+$/, "").replace(restoreSuffix, ""), entry)),
     ],
   },
   destination: { unknown: "a destination", read: readDestination },
   file: {
     unknown: "an archive",
-    read: (label, entry) => (/(?:^|, )s-\w+$/.test(label) ? readSnapshot(label, entry) : [code(label)]),
+    read: (label, entry) => (/(?:^|, )s-\w+$/.test(label) ? readSnapshot(label, entry) : [toCodePart(label)]),
   },
-  name: plain("an unknown name"),
+  name: createPlainTarget("an unknown name"),
   report: {
     unknown: "an evidence report",
-    read: (label) => [words(label.replace(/^backup evidence/, "the evidence report"))],
+    read: (label) => [toPlainPart(label.replace(/^backup evidence/, "the evidence report"))],
   },
   request: {
     unknown: "a request",
     read: (label, entry) => [
-      words(label === entry.targetId ? "the request " : "the request to "),
-      name(
+      toPlainPart(label === entry.targetId ? "the request " : "the request to "),
+      toNamePart(
         label.replace(/(?<=\()\S+ in [^(]+?(?=(?: and \d+ more \w+)?\)$)/, (stored) =>
-          datacenterText(stored, entry),
+          formatStoredDatacenter(stored, entry),
         ),
       ),
     ],
@@ -142,10 +166,10 @@ export const targetWords: Readonly<Record<string, Target>> = {
   restore: { unknown: "a datacenter", read: (label, entry) => readRestore(label, entry, "from") },
   restored: { unknown: "keys or records", read: readRestored },
   rollback: { unknown: "a restore", read: (label, entry) => readRestore(label, entry, "to") },
-  route: plain("one datacenter to another"),
+  route: createPlainTarget("one datacenter to another"),
   selection: { unknown: "keys or records", read: readSelection },
   snapshot: { unknown: "a snapshot", read: readSnapshot },
-  text: plain("an unknown target", words),
-  token: named("API token", "an API token"),
-  user: named("user"),
+  text: createPlainTarget("an unknown target", toPlainPart),
+  token: createNamedTarget("API token", "an API token"),
+  user: createNamedTarget("user"),
 };

@@ -1,7 +1,7 @@
 import type { AuditCluster, AuditOutcome, AuditToken, Told } from "./contract.ts";
-import { folded, toWords } from "./filter-sql.ts";
+import { normalizeSearchText, toWords } from "./filter-sql.ts";
 import { otherWords, outcomesByWord } from "./search-words.ts";
-import { sentenceOf, wordingOf } from "./sentence.ts";
+import { buildAuditSentence, getActionWording } from "./sentence.ts";
 
 /** An entry matches a term if it has its text, or one of its keys, outcomes or IDs. */
 export type Term = { text: string; keys: string[]; outcomes?: readonly AuditOutcome[]; ids?: string[] };
@@ -13,9 +13,9 @@ export type Names = {
 };
 
 // The search table has an entry's action, cluster and API token as one word each, which no usual word begins like.
-export const actionKey = (action: string): string => `zza${Buffer.from(action).toString("hex")}`;
-export const clusterKey = (id: string): string => `zzc${Buffer.from(id).toString("hex")}`;
-const tokenKey = (id: string): string => `zzt${Buffer.from(id).toString("hex")}`;
+export const toActionSearchKey = (action: string): string => `zza${Buffer.from(action).toString("hex")}`;
+export const toClusterSearchKey = (id: string): string => `zzc${Buffer.from(id).toString("hex")}`;
+const toTokenSearchKey = (id: string): string => `zzt${Buffer.from(id).toString("hex")}`;
 
 /** The most words that can name an action or a cluster together. */
 const nameWordsMax = 6;
@@ -31,8 +31,8 @@ export function toTerms(q: string, names: Names): Term[] {
     .replace(/^\s*who\s+(?=\S)/i, "")
     .split(/\s+/)
     .flatMap((part) => splitLabel(part, names.clusters))
-    .filter((part) => wordsOf(part).length > 0);
-  const keysOf = createKeysOf(names);
+    .filter((part) => splitNormalizedText(part).length > 0);
+  const keysOf = createSearchKeyFinder(names);
   const terms: Term[] = [];
   for (let from = 0; from < parts.length; ) {
     let to = Math.min(parts.length, from + nameWordsMax) + 1;
@@ -43,12 +43,12 @@ export function toTerms(q: string, names: Names): Term[] {
       term = { text, keys: keysOf(text, to === parts.length && toWords(q).isOpen) };
     } while (term.keys.length === 0 && to > from + 1);
     const last = terms.at(-1);
-    term.outcomes = outcomesByWord.get(wordsOf(term.text).join(" ")) ?? [];
+    term.outcomes = outcomesByWord.get(splitNormalizedText(term.text).join(" ")) ?? [];
     if (last !== undefined && isPhrase(last) && isPhrase(term)) last.text += ` ${term.text}`;
     else terms.push(term);
     from = to;
   }
-  const telling = terms.filter((term) => !isPhrase(term) || !wordsOf(term.text).every(isSmall));
+  const telling = terms.filter((term) => !isPhrase(term) || !splitNormalizedText(term.text).every(isSmall));
   return telling.length > 0 ? telling : terms;
 }
 
@@ -57,32 +57,38 @@ const isPhrase = ({ keys, outcomes = [] }: Term): boolean => keys.length + outco
 /** Sentences say `prod/dc1`, but entries store the two names apart. */
 function splitLabel(part: string, clusters: Names["clusters"]): string[] {
   const [, cluster = "", datacenter = ""] = /^([^/]+)\/([^/]+)$/.exec(part) ?? [];
-  const isLabel = clusters.some(({ name }) => ` ${folded(name)}`.endsWith(` ${folded(cluster)}`));
+  const isLabel = clusters.some(({ name }) =>
+    ` ${normalizeSearchText(name)}`.endsWith(` ${normalizeSearchText(cluster)}`),
+  );
   return isLabel ? [cluster, datacenter] : [part];
 }
 
-const wordsOf = (text: string): string[] => toWords(folded(text)).words;
+const splitNormalizedText = (text: string): string[] => toWords(normalizeSearchText(text)).words;
 
 /** These only name an action together with other words. */
 const smallWords = new Set("a an and as for from in its not of on or s that the to up was with".split(" "));
 const isSmall = (word: string): boolean => smallWords.has(word);
 
-function createKeysOf({ actions, clusters, tokens }: Names) {
+function createSearchKeyFinder({ actions, clusters, tokens }: Names) {
   // A user's name also stands for the API tokens that they created.
-  const named = [
-    ...clusters.map(({ id, name }) => ({ id, name, key: clusterKey(id) })),
-    ...tokens.map(({ id, creator }) => ({ id, name: creator ?? "", key: tokenKey(id) })),
-  ].map((object) => ({ ...object, name: ` ${wordsOf(object.name).join(" ")} ` }));
+  const namedObjects = [
+    ...clusters.map(({ id, name }) => ({ id, name, key: toClusterSearchKey(id) })),
+    ...tokens.map(({ id, creator }) => ({ id, name: creator ?? "", key: toTokenSearchKey(id) })),
+  ].map((object) => ({ ...object, name: ` ${splitNormalizedText(object.name).join(" ")} ` }));
   return (text: string, isOpen: boolean): string[] => {
-    const words = wordsOf(text);
-    const fits = (known: string, word: string, at: number) =>
-      word === known || word === `${known}s` || (isOpen && at === words.length - 1 && known.startsWith(word));
+    const words = splitNormalizedText(text);
+    const fits = (vocabularyWord: string, word: string, at: number) =>
+      word === vocabularyWord ||
+      word === `${vocabularyWord}s` ||
+      (isOpen && at === words.length - 1 && vocabularyWord.startsWith(word));
     const isMeant = (action: string) =>
-      words.every((word, at) => vocabularyOf(action).some((known) => fits(known, word, at)));
-    const phrase = ` ${wordsOf(text.replace(/\b['’]s\b/i, "")).join(" ")}${isOpen ? "" : " "}`;
+      words.every((word, at) =>
+        getActionVocabulary(action).some((vocabularyWord) => fits(vocabularyWord, word, at)),
+      );
+    const phrase = ` ${splitNormalizedText(text.replace(/\b['’]s\b/i, "")).join(" ")}${isOpen ? "" : " "}`;
     return [
-      ...(words.every(isSmall) ? [] : actions.filter(isMeant).map(actionKey)),
-      ...named.filter(({ id, name }) => id === text || name.includes(phrase)).map(({ key }) => key),
+      ...(words.every(isSmall) ? [] : actions.filter(isMeant).map(toActionSearchKey)),
+      ...namedObjects.filter(({ id, name }) => id === text || name.includes(phrase)).map(({ key }) => key),
     ];
   };
 }
@@ -105,15 +111,17 @@ const samples: Omit<Told, "action">[] = [
 const vocabularies = new Map<string, string[]>();
 
 /** The words of an action's ID and of its sentences, with the verb in both tenses, and its other words. */
-function vocabularyOf(action: string): string[] {
-  const known = vocabularies.get(action);
-  if (known !== undefined) return known;
+function getActionVocabulary(action: string): string[] {
+  const cachedVocabulary = vocabularies.get(action);
+  if (cachedVocabulary !== undefined) return cachedVocabulary;
   const texts = samples.flatMap((sample) => {
     const entry = { ...sample, action };
-    const parts = sentenceOf(entry).filter(({ kind, text }) => kind === "words" && text !== entry.target);
-    return [wordingOf(entry).replace(/\{\w+\}/g, ""), ...parts.map(({ text }) => text)];
+    const parts = buildAuditSentence(entry).filter(
+      ({ kind, text }) => kind === "words" && text !== entry.target,
+    );
+    return [getActionWording(entry).replace(/\{\w+\}/g, ""), ...parts.map(({ text }) => text)];
   });
-  const words = [...new Set(wordsOf([action, ...texts, otherWords.get(action) ?? ""].join(" ")))];
+  const words = [...new Set(splitNormalizedText([action, ...texts, otherWords.get(action) ?? ""].join(" ")))];
   vocabularies.set(action, words);
   return words;
 }

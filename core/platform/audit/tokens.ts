@@ -3,7 +3,7 @@ import { sql } from "./filter-sql.ts";
 import type { AuditStore } from "./store.ts";
 
 /** Every API token that entries can be by. Its row stays when it is revoked, and when its creator is removed. */
-export function knownTokens({
+export function listAuditTokens({
   queryJson,
   dialect,
 }: Pick<AuditStore, "queryJson" | "dialect">): Promise<AuditToken[]> {

@@ -9,9 +9,9 @@ import {
   openAuditFixture,
 } from "#testing/fixtures/audit-fixture.ts";
 import { isOnPostgresql } from "#testing/test-records.ts";
-import { canonicalOf, chainHash, columnOf, createSeals } from "./canonical.ts";
+import { computeChainHash, createSeals, getAuditColumn, toCanonicalText } from "./canonical.ts";
 import { firstPreviousHash } from "./contract.ts";
-import { storedRowSql } from "./row-sql.ts";
+import { buildStoredRowSql } from "./row-sql.ts";
 import { parseStoredRow } from "./rows.ts";
 
 let fixture: AuditFixture;
@@ -59,12 +59,15 @@ const putHead = (ask: Intruder, { entry, hash, seal }: Record<string, unknown>) 
 async function rehash(ask: Intruder, from: number): Promise<string> {
   let hash = firstPreviousHash;
   const rows = await ask(
-    `SELECT ${storedRowSql(fixture.db.dialect)} AS "json" FROM "AuditEntry" ORDER BY "entry"`,
+    `SELECT ${buildStoredRowSql(fixture.db.dialect)} AS "json" FROM "AuditEntry" ORDER BY "entry"`,
   );
   for (const { json } of rows) {
     const [fields, own] = parseStoredRow(String(json));
-    hash = Number(columnOf(fields, "entry")) < from ? (own ?? "") : chainHash(hash, canonicalOf(fields));
-    await ask(`UPDATE "AuditEntry" SET "hash" = ? WHERE "entry" = ?`, hash, columnOf(fields, "entry"));
+    hash =
+      Number(getAuditColumn(fields, "entry")) < from
+        ? (own ?? "")
+        : computeChainHash(hash, toCanonicalText(fields));
+    await ask(`UPDATE "AuditEntry" SET "hash" = ? WHERE "entry" = ?`, hash, getAuditColumn(fields, "entry"));
   }
   return hash;
 }

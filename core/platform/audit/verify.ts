@@ -2,12 +2,18 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Anchor, KnownAnchors } from "./anchors.ts";
-import { entryOf, type Seals, type StoredRow } from "./canonical.ts";
-import { diagnose, followLines, isIntact, type RowsOf } from "./chain-check.ts";
+import { getEntryNumber, type Seals, type StoredRow } from "./canonical.ts";
+import { diagnoseBrokenEntry, followLines, isIntact, type RowsOf } from "./chain-check.ts";
 import { type BrokenEntry, type ChainReport, firstPreviousHash } from "./contract.ts";
 import type { FolderFiles } from "./folder-files.ts";
 import { isUndecodable, readErrorText } from "./read-error.ts";
-import { type Archives, checkSegment, disagrees, type NoteUnread, type Walk } from "./segment-check.ts";
+import {
+  type Archives,
+  checkSegment,
+  createAnchorMismatchFinding,
+  type NoteUnread,
+  type Walk,
+} from "./segment-check.ts";
 import type { AuditStore, Bounds, SegmentRow } from "./store.ts";
 
 /** About 15 ms of work on a slow processor, so that other requests aren't delayed. */
@@ -40,17 +46,18 @@ export async function verifyChain(deps: Deps): Promise<ChainReport> {
   const { anchors = [], fault = null } =
     (await deps.readAnchors().catch((error) => noteUnread("The anchors", error))) ?? {};
   const bounds = await store.bounds();
-  const archivedThrough = lastArchived(bounds);
+  const archivedThrough = getLastArchivedEntry(bounds);
   const nothing = bounds.head === null && bounds.last === null && bounds.segments.length === 0;
   const archives: Archives = { here: [], elsewhere: 0 };
   const firstBreak = nothing
-    ? removed(anchors)
-    : await firstFault(deps, { bounds, anchors, archives, noteUnread }).catch((error) =>
+    ? checkEmptyLogAnchors(anchors)
+    : await findFirstBrokenEntry(deps, { bounds, anchors, archives, noteUnread }).catch((error) =>
         noteUnread("Some entries", error),
       );
-  const broken = await explained(store, firstBreak ?? lostAnchors(fault));
+  const broken = await addBackupRestoreExplanation(store, firstBreak ?? toLostAnchorsFinding(fault));
   // Another process has archived a segment in the meantime, so its rows are missing here.
-  if (broken !== null && lastArchived(await store.bounds()) !== archivedThrough) return verifyChain(deps);
+  if (broken !== null && getLastArchivedEntry(await store.bounds()) !== archivedThrough)
+    return verifyChain(deps);
   await deps.folderFiles.noteArchives(archives.here).catch((error) => noteUnread("The audit folder", error));
   const [readError = null] = readErrors;
   const unbroken = readError !== null ? "unchecked" : nothing ? "empty" : "intact";
@@ -72,7 +79,10 @@ export async function verifyChain(deps: Deps): Promise<ChainReport> {
 }
 
 /** After a restore from a backup, anchors of entries that were written later are left. */
-async function explained(store: AuditStore, broken: BrokenEntry | null): Promise<BrokenEntry | null> {
+async function addBackupRestoreExplanation(
+  store: AuditStore,
+  broken: BrokenEntry | null,
+): Promise<BrokenEntry | null> {
   if (broken?.kind !== "anchor") return broken;
   const restored = await store.restoredBefore(broken.entry);
   if (restored === null) return broken;
@@ -81,20 +91,20 @@ async function explained(store: AuditStore, broken: BrokenEntry | null): Promise
 }
 
 const isArchived = (segment: SegmentRow) => segment.archivedAt !== null;
-const lastArchived = ({ segments }: Bounds) => segments.filter(isArchived).at(-1)?.lastEntry ?? 0;
+const getLastArchivedEntry = ({ segments }: Bounds) => segments.filter(isArchived).at(-1)?.lastEntry ?? 0;
 
 /** An empty log of which something was written down outside. */
-function removed(anchors: readonly Anchor[]): BrokenEntry | null {
+function checkEmptyLogAnchors(anchors: readonly Anchor[]): BrokenEntry | null {
   const last = anchors.reduce((highest, { entry }) => Math.max(highest, entry), 0);
   if (last === 0) return null;
   const words = `The log is empty, but an anchor exists for entry ${last}. All entries were deleted.`;
   return { entry: 1, kind: "anchor", words };
 }
 
-const lostAnchors = (words: string | null): BrokenEntry | null =>
+const toLostAnchorsFinding = (words: string | null): BrokenEntry | null =>
   words === null ? null : { entry: 1, kind: "anchor", words };
 
-async function firstFault(
+async function findFirstBrokenEntry(
   deps: Deps,
   {
     bounds,
@@ -104,7 +114,7 @@ async function firstFault(
 ): Promise<BrokenEntry | null> {
   const anchored = new Map<number, string>();
   for (const { entry, hash } of anchors) {
-    if ((anchored.get(entry) ?? hash) !== hash) return disagrees(entry);
+    if ((anchored.get(entry) ?? hash) !== hash) return createAnchorMismatchFinding(entry);
     anchored.set(entry, hash);
   }
   const walk: Walk = { entry: 0, hash: firstPreviousHash };
@@ -129,9 +139,9 @@ async function checkRows(
   if (strange !== null)
     return { entry: strange, kind: "inserted", words: "This entry is older than the start of the log." };
   const through = isGenuine(bounds, seals) ? Math.min(bounds.head?.entry ?? 0, bounds.last) : bounds.last;
-  const rowsOf = batches(store, signal);
+  const rowsOf = createRowBatchReader(store, signal);
   // Batches end at anchors, to compare there. After the first problem, the rows are examined.
-  const stops = [...anchored.keys()].sort((one, other) => one - other);
+  const stops = [...anchored.keys()].sort((entryNumber, other) => entryNumber - other);
   while (walk.entry < through) {
     signal.throwIfAborted();
     while (stops[0] !== undefined && stops[0] <= walk.entry) stops.shift();
@@ -142,7 +152,7 @@ async function checkRows(
     const moved = entry > walk.entry;
     walk.entry = entry;
     walk.hash = hash;
-    if (moved && (anchored.get(entry) ?? hash) !== hash) return disagrees(entry);
+    if (moved && (anchored.get(entry) ?? hash) !== hash) return createAnchorMismatchFinding(entry);
     if (!whole || !moved) break;
     await nextTurn();
   }
@@ -150,7 +160,7 @@ async function checkRows(
     for (const row of batch) {
       const expected = walk.entry + 1;
       if (!isIntact(row, expected, walk.hash, seals))
-        return diagnose(
+        return diagnoseBrokenEntry(
           row,
           { entry: expected, previousHash: walk.hash, lastEntry: bounds.last },
           rowsOf,
@@ -159,29 +169,29 @@ async function checkRows(
       walk.entry = expected;
       walk.hash = row[1] ?? "";
       if (anchored.size > 0 && (anchored.get(expected) ?? walk.hash) !== walk.hash)
-        return disagrees(expected);
+        return createAnchorMismatchFinding(expected);
     }
   }
   return null;
 }
 
 /** Reads in batches, with pauses for other work. */
-export function batches(store: AuditStore, signal: AbortSignal): RowsOf {
+export function createRowBatchReader(store: AuditStore, signal: AbortSignal): RowsOf {
   return async function* rowsOf(first, through) {
     for (let next = first; next <= through; ) {
       signal.throwIfAborted();
-      const rows = await readable(store, next, through);
+      const rows = await readBatchOrSingleRow(store, next, through);
       const last = rows.at(-1);
       if (last === undefined) return;
       yield rows;
-      next = entryOf(last) + 1;
+      next = getEntryNumber(last) + 1;
       await nextTurn();
     }
   };
 }
 
 /** SQLite rejects a batch if a column contains bytes instead of text. The rows are read one by one then. */
-async function readable(store: AuditStore, first: number, through: number): Promise<StoredRow[]> {
+async function readBatchOrSingleRow(store: AuditStore, first: number, through: number): Promise<StoredRow[]> {
   try {
     return await store.chainRows(first, through, batchRows);
   } catch {

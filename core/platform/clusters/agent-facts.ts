@@ -33,20 +33,20 @@ export async function askAgent(
   { datacenter, path, query }: AgentQuestion,
 ): Promise<AgentAnswer> {
   if (path === "agent/self") return { json: await describeLeader(client, datacenter), ...noFreshness };
-  if (path === "agent/members") await assertMemberOf(client, datacenter);
+  if (path === "agent/members") await assertAgentInDatacenter(client, datacenter);
   const url = `/v1/${path}?${new URLSearchParams([["dc", datacenter], ...query])}`;
   const { json, index, knownLeader, lastContactMs } = await client.getFresh(url, {
     // Autopilot's status if a server is unhealthy.
     acceptStatuses: path === "operator/autopilot/health" ? [429] : [],
     keepOfItem: path === "agent/members" ? (member) => member : undefined,
-    isPoor: (found) => found === "",
+    isPoor: (responseJson) => responseJson === "",
   });
   parseAs(forms[path], json, url);
   return { json, index, knownLeader, lastContactMs };
 }
 
 /** An agent ignores `dc` there, and would list the members of another datacenter. */
-async function assertMemberOf(client: ConsulClient, datacenter: string): Promise<void> {
+async function assertAgentInDatacenter(client: ConsulClient, datacenter: string): Promise<void> {
   if ((await readAgentSelf(client, { datacenter })).datacenter === datacenter) return;
   const userMessage = `Snapkeep has no connection to an agent in ${datacenter}, so it can't list its members. Use /v1/catalog/service/consul for its servers.`;
   throw new AppError({ code: "invalid_input", userMessage });

@@ -12,7 +12,7 @@ import { parseTexts } from "./view.ts";
 /** Keeps one Consul client per cluster. */
 export function createClients(deps: {
   environment: ReturnType<typeof createEnvironmentCluster>;
-  connectionOf: Credentials["connectionOf"];
+  readConnection: Credentials["readConnection"];
   row: (id: string) => Promise<ClusterRow>;
   targets: TargetPolicy;
   managed: Pick<Managed, "withRenewed">;
@@ -20,41 +20,48 @@ export function createClients(deps: {
   whenActive?: (() => Promise<void>) | undefined;
   isRehearsal?: boolean;
 }) {
-  const { environment, connectionOf, row, targets } = deps;
+  const { environment, readConnection, row, targets } = deps;
   const clients = new Map<string, { updatedAtMs: number; client: ConsulClient }>();
 
   /** A running restore keeps its client, so the client itself has to notice renewed files. */
-  function following(found: ClusterRow) {
-    const first = connectionOf(found);
-    return () => deps.managed.withRenewed(found.id, first);
+  function createConnectionReader(clusterRow: ClusterRow) {
+    const first = readConnection(clusterRow);
+    return () => deps.managed.withRenewed(clusterRow.id, first);
   }
 
   function forget(id: string): void {
-    const known = clients.get(id);
+    const cachedClient = clients.get(id);
     clients.delete(id);
     // Running requests keep their sockets until they end, even a long restore. New requests use the new client.
-    known?.client.closeGently().catch(() => undefined);
+    cachedClient?.client.closeGently().catch(() => undefined);
   }
 
   return {
     /** The client of a cluster, created again when its settings changed. */
     async client(id: string): Promise<ConsulClient> {
-      const found = await row(id);
-      const known = clients.get(id);
-      if (known !== undefined && known.updatedAtMs === found.updatedAt.getTime()) return known.client;
+      const clusterRow = await row(id);
+      const cachedClient = clients.get(id);
+      if (cachedClient !== undefined && cachedClient.updatedAtMs === clusterRow.updatedAt.getTime())
+        return cachedClient.client;
       forget(id);
-      const plain = createConsulClient(environment.renewed(found)?.read ?? following(found), targets);
-      plain.setAside(parseTexts(found.asideJson ?? "[]"));
-      const held = deps.whenActive === undefined ? plain : withChangesHeld(plain, deps.whenActive);
-      const client = deps.isRehearsal ? withoutChanges(plain, () => createRehearsalError("consul")) : held;
-      clients.set(id, { updatedAtMs: found.updatedAt.getTime(), client });
+      const plain = createConsulClient(
+        environment.renewed(clusterRow)?.read ?? createConnectionReader(clusterRow),
+        targets,
+      );
+      plain.setAside(parseTexts(clusterRow.asideJson ?? "[]"));
+      const leaseGuardedClient =
+        deps.whenActive === undefined ? plain : withChangesHeld(plain, deps.whenActive);
+      const client = deps.isRehearsal
+        ? withoutChanges(plain, () => createRehearsalError("consul"))
+        : leaseGuardedClient;
+      clients.set(id, { updatedAtMs: clusterRow.updatedAt.getTime(), client });
       return client;
     },
 
     forget,
 
     async close(): Promise<void> {
-      await Promise.all([...clients.values()].map((known) => known.client.close()));
+      await Promise.all([...clients.values()].map((cachedClient) => cachedClient.client.close()));
       clients.clear();
     },
   };

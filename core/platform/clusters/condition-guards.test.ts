@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { minuteMs } from "#core/kernel/durations.ts";
-import { conditionOf } from "./names.ts";
+import { assessDatacenterCondition } from "./names.ts";
 
-it.each<[string, string, Partial<Parameters<typeof conditionOf>[0]>, number | null]>([
+it.each<[string, string, Partial<Parameters<typeof assessDatacenterCondition>[0]>, number | null]>([
   ["recoverable", "its snapshot is within the RPO's grace period", {}, 66 * minuteMs - 1],
   ["overdue", "its snapshot is older", {}, 66 * minuteMs + 1],
   ["overdue", "a long RPO is missed by more than 90 minutes", { objectiveMinutes: 1_440 }, 1_531 * minuteMs],
@@ -14,6 +14,7 @@ it.each<[string, string, Partial<Parameters<typeof conditionOf>[0]>, number | nu
 ])("a datacenter is %s if %s", (kind, _, change, ageMs) => {
   const lastGoodAt = ageMs === null ? null : new Date(-ageMs).toISOString();
   expect(
-    conditionOf({ state: "ok", objectiveMinutes: 60, removal: null, ...change }, lastGoodAt, 0).kind,
+    assessDatacenterCondition({ state: "ok", objectiveMinutes: 60, removal: null, ...change }, lastGoodAt, 0)
+      .kind,
   ).toBe(kind);
 });

@@ -12,34 +12,34 @@ const contexts = encryptedColumns.Cluster;
 
 /** Encrypts the credentials of clusters, and decrypts them for a connection. */
 export function createCredentials(box: SecretBox, proxies: Proxies) {
-  function connectionOf(found: ClusterRow): ConsulConnection {
+  function readConnection(clusterRow: ClusterRow): ConsulConnection {
     const open = (encrypted: string | null, context: (id: string) => string) =>
-      encrypted === null ? null : box.decrypt(encrypted, context(found.id));
+      encrypted === null ? null : box.decrypt(encrypted, context(clusterRow.id));
     return {
-      addresses: parseTexts(found.addressesJson),
-      token: open(found.sealedToken, contexts.sealedToken),
-      httpAuth: open(found.sealedHttpAuth, contexts.sealedHttpAuth),
-      caPem: found.caPem,
-      clientCertPem: found.clientCertPem,
-      clientKeyPem: open(found.sealedClientKey, contexts.sealedClientKey) ?? "",
-      tlsServerName: found.tlsServerName,
-      tlsVerify: found.tlsVerify,
+      addresses: parseTexts(clusterRow.addressesJson),
+      token: open(clusterRow.sealedToken, contexts.sealedToken),
+      httpAuth: open(clusterRow.sealedHttpAuth, contexts.sealedHttpAuth),
+      caPem: clusterRow.caPem,
+      clientCertPem: clusterRow.clientCertPem,
+      clientKeyPem: open(clusterRow.sealedClientKey, contexts.sealedClientKey) ?? "",
+      tlsServerName: clusterRow.tlsServerName,
+      tlsVerify: clusterRow.tlsVerify,
       proxies,
     };
   }
 
   function encrypt(id: string, { token, httpAuth, clientKeyPem }: Secrets) {
-    const encrypted = (text: string | null | undefined, context: (id: string) => string) =>
+    const encryptIfSet = (text: string | null | undefined, context: (id: string) => string) =>
       text === undefined || text === null || text === "" ? null : box.encrypt(text, context(id));
     return {
-      sealedToken: encrypted(token, contexts.sealedToken),
-      sealedHttpAuth: encrypted(httpAuth, contexts.sealedHttpAuth),
-      sealedClientKey: encrypted(clientKeyPem, contexts.sealedClientKey),
+      sealedToken: encryptIfSet(token, contexts.sealedToken),
+      sealedHttpAuth: encryptIfSet(httpAuth, contexts.sealedHttpAuth),
+      sealedClientKey: encryptIfSet(clientKeyPem, contexts.sealedClientKey),
     };
   }
 
   /** For comparing. A secret whose key is lost is left encrypted. */
-  function secretsOf({ id, sealedToken, sealedHttpAuth, sealedClientKey }: ClusterRow) {
+  function decryptSecrets({ id, sealedToken, sealedHttpAuth, sealedClientKey }: ClusterRow) {
     const open = (encrypted: string | null, context: (id: string) => string) =>
       encrypted === null ? null : (openIfFits(box, encrypted, context(id)) ?? encrypted);
     return {
@@ -49,5 +49,5 @@ export function createCredentials(box: SecretBox, proxies: Proxies) {
     };
   }
 
-  return { connectionOf, encrypt, secretsOf };
+  return { readConnection, encrypt, decryptSecrets };
 }

@@ -21,14 +21,14 @@ import { parseTexts } from "./view.ts";
 /** Runs the connection test, for a saved cluster or for a form. */
 export function createExaminer(deps: {
   environment: ReturnType<typeof createEnvironmentCluster>;
-  connectionOf: Credentials["connectionOf"];
+  readConnection: Credentials["readConnection"];
   row: (id: string) => Promise<ClusterRow>;
   managed: Pick<Managed, "withRenewed">;
   clock: Clock;
   targets: TargetPolicy;
   proxies: Proxies;
 }) {
-  const { environment, connectionOf, row, managed, clock, targets, proxies } = deps;
+  const { environment, readConnection, row, managed, clock, targets, proxies } = deps;
 
   async function examine(connection: ConsulConnection, clusterOf: ClusterOf): Promise<ConnectionReport> {
     const { addresses, tlsVerify, token, forceTls } = connection;
@@ -44,7 +44,7 @@ export function createExaminer(deps: {
         connect,
         hasToken: token !== null,
         addresses,
-        tlsWordsOf: (address) => (parseConsulAddress(address, forceTls).tls ? tlsWords : "without TLS"),
+        describeTls: (address) => (parseConsulAddress(address, forceTls).tls ? tlsWords : "without TLS"),
         nowMs: clock.nowMs,
         clusterOf,
       });
@@ -56,9 +56,9 @@ export function createExaminer(deps: {
   return {
     /** Tests a saved connection. */
     async examine(id: string): Promise<ConnectionReport> {
-      const found = await row(id);
+      const clusterRow = await row(id);
       return examine(
-        environment.renewed(found)?.read() ?? managed.withRenewed(id, connectionOf(found)),
+        environment.renewed(clusterRow)?.read() ?? managed.withRenewed(id, readConnection(clusterRow)),
         () => null,
       );
     },
@@ -69,7 +69,7 @@ export function createExaminer(deps: {
       const isFromEnvironment = before?.source === "environment";
       checkInput(input, targets, isFromEnvironment ? parseTexts(before.addressesJson) : []);
       if (before !== null) assertSecretsStayHome(before, input);
-      const stored = before === null ? null : (environment.renewed(before)?.read() ?? connectionOf(before));
+      const stored = before === null ? null : (environment.renewed(before)?.read() ?? readConnection(before));
       const candidate: ConsulConnection = {
         addresses: input.addresses,
         token: input.token === undefined ? (stored?.token ?? null) : input.token === "" ? null : input.token,

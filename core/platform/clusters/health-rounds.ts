@@ -7,7 +7,7 @@ import type { ClusterView } from "./contract.ts";
 import type { KnownDatacenters } from "./known-datacenters.ts";
 import { type Listings, readListings } from "./listings.ts";
 import { type Needed, type Reliance, readNeeded } from "./needed.ts";
-import { failedReading } from "./read-health.ts";
+import { toFailedHealthReading } from "./read-health.ts";
 import type { SeenDatacenters } from "./seen.ts";
 import { createAddressComparisons } from "./servers/comparisons.ts";
 import type { KnownServersDeps } from "./servers/known.ts";
@@ -35,15 +35,15 @@ export type HealthRoundDeps = KnownServersDeps & {
  * Checks all datacenters regularly and stores the result. A round checks all clusters at once, and the next round waits
  * until the slowest one has responded or timed out.
  */
-export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenters) {
+export function createHealthRounds(deps: HealthRoundDeps, knownDatacenters: KnownDatacenters) {
   const { clusters, seen, clock, log } = deps;
   const stopping = new AbortController();
   const { signal } = stopping;
-  const comparisons = createAddressComparisons(deps, known, signal);
-  const ownServers = createOwnServers(clusters, known, comparisons);
+  const comparisons = createAddressComparisons(deps, knownDatacenters, signal);
+  const ownServers = createOwnServers(clusters, knownDatacenters, comparisons);
   let hasRecalled = false;
   let lastRoundMs = 0;
-  let told = "";
+  let lastAnnouncedJson = "";
   let filesProblem: string | null = null;
   let running: Promise<void> | null = null;
   /** One round at a time, so that a result for old settings can't replace a newer one. */
@@ -55,37 +55,39 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
     if (hasRecalled) return;
     const stored = await Promise.all([clusters.list(), seen.read(), readNeeded(deps.reliance, seen)]);
     // Another caller may have been faster, and a check may have followed.
-    if (!hasRecalled) known.recall(...stored);
+    if (!hasRecalled) knownDatacenters.recall(...stored);
     hasRecalled = true;
   }
 
   function tellNews(): void {
-    const shown = known
+    const datacenterStates = knownDatacenters
       .all()
       .map(({ raftIndex: _, checkedAt: __, lastContactMs: ___, indexAskedMs: ____, ...rest }) => rest);
-    const now = JSON.stringify([shown, known.unreached()]);
-    if (now === told) return;
-    told = now;
+    const now = JSON.stringify([datacenterStates, knownDatacenters.unreached()]);
+    if (now === lastAnnouncedJson) return;
+    lastAnnouncedJson = now;
     deps.onNews();
   }
 
   /** After a stop, a failed request says nothing about its datacenter: Snapkeep has closed the connection. */
   async function checkCluster(cluster: ClusterView, needed: Needed): Promise<void> {
     const client = await clusters.client(cluster.id);
-    const expectedNames = known.expectedIn(cluster, needed).map(({ datacenter }) => datacenter);
+    const expectedNames = knownDatacenters
+      .getExpectedDatacenters(cluster, needed)
+      .map(({ datacenter }) => datacenter);
     let listings: Listings;
     try {
       listings = await readListings(client, expectedNames, (names) =>
-        known.areForeignNames(cluster.id, names),
+        knownDatacenters.areForeignNames(cluster.id, names),
       );
     } catch (error) {
       if (signal.aborted) return;
-      const found = failedReading(error);
-      known.noteFailure(cluster, found);
-      log.debug({ clusterId: cluster.id, problem: found.problem }, "cluster unreachable");
+      const failedHealth = toFailedHealthReading(error);
+      knownDatacenters.noteFailure(cluster, failedHealth);
+      log.debug({ clusterId: cluster.id, problem: failedHealth.problem }, "cluster unreachable");
       return;
     }
-    known.noteReached(cluster);
+    knownDatacenters.noteReached(cluster);
     const names = [...new Set([...listings.values()].flat())];
     const readHealth = ownServers.healthReader(cluster, client, {
       listings,
@@ -94,20 +96,20 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
     const waiting = names.values();
     const checkInTurn = async () => {
       for (const name of waiting) {
-        const found = await readHealth(name);
+        const reading = await readHealth(name);
         if (signal.aborted) return;
-        if (found !== null) known.note(cluster, name, { ...found, isListed: true });
+        if (reading !== null) knownDatacenters.note(cluster, name, { ...reading, isListed: true });
         noteProgress();
       }
     };
     await Promise.all(Array.from({ length: checksAtOnce }, checkInTurn));
-    known.noteUnlisted(cluster, names, needed);
+    knownDatacenters.noteUnlisted(cluster, names, needed);
   }
 
   /** Ends at a stop, and leaves its requests to end when the clients are closed. */
-  async function checkAll(all: readonly ClusterView[], needed: Needed): Promise<void> {
+  async function checkAll(clustersToCheck: readonly ClusterView[], needed: Needed): Promise<void> {
     if (signal.aborted) return;
-    const checks = all.map((cluster) =>
+    const checks = clustersToCheck.map((cluster) =>
       checkCluster(cluster, needed)
         .then(() => comparisons.startIfDue(cluster))
         .catch((error: unknown) => log.warn({ err: error, clusterId: cluster.id }, "health check failed")),
@@ -128,32 +130,33 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
   }
 
   /** @param only the IDs of the clusters to check, if not all. */
-  async function round(only?: readonly string[]): Promise<void> {
+  async function runRound(only?: readonly string[]): Promise<void> {
     changed.clear();
     await recall();
-    const [all, needed] = await Promise.all([clusters.list(), readNeeded(deps.reliance, seen)]);
-    tellOfFiles(all.find((cluster) => cluster.filesProblem)?.filesProblem ?? null);
+    const [allClusters, needed] = await Promise.all([clusters.list(), readNeeded(deps.reliance, seen)]);
+    tellOfFiles(allClusters.find((cluster) => cluster.filesProblem)?.filesProblem ?? null);
     await checkAll(
-      all.filter(({ id }) => only?.includes(id) ?? true),
+      allClusters.filter(({ id }) => only?.includes(id) ?? true),
       needed,
     );
     if (signal.aborted) return;
     // A removed datacenter that Consul lists again is monitored again.
-    for (const key of needed.removed) if (known.get(key)?.isListed) await seen.setRemoved(key, false);
-    known.keepOnly(all);
+    for (const key of needed.removed)
+      if (knownDatacenters.get(key)?.isListed) await seen.setRemoved(key, false);
+    knownDatacenters.keepOnly(allClusters);
     if (only === undefined) lastRoundMs = clock.nowMs();
     tellNews();
-    await seen.write(known.toSeen());
+    await seen.write(knownDatacenters.toSeen());
   }
 
   async function checkChanged(): Promise<void> {
     // The command line changes clusters, too, and sends no requests.
-    if (changed.size > 0 && rounds.isStarted()) await round([...changed]);
+    if (changed.size > 0 && rounds.isStarted()) await runRound([...changed]);
   }
 
   function refresh(): Promise<void> {
     running ??= turns
-      .inTurn(() => round())
+      .inTurn(() => runRound())
       .finally(() => {
         running = null;
       });
@@ -187,7 +190,7 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
     lastRoundMs: () => lastRoundMs,
     ownServers,
     hasCompared: comparisons.hasCompared,
-    sidesOf: comparisons.sidesOf,
+    getAddressSides: comparisons.getAddressSides,
     recall,
     refresh,
     refreshInBackground,

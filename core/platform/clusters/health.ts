@@ -23,19 +23,22 @@ export type HealthDeps = HealthRoundDeps & {
   /** The datacenters with a large loss. */
   largeLosses: () => Promise<readonly (Datacenter & { removal: RemovalFacts })[]>;
   /** Adds what the schedules mean for the objectives of these datacenters. */
-  withObjectives: (all: DatacenterHealth[], clusters: readonly ClusterView[]) => Promise<DatacenterHealth[]>;
+  withObjectives: (
+    datacenters: DatacenterHealth[],
+    clusters: readonly ClusterView[],
+  ) => Promise<DatacenterHealth[]>;
 };
 
 /** Has the last known state of every datacenter, also during restarts and outages. */
 export function createHealthMonitor(deps: HealthDeps) {
   const { clusters, seen, clock } = deps;
-  const known = createKnownDatacenters(clock);
-  const rounds = createHealthRounds(deps, known);
+  const knownDatacenters = createKnownDatacenters(clock);
+  const rounds = createHealthRounds(deps, knownDatacenters);
   const { refresh, lastRoundMs } = rounds;
 
-  async function withLargeLosses(all: readonly KnownDatacenter[]): Promise<DatacenterHealth[]> {
+  async function withLargeLosses(readings: readonly KnownDatacenter[]): Promise<DatacenterHealth[]> {
     const largeLosses = await deps.largeLosses();
-    return all.map(
+    return readings.map(
       ({ sinceMs: _, stateBefore: __, raftServers: ___, indexAskedMs: ____, trail, ...one }) => ({
         ...one,
         ...(trail?.movedAddress ? { movedAddress: trail.movedAddress } : {}),
@@ -50,22 +53,24 @@ export function createHealthMonitor(deps: HealthDeps) {
       const ageMs = Math.abs(clock.nowMs() - lastRoundMs());
       // A server that doesn't respond must not delay the page that reports it.
       if (lastRoundMs() === 0) await Promise.race([refresh(), sleep(firstLookMs, undefined, { ref: false })]);
-      else if (known.all().length === 0) await refresh();
+      else if (knownDatacenters.all().length === 0) await refresh();
       else if (ageMs > freshMs) rounds.refreshInBackground();
-      const lastReadings = await withLargeLosses(known.all());
+      const lastReadings = await withLargeLosses(knownDatacenters.all());
       // A round that started before a cluster was removed or renamed still has its old data.
       const current = await clusters.list();
       const names = new Map(current.map(({ id, name }) => [id, name]));
       const datacenters = lastReadings
-        .flatMap((one) => {
-          const clusterName = names.get(one.clusterId);
-          return clusterName === undefined ? [] : [{ ...one, clusterName }];
+        .flatMap((reading) => {
+          const clusterName = names.get(reading.clusterId);
+          return clusterName === undefined ? [] : [{ ...reading, clusterName }];
         })
         .sort(compareDatacenters);
       const checkedAt = lastRoundMs() === 0 ? null : new Date(lastRoundMs()).toISOString();
       return {
         datacenters: await deps.withObjectives(datacenters, current),
-        unreached: known.unreached().filter((one) => names.has(one.clusterId)),
+        unreached: knownDatacenters
+          .unreached()
+          .filter((unreachedCluster) => names.has(unreachedCluster.clusterId)),
         checkedAt,
       };
     },
@@ -75,16 +80,16 @@ export function createHealthMonitor(deps: HealthDeps) {
       await rounds.recall();
       const cluster = await clusters.get(clusterId);
       const client = await clusters.client(clusterId);
-      const found = (await rounds.ownServers.healthReader(cluster, client)(datacenter)) ?? {
+      const reading = (await rounds.ownServers.healthReader(cluster, client)(datacenter)) ?? {
         state: "unknown",
       };
-      const asksAgain = found.tokenProblem !== undefined && token !== undefined;
-      known.note(cluster, datacenter, {
+      const asksAgain = reading.tokenProblem !== undefined && token !== undefined;
+      knownDatacenters.note(cluster, datacenter, {
         ...(asksAgain && (await readHealth(client, datacenter, token))),
-        ...found,
+        ...reading,
       });
       const noted = await withLargeLosses([
-        known.get(toScopeKey({ clusterId, datacenter })) as KnownDatacenter,
+        knownDatacenters.get(toScopeKey({ clusterId, datacenter })) as KnownDatacenter,
       ]);
       // The RPO can change while Consul is slow to respond, and the outdated one would be recorded as a change back.
       const [checked] = await deps.withObjectives(noted, [await clusters.get(clusterId)]);
@@ -93,9 +98,9 @@ export function createHealthMonitor(deps: HealthDeps) {
 
     /** Removes a datacenter from the list and keeps its snapshots. @throws AppError `conflict`. */
     async remove(dc: Datacenter, tx: Tx): Promise<void> {
-      const found = known.get(toScopeKey(dc));
-      if (found === undefined) throw createNotFoundError("datacenter");
-      if (found.isListed)
+      const knownDatacenter = knownDatacenters.get(toScopeKey(dc));
+      if (knownDatacenter === undefined) throw createNotFoundError("datacenter");
+      if (knownDatacenter.isListed)
         throw createConflictError(
           `Consul still lists ${dc.datacenter}. Remove it from Consul first, or remove the cluster.`,
         );
@@ -107,7 +112,7 @@ export function createHealthMonitor(deps: HealthDeps) {
     /** The servers of all connected datacenters, without asking. */
     async knownServers(): Promise<KnownServers[]> {
       await rounds.recall();
-      return readKnownServers(deps, known.all());
+      return readKnownServers(deps, knownDatacenters.all());
     },
 
     /** @throws AppError `consul_error` if an answer is known to be from other servers than the datacenter's. */
@@ -120,30 +125,31 @@ export function createHealthMonitor(deps: HealthDeps) {
     hasCompared: rounds.hasCompared,
 
     /** The groups of addresses that disagree about a cluster's servers, without asking. */
-    sidesOf: rounds.sidesOf,
+    getAddressSides: rounds.getAddressSides,
 
     /** Accepts that a datacenter has the servers of another connected one. @throws AppError `conflict`. */
     async dismissMove(dc: Datacenter): Promise<void> {
       await rounds.recall();
-      const trail = known.get(toScopeKey(dc))?.trail;
+      const trail = knownDatacenters.get(toScopeKey(dc))?.trail;
       if (!trail?.movedAddress)
         throw createConflictError(`${dc.datacenter} has no change of servers to dismiss.`);
       trail.movedAddress = null;
-      await seen.write(known.toSeen());
+      await seen.write(knownDatacenters.toSeen());
       deps.onNews();
     },
 
     /** Names under which datacenters were seen, without asking. */
-    seen: (clusterId: string) => known.inCluster(clusterId).map((entry) => entry.datacenter),
+    seen: (clusterId: string) => knownDatacenters.inCluster(clusterId).map((entry) => entry.datacenter),
 
     /** All known datacenters with their last state, without asking. */
     lastKnown: () =>
-      known.all().map(({ clusterId, datacenter, state }) => ({ clusterId, datacenter, state })),
+      knownDatacenters.all().map(({ clusterId, datacenter, state }) => ({ clusterId, datacenter, state })),
 
     /** The same with all facts. During an outage, `serverIds` are those from before it. */
-    lastReadings: () => known.all().map((dc) => ({ ...dc, serverIds: toServerIds(dc.raftServers) })),
+    lastReadings: () =>
+      knownDatacenters.all().map((dc) => ({ ...dc, serverIds: toServerIds(dc.raftServers) })),
 
-    isUnreachable: (dc: Datacenter): boolean => known.get(toScopeKey(dc))?.state === "unreachable",
+    isUnreachable: (dc: Datacenter): boolean => knownDatacenters.get(toScopeKey(dc))?.state === "unreachable",
 
     refresh,
     refreshAfterChange: rounds.refreshAfterChange,

@@ -6,7 +6,7 @@ import type { ConsulClient } from "#core/engine/consul/index.ts";
  * judges an interrupted restore by what the datacenter has, so the restore must not finish later.
  */
 export function withChangesHeld(client: ConsulClient, whenActive: () => Promise<void>): ConsulClient {
-  async function* held(body: Readable): AsyncGenerator<Buffer> {
+  async function* streamWhileActive(body: Readable): AsyncGenerator<Buffer> {
     for await (const chunk of body as AsyncIterable<Buffer>) {
       await whenActive();
       yield chunk;
@@ -20,7 +20,7 @@ export function withChangesHeld(client: ConsulClient, whenActive: () => Promise<
     },
     putSnapshot: (wanted, address) =>
       client.putSnapshot(
-        { ...wanted, body: Readable.from(held(wanted.body), { objectMode: false }) },
+        { ...wanted, body: Readable.from(streamWhileActive(wanted.body), { objectMode: false }) },
         address,
       ),
   };

@@ -9,6 +9,6 @@ export { areOtherThanChecked, OtherServersError } from "./servers/checked.ts";
 export { withAddressCheck } from "./servers/checked-client.ts";
 export { assertForwarded } from "./servers/misrouting.ts";
 export { type ClusterService, createClusterService } from "./service.ts";
-export { serviceAddressWarning } from "./service-address.ts";
+export { findServiceAddressWarning } from "./service-address.ts";
 export { createClusterStore } from "./store.ts";
 export { readCertificate } from "./view.ts";

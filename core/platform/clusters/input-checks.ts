@@ -17,8 +17,8 @@ export function assertSecretsStayHome(
   before: ClusterRow,
   input: Pick<Input, "addresses" | "token" | "httpAuth">,
 ): void {
-  const known = new Set(parseTexts(before.addressesJson));
-  if (input.addresses.every((address) => known.has(address))) return;
+  const savedAddresses = new Set(parseTexts(before.addressesJson));
+  if (input.addresses.every((address) => savedAddresses.has(address))) return;
   const fail = (field: "token" | "httpAuth", what: string) =>
     new AppError({
       code: "invalid_input",
@@ -30,8 +30,8 @@ export function assertSecretsStayHome(
     throw fail("httpAuth", "the gateway's password");
 }
 
-export function assertRemovable(found: ClusterRow): void {
-  if (found.source === "environment") throw setOutside("This cluster is", "CONSUL_HTTP_ADDR");
+export function assertRemovable(clusterRow: ClusterRow): void {
+  if (clusterRow.source === "environment") throw setOutside("This cluster is", "CONSUL_HTTP_ADDR");
 }
 
 /** For the cluster of CONSUL_HTTP_ADDR, only settings outside of its connection can change. */
@@ -49,7 +49,9 @@ export function assertConnectionKept(now: ClusterView, input: Input): void {
     (input.clientCertPem ?? now.clientCertPem) === now.clientCertPem &&
     input.tlsServerName === now.tlsServerName &&
     input.tlsVerify === now.tlsVerify &&
-    secrets.every(([given, isStored]) => given === undefined || (given === "" && !isStored));
+    secrets.every(
+      ([enteredSecret, isStored]) => enteredSecret === undefined || (enteredSecret === "" && !isStored),
+    );
   if (!isKept) throw setOutside("The connection of this cluster is", "CONSUL_HTTP_ADDR");
 }
 
@@ -61,10 +63,14 @@ const setOutside = (what: string, variable: string) =>
 
 /**
  * Checks what a schema can't: the syntax of addresses and certificates.
- * @param given addresses that no user entered, because the environment can use a Unix socket.
+ * @param environmentAddresses addresses that no user entered, because the environment can use a Unix socket.
  */
-export function checkInput(input: Input, targets: TargetPolicy, given: readonly string[] = []): void {
-  const entered = input.addresses.filter((address) => !given.includes(address));
+export function checkInput(
+  input: Input,
+  targets: TargetPolicy,
+  environmentAddresses: readonly string[] = [],
+): void {
+  const entered = input.addresses.filter((address) => !environmentAddresses.includes(address));
   for (const address of entered) assertTarget(parseConsulAddress(address), targets);
   for (const field of ["caPem", "clientCertPem"] as const) {
     const pem = input[field];

@@ -3,11 +3,11 @@ import { compareNames } from "#core/kernel/compare-names.ts";
 import { areOtherServers, type Servers, toServerIds } from "#core/kernel/consul-servers.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { ClusterView, DatacenterHealth, UnreachedCluster } from "./contract.ts";
-import { troubleOf } from "./names.ts";
+import { findRestoreObstacle } from "./names.ts";
 import type { Needed } from "./needed.ts";
 import type { HealthReading } from "./read-health.ts";
 import type { SeenDatacenter } from "./seen.ts";
-import { nextTrail, type ServerTrail } from "./servers/trail.ts";
+import { advanceServerTrail, type ServerTrail } from "./servers/trail.ts";
 
 export type KnownDatacenter = Omit<DatacenterHealth, "removal"> & {
   sinceMs: number;
@@ -20,48 +20,50 @@ export type KnownDatacenters = ReturnType<typeof createKnownDatacenters>;
 const unlistedText =
   "Consul doesn't list this datacenter. If it was shut down for good, remove it on the Clusters page.";
 
-function unhealthySinceOf(
-  found: HealthReading,
+function computeUnhealthySince(
+  reading: HealthReading,
   earlier: string | undefined,
   nowMs: number,
 ): string | undefined {
-  if (found.state === "unknown") return earlier;
-  const unhealthy = (found.serversTotal ?? 0) - (found.serversHealthy ?? 0);
+  if (reading.state === "unknown") return earlier;
+  const unhealthy = (reading.serversTotal ?? 0) - (reading.serversHealthy ?? 0);
   return unhealthy > 1 ? (earlier ?? new Date(nowMs).toISOString()) : undefined;
 }
 
 /** The last known state of every datacenter, in memory. */
 export function createKnownDatacenters(clock: Clock) {
-  const known = new Map<string, KnownDatacenter>();
+  const datacentersByKey = new Map<string, KnownDatacenter>();
   /** Clusters of which no datacenter is known, since none ever answered. */
   const unreached = new Map<string, UnreachedCluster>();
-  const all = (): KnownDatacenter[] => [...known.values()];
+  const all = (): KnownDatacenter[] => [...datacentersByKey.values()];
   const inCluster = (id: string): KnownDatacenter[] => all().filter(({ clusterId }) => clusterId === id);
 
   function note(cluster: ClusterView, datacenter: string, { answeredBy, ...found }: HealthReading): void {
     const key = toScopeKey({ clusterId: cluster.id, datacenter });
     const nowMs = clock.nowMs();
-    const before = known.get(key);
+    const before = datacentersByKey.get(key);
     // A check without a result neither begins nor ends an outage.
     const lastState = found.state === "unknown" ? (before?.stateBefore ?? "unknown") : found.state;
-    const wasDown = troubleOf({ state: before?.stateBefore ?? "ok" }) !== null;
-    const continues = wasDown ? troubleOf({ state: lastState }) !== null : before?.stateBefore === lastState;
+    const wasDown = findRestoreObstacle({ state: before?.stateBefore ?? "ok" }) !== null;
+    const continues = wasDown
+      ? findRestoreObstacle({ state: lastState }) !== null
+      : before?.stateBefore === lastState;
     const sinceMs = before !== undefined && continues ? before.sinceMs : nowMs;
     // Servers that are replaced one by one hand their data on, and two checks in a row always have one in common.
     const newServersSince = areOtherServers(toServerIds(before?.raftServers), toServerIds(found.raftServers))
       ? new Date(nowMs).toISOString()
       : before?.newServersSince;
     const recoveredAt = found.state === "ok" && wasDown ? new Date(nowMs).toISOString() : before?.recoveredAt;
-    const unhealthySince = unhealthySinceOf(found, before?.unhealthySince, nowMs);
+    const unhealthySince = computeUnhealthySince(found, before?.unhealthySince, nowMs);
     const trail =
       found.raftServers === undefined || answeredBy === undefined
         ? before?.trail
-        : nextTrail(
+        : advanceServerTrail(
             before,
             { servers: found.raftServers, address: answeredBy, addresses: cluster.addresses },
             all(),
           );
-    known.set(key, {
+    datacentersByKey.set(key, {
       clusterId: cluster.id,
       clusterName: cluster.name,
       datacenter,
@@ -90,12 +92,12 @@ export function createKnownDatacenters(clock: Clock) {
   /** Starts with the stored state of the last process. The state of each datacenter is unknown until it responds. */
   function recall(clusters: readonly ClusterView[], before: readonly SeenDatacenter[], needed: Needed): void {
     const byKey = new Map<string, Datacenter & Partial<SeenDatacenter>>();
-    for (const one of [...needed.datacenters, ...before]) byKey.set(toScopeKey(one), one);
+    for (const dc of [...needed.datacenters, ...before]) byKey.set(toScopeKey(dc), dc);
     for (const [key, { clusterId, datacenter, state, since, ...facts }] of byKey) {
       const cluster = clusters.find(({ id }) => id === clusterId);
       if (cluster === undefined) continue;
       note(cluster, datacenter, { ...facts, state: "unknown" });
-      const noted = known.get(key);
+      const noted = datacentersByKey.get(key);
       if (noted === undefined) continue;
       noted.checkedAt = null;
       noted.stateBefore = state ?? "unknown";
@@ -103,16 +105,16 @@ export function createKnownDatacenters(clock: Clock) {
     }
   }
 
-  const expectedIn = (cluster: ClusterView, needed: Needed): Datacenter[] =>
-    [...known.values(), ...needed.datacenters].filter(({ clusterId }) => clusterId === cluster.id);
+  const getExpectedDatacenters = (cluster: ClusterView, needed: Needed): Datacenter[] =>
+    [...datacentersByKey.values(), ...needed.datacenters].filter(({ clusterId }) => clusterId === cluster.id);
 
   /** Datacenters that no address lists stay as long as backups depend on them. */
   function noteUnlisted(cluster: ClusterView, names: readonly string[], needed: Needed): void {
-    for (const one of expectedIn(cluster, needed)) {
-      if (names.includes(one.datacenter)) continue;
-      if (needed.has(one))
-        note(cluster, one.datacenter, { state: "unreachable", problem: unlistedText, isListed: false });
-      else known.delete(toScopeKey(one));
+    for (const dc of getExpectedDatacenters(cluster, needed)) {
+      if (names.includes(dc.datacenter)) continue;
+      if (needed.has(dc))
+        note(cluster, dc.datacenter, { state: "unreachable", problem: unlistedText, isListed: false });
+      else datacentersByKey.delete(toScopeKey(dc));
     }
   }
 
@@ -127,8 +129,8 @@ export function createKnownDatacenters(clock: Clock) {
   return {
     all,
     inCluster,
-    expectedIn,
-    get: (key: string) => known.get(key),
+    getExpectedDatacenters,
+    get: (key: string) => datacentersByKey.get(key),
     unreached: () => [...unreached.values()],
     recall,
     note,
@@ -145,7 +147,8 @@ export function createKnownDatacenters(clock: Clock) {
     /** Forgets the clusters that were removed. */
     keepOnly(clusters: readonly ClusterView[]): void {
       const ids = new Set(clusters.map((cluster) => cluster.id));
-      for (const [key, entry] of known) if (!ids.has(entry.clusterId)) known.delete(key);
+      for (const [key, entry] of datacentersByKey)
+        if (!ids.has(entry.clusterId)) datacentersByKey.delete(key);
       for (const id of unreached.keys()) if (!ids.has(id)) unreached.delete(id);
     },
 

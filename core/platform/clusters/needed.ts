@@ -32,7 +32,8 @@ export async function readNeeded({ taken, scheduled }: Reliance, seen: SeenDatac
   return {
     removed,
     datacenters: [...byKey.values()],
-    hasOwnSchedule: (dc: Datacenter): boolean => planned.some((one) => toScopeKey(one) === toScopeKey(dc)),
+    hasOwnSchedule: (dc: Datacenter): boolean =>
+      planned.some((plannedDatacenter) => toScopeKey(plannedDatacenter) === toScopeKey(dc)),
     has: (dc: Datacenter): boolean =>
       byKey.has(toScopeKey(dc)) || (wholeClusters.has(dc.clusterId) && !removed.has(toScopeKey(dc))),
   };

@@ -3,7 +3,7 @@ import { defineOperation } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { haveSameServer } from "#core/kernel/consul-servers.ts";
 import { type Datacenter, everywhere } from "#core/kernel/scope.ts";
-import { touches } from "#core/platform/access/contract.ts";
+import { isPartlyInReach } from "#core/platform/access/contract.ts";
 import { askAgent } from "./agent-facts.ts";
 import { auditFields, toAudited } from "./audited.ts";
 import {
@@ -22,23 +22,26 @@ import type { HealthMonitor } from "./health.ts";
 import { askServers } from "./server-answers.ts";
 import type { ClusterService } from "./service.ts";
 
-const all = { kind: "cluster", id: null, label: "clusters" };
+const allClustersTarget = { kind: "cluster", id: null, label: "clusters" };
 
 /** True if nothing has changed yet because another user must approve it. */
 const waiting = z.boolean().default(false);
 
 export function createClusterOperations(deps: {
   clusters: ClusterService;
-  health: Pick<HealthMonitor, "dismissMove" | "knownServers" | "refreshAfterChange" | "remove" | "sidesOf">;
+  health: Pick<
+    HealthMonitor,
+    "dismissMove" | "knownServers" | "refreshAfterChange" | "remove" | "getAddressSides"
+  >;
   clock: Clock;
 }) {
   const { clusters, health, clock } = deps;
-  const targetOf = async (id: string) => {
+  const loadClusterTarget = async (id: string) => {
     const cluster = await clusters.get(id);
     return { kind: "cluster", id, label: cluster.name, scopes: [{ clusterId: id, datacenter: null }] };
   };
-  const datacenterTargetOf = async ({ clusterId, datacenter }: Datacenter) => {
-    const target = await targetOf(clusterId);
+  const loadDatacenterTarget = async ({ clusterId, datacenter }: Datacenter) => {
+    const target = await loadClusterTarget(clusterId);
     return { ...target, label: `${datacenter} in ${target.label}`, scopes: [{ clusterId, datacenter }] };
   };
   const seenWith = "cluster.read" as const;
@@ -50,14 +53,15 @@ export function createClusterOperations(deps: {
       permission: "cluster.read",
       audit: "none",
       auditAction: "cluster.list",
-      target: () => all,
+      target: () => allClustersTarget,
       async run({ reach }) {
         const allClusters = await clusters.list();
-        const isVisible = ({ id }: { id: string }) => touches(reach, { clusterId: id, datacenter: null });
+        const isVisible = ({ id }: { id: string }) =>
+          isPartlyInReach(reach, { clusterId: id, datacenter: null });
         const visible = allClusters
           .filter(isVisible)
           .map((cluster) =>
-            cluster.asideAddresses ? { ...cluster, sides: health.sidesOf(cluster) } : cluster,
+            cluster.asideAddresses ? { ...cluster, sides: health.getAddressSides(cluster) } : cluster,
           );
         const currentIds = new Set(allClusters.map(({ id }) => id));
         const removed = (await clusters.formerNames())
@@ -80,7 +84,7 @@ export function createClusterOperations(deps: {
       auditAction: "cluster.servers",
       seenWith,
       target: async (_, input) => ({
-        ...(await targetOf(input.clusterId)),
+        ...(await loadClusterTarget(input.clusterId)),
         scopes: [{ clusterId: input.clusterId, datacenter: input.datacenter }],
       }),
       run: async (_, input) =>
@@ -96,7 +100,7 @@ export function createClusterOperations(deps: {
       auditAction: "cluster.agent",
       seenWith,
       target: async (_, input) => ({
-        ...(await targetOf(input.clusterId)),
+        ...(await loadClusterTarget(input.clusterId)),
         scopes: [{ clusterId: input.clusterId, datacenter: input.datacenter }],
       }),
       run: async (_, input) => askAgent(await clusters.client(input.clusterId), input),
@@ -136,11 +140,11 @@ export function createClusterOperations(deps: {
       auditAction: "cluster.edit",
       seenWith,
       auditFields,
-      target: (_, input) => targetOf(input.id),
+      target: (_, input) => loadClusterTarget(input.id),
       run: async (context, input) => {
-        const before = toAudited(await clusters.get(input.id), await clusters.secretsOf(input.id));
+        const before = toAudited(await clusters.get(input.id), await clusters.readSecrets(input.id));
         const updated = await clusters.update(input.id, input, context.tx);
-        context.changed(before, toAudited(updated, await clusters.secretsOf(input.id)));
+        context.changed(before, toAudited(updated, await clusters.readSecrets(input.id)));
         context.afterCommit(() => health.refreshAfterChange(input.id));
         return updated;
       },
@@ -156,7 +160,7 @@ export function createClusterOperations(deps: {
       auditAction: "cluster.remove",
       seenWith,
       auditFields,
-      target: (_, input) => targetOf(input.id),
+      target: (_, input) => loadClusterTarget(input.id),
       run: async (context, input) => {
         const before = await clusters.get(input.id);
         await clusters.remove(input.id, context.tx);
@@ -177,7 +181,7 @@ export function createClusterOperations(deps: {
       signIn: "recent",
       auditAction: "cluster.remove_datacenter",
       seenWith,
-      target: (_, input) => datacenterTargetOf(input),
+      target: (_, input) => loadDatacenterTarget(input),
       run: async (context, input) => {
         await health.remove(input, context.tx);
         context.afterCommit(() => health.refreshAfterChange(input.clusterId));
@@ -195,7 +199,7 @@ export function createClusterOperations(deps: {
       audit: "act",
       auditAction: "cluster.accept_servers",
       seenWith,
-      target: (_, input) => datacenterTargetOf(input),
+      target: (_, input) => loadDatacenterTarget(input),
       run: async (_, input) => {
         await health.dismissMove(input);
         return input;

@@ -11,7 +11,7 @@ import type { Servers } from "#core/kernel/consul-servers.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { DatacenterHealth } from "./contract.ts";
-import { serversOfAutopilot } from "./servers/answering.ts";
+import { toServersFromAutopilot } from "./servers/answering.ts";
 
 export type HealthReading = Partial<DatacenterHealth> & {
   state: DatacenterHealth["state"];
@@ -27,7 +27,7 @@ const withoutServers =
   "The agent responds, but can't reach the servers. If they were rebuilt, they reject a client with auto_encrypt until the restore.";
 
 /** What a failed request says about a datacenter. Behind a rate limit, it responds, but its leader is unknown. */
-export function failedReading(error: unknown): HealthReading & { problem: string } {
+export function toFailedHealthReading(error: unknown): HealthReading & { problem: string } {
   const { code, userMessage: problem } = toAppError(error);
   if (error instanceof RateLimitError) return { state: "unknown", problem };
   if (code === "consul_error" && hasConsulErrorText("serverLost", error))
@@ -45,7 +45,7 @@ export async function readHealth(
   try {
     leader = await readLeader(client, datacenter);
   } catch (error) {
-    return failedReading(error);
+    return toFailedHealthReading(error);
   }
   if (leader === null) return { state: "no_leader", problem: client.withAsideNote("No cluster leader") };
   // A server without a leader can still return the old one for a while. Autopilot needs a live leader.
@@ -62,7 +62,7 @@ export async function readHealth(
       ...(first === undefined
         ? {}
         : {
-            raftServers: serversOfAutopilot(health).toSorted((a, b) => compareNames(a.id, b.id)),
+            raftServers: toServersFromAutopilot(health).toSorted((a, b) => compareNames(a.id, b.id)),
             serversTotal: health.Servers.length,
             serversHealthy: healthy.length,
             servers: health.Servers.map(({ Name, Leader, Healthy }) => ({
@@ -71,7 +71,7 @@ export async function readHealth(
               isHealthy: Healthy,
             })).sort((a, b) => compareNames(a.name, b.name)),
             lastContactMs: Math.round(Math.max(0, ...contacts)),
-            consulVersion: oldestOf(health.Servers.map((server) => server.Version)),
+            consulVersion: findOldestVersion(health.Servers.map((server) => server.Version)),
           }),
       ...(index === 0 ? {} : { raftIndex: index, indexAskedMs }),
     };
@@ -87,7 +87,7 @@ export async function readHealth(
 }
 
 /** During an upgrade, the oldest version decides which features all servers support. */
-function oldestOf(versions: readonly string[]): string | null {
+function findOldestVersion(versions: readonly string[]): string | null {
   const sorted = [...versions].sort(compareNames);
   return sorted[0] ?? null;
 }

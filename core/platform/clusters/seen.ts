@@ -37,29 +37,29 @@ export type SeenDatacenter = z.infer<typeof seenDatacenter>;
 /** The last known state of datacenters. It is stored, because it is most useful during an outage. */
 export function createSeenDatacenters(db: Database) {
   let written = "";
-  async function removed(tx: Tx = db.prisma): Promise<Set<string>> {
+  async function readRemovedKeys(tx: Tx = db.prisma): Promise<Set<string>> {
     const stored = await readSetting(tx, removedKey);
     return new Set(storedRemoved.readOr(stored, []));
   }
   return {
     /** Datacenters that users have removed, by `keyOf`. */
-    removed: () => removed(),
+    removed: () => readRemovedKeys(),
     async setRemoved(key: string, isRemoved: boolean, tx: Tx = db.prisma): Promise<void> {
-      const all = await removed(tx);
-      if (all.has(key) === isRemoved) return;
-      if (isRemoved) all.add(key);
-      else all.delete(key);
-      await writeSetting(tx, removedKey, JSON.stringify([...all]));
+      const removedKeys = await readRemovedKeys(tx);
+      if (removedKeys.has(key) === isRemoved) return;
+      if (isRemoved) removedKeys.add(key);
+      else removedKeys.delete(key);
+      await writeSetting(tx, removedKey, JSON.stringify([...removedKeys]));
     },
     async read(): Promise<SeenDatacenter[]> {
       const stored = await readSetting(db.prisma, settingKey);
       return storedSeen.readOr(stored, []);
     },
     /** Only writes if more than the index has changed. */
-    async write(all: readonly SeenDatacenter[]): Promise<void> {
-      const news = JSON.stringify(all.map(({ raftIndex: _, ...one }) => one));
+    async write(datacenters: readonly SeenDatacenter[]): Promise<void> {
+      const news = JSON.stringify(datacenters.map(({ raftIndex: _, ...one }) => one));
       if (news === written) return;
-      await writeSetting(db.prisma, settingKey, JSON.stringify(seenList.parse(all)));
+      await writeSetting(db.prisma, settingKey, JSON.stringify(seenList.parse(datacenters)));
       written = news;
     },
   };

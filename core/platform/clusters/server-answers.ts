@@ -23,15 +23,19 @@ export async function askServers(
   nowMs: number,
 ): Promise<{ servers: AskedServer[]; askedAt: string }> {
   const inUse = client.addresses.filter((address) => client.addressesInOrder().includes(address));
-  const asked = await Promise.all(inUse.map((address) => askOne(client, address, datacenter)));
-  const peers = [...new Set(asked.flatMap(({ status }) => status?.peers ?? []))];
-  const seen = new Set(asked.map((answer) => answer.serverAddress).filter((address) => address !== null));
+  const serverAnswers = await Promise.all(inUse.map((address) => askOne(client, address, datacenter)));
+  const peers = [...new Set(serverAnswers.flatMap(({ status }) => status?.peers ?? []))];
+  const seen = new Set(
+    serverAnswers.map((answer) => answer.serverAddress).filter((address) => address !== null),
+  );
   // Raft peers without a known HTTP address. They exist, but their state is unknown.
   const unasked = peers
     .filter(
       (peer) =>
         !seen.has(peer) &&
-        asked.every((answer) => answer.answers || hostOf(answer.httpAddress) !== hostOf(peer)),
+        serverAnswers.every(
+          (answer) => answer.answers || extractHost(answer.httpAddress) !== extractHost(peer),
+        ),
     )
     .map(
       (peer): ServerAnswer => ({
@@ -44,8 +48,8 @@ export async function askServers(
         lastContactMs: null,
       }),
     );
-  const leftOver = asked.some((answer) => !answer.answers) ? [] : unasked;
-  return { servers: [...asked, ...leftOver], askedAt: new Date(nowMs).toISOString() };
+  const leftOver = serverAnswers.some((answer) => !answer.answers) ? [] : unasked;
+  return { servers: [...serverAnswers, ...leftOver], askedAt: new Date(nowMs).toISOString() };
 }
 
 async function askOne(client: ConsulClient, address: string, datacenter: string): Promise<AskedServer> {
@@ -77,16 +81,20 @@ async function askOne(client: ConsulClient, address: string, datacenter: string)
       status,
     };
   } catch (error) {
-    return { ...base, answers: error instanceof RateLimitError, answerText: shortWords(toAppError(error)) };
+    return {
+      ...base,
+      answers: error instanceof RateLimitError,
+      answerText: describeFailureBriefly(toAppError(error)),
+    };
   }
 }
 
-function shortWords(failure: AppError): string {
+function describeFailureBriefly(failure: AppError): string {
   if (failure.code === "consul_unreachable" && failure.cause !== undefined)
     return describeNetworkFault(failure.cause);
   return failure.userMessage;
 }
 
-function hostOf(address: string | null): string {
+function extractHost(address: string | null): string {
   return (address ?? "").replace(/^[a-z]+:\/\//i, "").replace(/:\d+$/, "");
 }

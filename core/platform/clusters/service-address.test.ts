@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { serviceAddressWarning } from "./service-address.ts";
+import { findServiceAddressWarning } from "./service-address.ts";
 
 it.each([
   ["consul.service.consul", true],
@@ -11,5 +11,5 @@ it.each([
   ["http://gateway.example.com/consul.service.consul", false],
   ["unix:///run/consul.service.consul", false],
 ])("the address %s gets the warning about Consul's DNS: %s", (address, isWarned) => {
-  expect(serviceAddressWarning(["127.0.0.1", address]) !== null).toBe(isWarned);
+  expect(findServiceAddressWarning(["127.0.0.1", address]) !== null).toBe(isWarned);
 });

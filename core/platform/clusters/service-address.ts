@@ -5,7 +5,7 @@ import { formatShortList } from "#core/kernel/words.ts";
 const serviceLookup = /\.service(?:\.[^.]+)*\.consul\.?$/i;
 
 /** The warning about addresses that Consul resolves from its own catalog, or null if there are none. */
-export function serviceAddressWarning(
+export function findServiceAddressWarning(
   addresses: readonly string[],
 ): { title: string; detail: string; todo: string } | null {
   const hosts = addresses

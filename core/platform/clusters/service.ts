@@ -15,7 +15,7 @@ import { createEnvironmentCluster } from "./environment-cluster.ts";
 import { createExaminer } from "./examiner.ts";
 import { assertConnectionKept, assertRemovable, assertSecretsStayHome, checkInput } from "./input-checks.ts";
 import { monitoringOf, settingsOf } from "./names.ts";
-import { asideAfterSaving } from "./servers/aside.ts";
+import { keepDistrustedAddresses } from "./servers/aside.ts";
 import type { ClusterRow, ClusterStore } from "./store.ts";
 import { parseTexts, toView } from "./view.ts";
 
@@ -37,33 +37,38 @@ export function createClusterService(deps: {
 }) {
   const { store, box, clock, targets, managed, proxies } = deps;
   const credentials = createCredentials(box, proxies);
-  const { encrypt, secretsOf } = credentials;
-  const connectionOf = (found: ClusterRow) => managed.withRenewed(found.id, credentials.connectionOf(found));
+  const { encrypt, decryptSecrets } = credentials;
+  const readConnection = (clusterRow: ClusterRow) =>
+    managed.withRenewed(clusterRow.id, credentials.readConnection(clusterRow));
   const environment = createEnvironmentCluster({ store, clock, ...credentials });
-  const clients = createClients({ ...deps, environment, connectionOf, row });
+  const clients = createClients({ ...deps, environment, readConnection, row });
   // Running operations were planned for this connection. They must not continue in another cluster.
   const { addChangeGuard, assertFree } = createChangeGuards();
 
   async function row(id: string): Promise<ClusterRow> {
-    const found = await store.find(id);
-    if (found === null) throw createNotFoundError("cluster");
-    return found;
+    const clusterRow = await store.find(id);
+    if (clusterRow === null) throw createNotFoundError("cluster");
+    return clusterRow;
   }
 
-  function viewWithFiles(found: ClusterRow): ClusterView {
-    const stored = { caPem: found.caPem, clientCertPem: found.clientCertPem, token: found.sealedToken };
-    const { caPem, clientCertPem, token } = managed.withRenewed(found.id, stored);
-    const current = { ...toView({ ...found, caPem, clientCertPem }), hasToken: token !== null };
-    const filesProblem = managed.filesProblem(found.id);
+  function toViewWithRenewedFiles(clusterRow: ClusterRow): ClusterView {
+    const stored = {
+      caPem: clusterRow.caPem,
+      clientCertPem: clusterRow.clientCertPem,
+      token: clusterRow.sealedToken,
+    };
+    const { caPem, clientCertPem, token } = managed.withRenewed(clusterRow.id, stored);
+    const current = { ...toView({ ...clusterRow, caPem, clientCertPem }), hasToken: token !== null };
+    const filesProblem = managed.filesProblem(clusterRow.id);
     return filesProblem === null ? current : { ...current, filesProblem };
   }
 
-  function view(found: ClusterRow): ClusterView {
-    const renewed = environment.renewed(found);
-    const fixed = managed.why(found.id);
-    if (renewed === null) return { ...viewWithFiles(found), fixed };
+  function toCurrentView(clusterRow: ClusterRow): ClusterView {
+    const renewed = environment.renewed(clusterRow);
+    const fixed = managed.why(clusterRow.id);
+    if (renewed === null) return { ...toViewWithRenewedFiles(clusterRow), fixed };
     const { caPem, clientCertPem } = renewed.read();
-    return { ...toView({ ...found, caPem, clientCertPem }), filesProblem: renewed.problem(), fixed };
+    return { ...toView({ ...clusterRow, caPem, clientCertPem }), filesProblem: renewed.problem(), fixed };
   }
 
   async function assertNameFree(name: string, except: string | null): Promise<void> {
@@ -79,24 +84,24 @@ export function createClusterService(deps: {
 
   /** The connection doesn't change, so its client and planned operations stay. */
   async function updateBesideConnection(before: ClusterRow, input: Input, tx: Tx): Promise<ClusterView> {
-    assertConnectionKept(view(before), input);
+    assertConnectionKept(toCurrentView(before), input);
     await assertNameFree(input.name, before.id);
     const changes = {
       name: input.name,
       ...monitoringOf(input, before),
-      watchedJson: watchedJsonOf(input, before),
+      watchedJson: toWatchedFoldersJson(input, before),
     };
     await store.update(before.id, changes, tx);
-    return view({ ...before, ...changes });
+    return toCurrentView({ ...before, ...changes });
   }
 
   return {
     async list(): Promise<ClusterView[]> {
-      return (await store.list()).map(view);
+      return (await store.list()).map(toCurrentView);
     },
 
     async get(id: string): Promise<ClusterView> {
-      return view(await row(id));
+      return toCurrentView(await row(id));
     },
 
     names: store.names,
@@ -107,8 +112,8 @@ export function createClusterService(deps: {
 
     /** Finds a cluster by its ID, current name or former name, or returns null. */
     async addressed(text: string): Promise<string | null> {
-      const found = (await store.find(text)) ?? (await store.findByName(text));
-      return found?.id ?? (await store.renamedFrom(text));
+      const clusterRow = (await store.find(text)) ?? (await store.findByName(text));
+      return clusterRow?.id ?? (await store.renamedFrom(text));
     },
 
     client: clients.client,
@@ -122,7 +127,7 @@ export function createClusterService(deps: {
     addChangeGuard,
 
     /** Only to find out whether an edit has changed them. */
-    secretsOf: async (id: string) => secretsOf(await row(id)),
+    readSecrets: async (id: string) => decryptSecrets(await row(id)),
 
     async create(input: Input, tx: Tx): Promise<ClusterView> {
       checkInput(input, targets);
@@ -141,11 +146,12 @@ export function createClusterService(deps: {
       return toView(created);
     },
 
-    async update(id: string, given: Input, tx: Tx): Promise<ClusterView> {
+    async update(id: string, submittedInput: Input, tx: Tx): Promise<ClusterView> {
       const before = await row(id);
       // A program that only knows the number expects a new one to apply.
-      const stillFollows = before.objectiveFollows && given.objectiveMinutes === before.objectiveMinutes;
-      const input = { ...given, objectiveFollows: given.objectiveFollows ?? stillFollows };
+      const stillFollows =
+        before.objectiveFollows && submittedInput.objectiveMinutes === before.objectiveMinutes;
+      const input = { ...submittedInput, objectiveFollows: submittedInput.objectiveFollows ?? stillFollows };
       managed.assertFree(id);
       if (before.source === "environment") return updateBesideConnection(before, input, tx);
       checkInput(input, targets);
@@ -178,7 +184,7 @@ export function createClusterService(deps: {
       clients.forget(id);
     },
 
-    ...createExaminer({ ...deps, environment, connectionOf, row }),
+    ...createExaminer({ ...deps, environment, readConnection, row }),
 
     syncEnvironment: environment.sync,
 
@@ -186,17 +192,17 @@ export function createClusterService(deps: {
   };
 }
 
-const watchedJsonOf = ({ watchedFolders }: Input, before: ClusterRow | null): string =>
+const toWatchedFoldersJson = ({ watchedFolders }: Input, before: ClusterRow | null): string =>
   watchedFolders === undefined ? (before?.watchedJson ?? "[]") : JSON.stringify([...new Set(watchedFolders)]);
 
 /** The columns without secrets. A setting that the input leaves out keeps its value. */
 function toColumns(input: Input, before: ClusterRow | null) {
-  const aside = asideAfterSaving(parseTexts(before?.asideJson ?? "[]"), input.addresses);
+  const aside = keepDistrustedAddresses(parseTexts(before?.asideJson ?? "[]"), input.addresses);
   return {
     name: input.name,
     addressesJson: JSON.stringify(input.addresses),
     asideJson: aside.length === 0 ? null : JSON.stringify(aside),
     ...settingsOf(input, before),
-    watchedJson: watchedJsonOf(input, before),
+    watchedJson: toWatchedFoldersJson(input, before),
   };
 }

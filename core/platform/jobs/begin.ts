@@ -12,7 +12,7 @@ export type Prepared<Id extends string = string> = { id: Id; start: (subject: Ac
 type Context = Pick<OperationContext<unknown>, "caller" | "request" | "correlationId">;
 
 /** A token counts as its creator, who therefore can't approve its requests. */
-export const startedBy = ({ caller, request, correlationId }: Context): StartedBy => ({
+export const toStartedBy = ({ caller, request, correlationId }: Context): StartedBy => ({
   userId: findCallerUserId(caller),
   name: caller.name,
   requestId: request.requestId,

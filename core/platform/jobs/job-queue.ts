@@ -21,19 +21,19 @@ export function createJobQueue(limit: number) {
 
   const hasCapacity = (system: string): boolean =>
     [...startedJobs].filter((job) => job.system === system).length < limit;
-  const rankOf = (job: QueuedJob): number => job.rank?.() ?? 0;
+  const getJobRank = (job: QueuedJob): number => job.rank?.() ?? 0;
 
-  function nextJob(): QueuedJob | undefined {
+  function pickNextJob(): QueuedJob | undefined {
     const jobs = [...waitingJobs.keys()];
     return (
       jobs.find((job) => startedJobs.has(job)) ??
-      jobs.sort((a, b) => rankOf(a) - rankOf(b)).find(({ system }) => hasCapacity(system))
+      jobs.sort((a, b) => getJobRank(a) - getJobRank(b)).find(({ system }) => hasCapacity(system))
     );
   }
 
   function advance(): void {
     while (workingJobs.size < limit) {
-      const job = nextJob();
+      const job = pickNextJob();
       if (job === undefined) return;
       startedJobs.add(job);
       workingJobs.add(job);
@@ -42,7 +42,7 @@ export function createJobQueue(limit: number) {
     }
   }
 
-  function lineUp(job: QueuedJob): Promise<void> {
+  function waitForSlot(job: QueuedJob): Promise<void> {
     const { signal } = job;
     return new Promise((resolve, reject) => {
       signal.throwIfAborted();
@@ -59,7 +59,7 @@ export function createJobQueue(limit: number) {
     });
   }
 
-  function stepAside(job: QueuedJob): void {
+  function releaseSlot(job: QueuedJob): void {
     workingJobs.delete(job);
     advance();
   }
@@ -72,15 +72,15 @@ export function createJobQueue(limit: number) {
     async run<T>(request: QueuedJob, work: (turn: Turn) => Promise<T>): Promise<T> {
       const job = { ...request };
       // A stream can deliver another piece after its job has ended.
-      const comeBack = async () => (startedJobs.has(job) ? lineUp(job) : undefined);
-      await lineUp(job);
+      const comeBack = async () => (startedJobs.has(job) ? waitForSlot(job) : undefined);
+      await waitForSlot(job);
       try {
-        return await work(createTurn({ stepAside: () => stepAside(job), comeBack }));
+        return await work(createTurn({ stepAside: () => releaseSlot(job), comeBack }));
       } finally {
         waitingJobs.get(job)?.();
         waitingJobs.delete(job);
         startedJobs.delete(job);
-        stepAside(job);
+        releaseSlot(job);
       }
     },
   };

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createLogger } from "#core/kernel/logger.ts";
 import type { ActSubject } from "#core/kernel/operation.ts";
-import { cancelledBy, createJobs, type Job, type JobsDeps } from "./jobs.ts";
+import { createCancelledByError, createJobs, type Job, type JobsDeps } from "./jobs.ts";
 
 const subject: ActSubject = {
   action: "snapshot.drill",
@@ -72,7 +72,7 @@ describe("a job", () => {
       await job.end(end("cancelled"));
     };
     const job = jobs.start("d-1", { progress: { phase: "" }, run });
-    job.abort(cancelledBy("ada"));
+    job.abort(createCancelledByError("ada"));
     await job.done;
     expect(written).toEqual(["ok: cancelled"]);
   });

@@ -100,7 +100,7 @@ export function createJobs<Progress>(deps: JobsDeps<Progress>) {
     jobs.set(id, job);
     // Snapkeep may have stopped after the row was committed.
     if (isStopping) job.stop();
-    const work = async () => {
+    const runOrResume = async () => {
       try {
         await run(job);
       } catch (error) {
@@ -109,7 +109,7 @@ export function createJobs<Progress>(deps: JobsDeps<Progress>) {
         await retryUntilDone(() => resume(job), resumeOptions);
       }
     };
-    done = work()
+    done = runOrResume()
       .catch((error: unknown) => {
         if (stopping.signal.aborted)
           log.info({ err: error, ...logFields }, `${noun} will continue after the next start`);
@@ -154,5 +154,5 @@ export function createJobs<Progress>(deps: JobsDeps<Progress>) {
 }
 
 /** The reason for the end of a cancelled job. */
-export const cancelledBy = (name: string, rest = ""): AppError =>
+export const createCancelledByError = (name: string, rest = ""): AppError =>
   new AppError({ code: "cancelled", userMessage: `Cancelled by ${name}.${rest === "" ? "" : ` ${rest}`}` });

@@ -39,12 +39,12 @@ export async function retryUntilDone<T>(work: () => Promise<T>, options: RetryOp
 /** An already aborted signal doesn't shorten the pause, so that there is one between the last attempts. */
 function sleepUnlessAborted(ms: number, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
-    const end = () => {
+    const finishSleep = () => {
       clearTimeout(timer);
-      signal.removeEventListener("abort", end);
+      signal.removeEventListener("abort", finishSleep);
       resolve();
     };
-    const timer = setTimeout(end, ms);
-    signal.addEventListener("abort", end, { once: true });
+    const timer = setTimeout(finishSleep, ms);
+    signal.addEventListener("abort", finishSleep, { once: true });
   });
 }

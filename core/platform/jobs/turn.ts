@@ -31,9 +31,10 @@ export function createTurn(queue: { stepAside(): void; comeBack(): Promise<void>
     waitFor: (response) => waitFor(response, responseMs),
     async *receive(stream) {
       const pieces = stream[Symbol.asyncIterator]();
-      const next = () => waitFor(pieces.next(), nextPieceMs);
+      const waitForNextPiece = () => waitFor(pieces.next(), nextPieceMs);
       try {
-        for (let piece = await next(); !piece.done; piece = await next()) yield piece.value;
+        for (let piece = await waitForNextPiece(); !piece.done; piece = await waitForNextPiece())
+          yield piece.value;
       } finally {
         await pieces.return?.();
       }

@@ -9,7 +9,7 @@ import type { Caller } from "#core/kernel/operation.ts";
 import type { Grant } from "#core/kernel/permission.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { evaluate, grantsSchema, isWithin, strongestRole } from "#core/platform/access/contract.ts";
+import { evaluateAccess, findStrongestRole, grantsSchema, isWithin } from "#core/platform/access/contract.ts";
 import { type createTokenInput, shownChars, type TokenView, tokenPrefix, tokenView } from "./contract.ts";
 import type { TokenRow, TokenStore } from "./store.ts";
 
@@ -33,10 +33,13 @@ export function createTokenService(deps: {
   const { store, clock, grantsOfUser } = deps;
 
   /** The creator's roles: undefined for a token from the command line, null if the creator no longer exists. */
-  const makersGrants = async (row: TokenRow) =>
+  const readCreatorGrants = async (row: TokenRow) =>
     row.makerId === null ? undefined : await grantsOfUser(row.makerId);
 
-  function stateOf(row: TokenRow, within: readonly Grant[] | null | undefined): TokenView["state"] {
+  function determineTokenState(
+    row: TokenRow,
+    within: readonly Grant[] | null | undefined,
+  ): TokenView["state"] {
     if (row.revokedAt !== null) return "revoked";
     if (row.expiresAt !== null && row.expiresAt.getTime() <= clock.nowMs()) return "expired";
     return within === null ? "maker gone" : "active";
@@ -46,7 +49,7 @@ export function createTokenService(deps: {
     const { hash: _, grantsJson, unservedAt: at, unservedRequest: request, ...shown } = row;
     const isRecent = at !== null && request !== null && clock.nowMs() - at.getTime() < unservedShownMs;
     const unserved = isRecent ? { at: at.toISOString(), request } : null;
-    const state = stateOf(row, await makersGrants(row));
+    const state = determineTokenState(row, await readCreatorGrants(row));
     return toJson(tokenView, { ...shown, grants: parseGrants(grantsJson), unserved, state });
   }
 
@@ -57,11 +60,11 @@ export function createTokenService(deps: {
      */
     async authenticate(text: string, address: string): Promise<Extract<Caller, { kind: "token" }> | null> {
       if (!text.startsWith(tokenPrefix)) return null;
-      const row = await store.findByHash(hashOf(text));
+      const row = await store.findByHash(hashToken(text));
       if (row === null) return null;
       // Read once: if the creator is removed between two reads, the second one would set no limit.
-      const within = await makersGrants(row);
-      if (within === null || stateOf(row, within) !== "active") return null;
+      const within = await readCreatorGrants(row);
+      if (within === null || determineTokenState(row, within) !== "active") return null;
       const nowMs = clock.nowMs();
       const isFresh = row.lastUsedAt !== null && Math.abs(nowMs - row.lastUsedAt.getTime()) < usedEveryMs;
       if (!isFresh || row.lastUsedBy !== address) await store.used(row.id, new Date(nowMs), address);
@@ -70,7 +73,7 @@ export function createTokenService(deps: {
         kind: "token",
         tokenId: row.id,
         name: `api:${row.name}`,
-        role: strongestRole(grants),
+        role: findStrongestRole(grants),
         makerId: row.makerId,
         grants,
         ...(within === undefined ? {} : { within }),
@@ -83,17 +86,18 @@ export function createTokenService(deps: {
     },
 
     /** For the log: which invalid token was used and why it is invalid. null for unknown texts. */
-    async refusalOf(text: string): Promise<{ id: string; name: string; why: string } | null> {
-      const row = await store.findByHash(hashOf(text));
+    async findRejectedToken(text: string): Promise<{ id: string; name: string; why: string } | null> {
+      const row = await store.findByHash(hashToken(text));
       if (row === null) return null;
-      const state = stateOf(row, await makersGrants(row));
+      const state = determineTokenState(row, await readCreatorGrants(row));
       return { id: row.id, name: `api:${row.name}`, why: refusalWords[state] };
     },
 
     /** All tokens for callers who manage access, otherwise their own. */
     async list(caller: Caller): Promise<TokenView[]> {
-      const all = caller.kind === "system" || evaluate(caller, "access.manage", [everywhere]).allowed;
-      const rows = await store.list(all ? null : caller.kind === "person" ? caller.userId : "");
+      const canSeeAll =
+        caller.kind === "system" || evaluateAccess(caller, "access.manage", [everywhere]).allowed;
+      const rows = await store.list(canSeeAll ? null : caller.kind === "person" ? caller.userId : "");
       return Promise.all(rows.map(toView));
     },
 
@@ -121,7 +125,7 @@ export function createTokenService(deps: {
         id: newTokenId(),
         name: input.name,
         prefix: text.slice(0, shownChars),
-        hash: hashOf(text),
+        hash: hashToken(text),
         grantsJson: JSON.stringify(input.grants),
         makerId: caller.kind === "person" ? caller.userId : null,
         makerName: caller.name,
@@ -140,7 +144,8 @@ export function createTokenService(deps: {
     /** @throws AppError `not_found` also for other users' tokens, unless the caller manages access. */
     async get(id: string, caller: Caller): Promise<TokenView> {
       const row = await store.find(id);
-      const mayAll = caller.kind === "system" || evaluate(caller, "access.manage", [everywhere]).allowed;
+      const mayAll =
+        caller.kind === "system" || evaluateAccess(caller, "access.manage", [everywhere]).allowed;
       const isOwn = caller.kind === "person" && row?.makerId === caller.userId;
       if (row === null || !(mayAll || isOwn)) throw createNotFoundError("token");
       return toView(row);
@@ -162,7 +167,7 @@ const refusalWords: Record<TokenView["state"], string> = {
   active: "This API token was rejected.",
 };
 
-const hashOf = (text: string): string => createHash("sha256").update(text).digest("hex");
+const hashToken = (text: string): string => createHash("sha256").update(text).digest("hex");
 
 /** A damaged row gives no permissions. */
 function parseGrants(json: string) {

@@ -2,9 +2,9 @@ import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshot
 import { defineOperation } from "#core/engine/db/index.ts";
 import { type ComparisonService, toComparisonTarget } from "#core/inspect/comparisons/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
-import { evaluate } from "#core/platform/access/contract.ts";
+import { evaluateAccess } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
+import { beginAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
 import { partialRestoreRef } from "#core/restore/partial/contract.ts";
 import { labelOf, type PartialRestoreService } from "#core/restore/partial/index.ts";
 import {
@@ -87,7 +87,7 @@ export function createDifferenceOperations(deps: {
         const { caller } = context;
         const compared = toComparisonTarget(comparisons.get(input.id));
         // A comparison that the caller can't see must get the same error as an unknown one.
-        if (caller.kind !== "system" && !evaluate(caller, "snapshot.read", compared.scopes).allowed)
+        if (caller.kind !== "system" && !evaluateAccess(caller, "snapshot.read", compared.scopes).allowed)
           return compared;
         const target = await restoreTarget(context, { ...input, snapshotId: snapshotOf(input.id) });
         // The plan also reveals what side B contains.
@@ -103,7 +103,7 @@ export function createDifferenceOperations(deps: {
         const request = { ...input, ...selected, snapshotId: snapshotOf(input.id) };
         return beginAfterCommit(
           context,
-          await partialRestores.preparePlan(request, startedBy(context), context.tx),
+          await partialRestores.preparePlan(request, toStartedBy(context), context.tx),
         );
       },
     }),

@@ -5,7 +5,7 @@ import {
   snapshotTarget,
 } from "#core/backup/snapshots/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
-import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
+import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit } from "#core/platform/jobs/index.ts";
 import {
@@ -115,7 +115,7 @@ function createScheduleOperations({ drills, clusters }: { drills: DrillService; 
       api: ["PUT /drill-schedules", "Set the drill schedule of a datacenter"],
       input: saveDrillScheduleInput,
       output: savedRef,
-      whileWaiting: waitingRef,
+      whileWaiting: toWaitingResponse,
       permission: "drill.run",
       audit: "change",
       auditAction: "drill.schedule",
@@ -132,7 +132,7 @@ function createScheduleOperations({ drills, clusters }: { drills: DrillService; 
       api: ["DELETE /drill-schedules/{id}", "Delete a drill schedule"],
       input: drillRef,
       output: savedRef,
-      whileWaiting: waitingRef,
+      whileWaiting: toWaitingResponse,
       permission: "drill.run",
       audit: "change",
       auditAction: "drill.unschedule",

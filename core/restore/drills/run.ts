@@ -4,7 +4,7 @@ import type { Database } from "#core/engine/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { type AuditService, type AuditSubject, systemSubject } from "#core/platform/audit/index.ts";
+import { type AuditService, type AuditSubject, createSystemSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Job, JobEnd } from "#core/platform/jobs/index.ts";
 import {
@@ -188,5 +188,5 @@ function subjectOfInterrupted(row: DrillRecord): AuditSubject {
   const { id, clusterId, datacenter, snapshotId, correlationId } = row;
   const label = snapshotLabel(datacenter, snapshotId);
   const target = { id, label, snapshotId, scopes: [{ clusterId, datacenter }] };
-  return systemSubject({ action: "snapshot.drill", by: "restart", target, correlationId });
+  return createSystemSubject({ action: "snapshot.drill", by: "restart", target, correlationId });
 }

@@ -5,7 +5,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
 import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import { systemRequest } from "#core/platform/audit/index.ts";
+import { createSystemRequest } from "#core/platform/audit/index.ts";
 import type { DrillService } from "./service.ts";
 import type { DrillStore, ScheduleRecord } from "./store.ts";
 
@@ -70,7 +70,7 @@ export function createDrillSchedule(deps: DrillScheduleDeps) {
     }
     const cause = { kind: "slot", scheduleId: schedule.id, due } as const;
     try {
-      await deps.execute({ snapshotId }, { ...systemRequest(), cause });
+      await deps.execute({ snapshotId }, { ...createSystemRequest(), cause });
     } catch (error) {
       // If another drill started first, the time stays due. Otherwise it counts as done, so that the log has
       // the error once and not three times a minute.

@@ -1,7 +1,7 @@
 import { rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { beforeEach, expect, it } from "vitest";
-import { systemSubject } from "#core/platform/audit/index.ts";
+import { createSystemSubject } from "#core/platform/audit/index.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { writeArchive } from "#testing/data/archive-writer.ts";
 import {
@@ -17,7 +17,11 @@ import { createDrillService, type DrillService } from "./service.ts";
 import { createDrillStore } from "./store.ts";
 
 const where = { CONSUL_BIN: (await findConsul({ fetch: true })).path };
-const subject = systemSubject({ action: "snapshot.drill", by: "test", target: { id: null, label: "" } });
+const subject = createSystemSubject({
+  action: "snapshot.drill",
+  by: "test",
+  target: { id: null, label: "" },
+});
 let fixture: ApprovalFixture;
 let drills: DrillService;
 let scheduleId: string;

@@ -7,7 +7,7 @@ import type { Cause } from "#core/kernel/operation.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
-import { cancelledBy, createJobs, type Prepared, startedBy } from "#core/platform/jobs/index.ts";
+import { createCancelledByError, createJobs, type Prepared, toStartedBy } from "#core/platform/jobs/index.ts";
 import {
   assertDiskSpace,
   findConsulBinary,
@@ -105,7 +105,7 @@ export function createDrillService(deps: DrillDeps) {
     /** Writes the row. Call `start` after the commit. */
     async prepare(snapshotId: string, context: ActContext): Promise<Prepared> {
       const { tx, request } = context;
-      const starter = startedBy(context);
+      const starter = toStartedBy(context);
       const slot = request.cause?.kind === "slot" ? request.cause : null;
       await assertCanStart(slot, tx);
       await locateConsul(deps.where);
@@ -149,7 +149,7 @@ export function createDrillService(deps: DrillDeps) {
     async cancel(id: string, byName: string): Promise<void> {
       const job = jobs.get(id);
       if (job === null) throw createConflictError("This drill has already finished.");
-      job.abort(cancelledBy(byName));
+      job.abort(createCancelledByError(byName));
       await job.done;
       const { state, outcomeText } = await getRecord(id);
       if (state !== "cancelled" || outcomeText?.startsWith(stoppedText))

@@ -4,7 +4,7 @@ import type { SeenClock } from "#core/kernel/clock.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { type TimeCursor, toCursorFilter } from "#core/kernel/time-pages.ts";
-import { type Reach, withinReach } from "#core/platform/access/contract.ts";
+import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 
 export type DrillRecord = Drill;
 export type ScheduleRecord = DrillSchedule;
@@ -38,7 +38,7 @@ export function createDrillStore(db: Database) {
           AND: [
             snapshotId === undefined ? {} : { snapshotId },
             toCursorFilter("startedAt", before),
-            withinReach(reach),
+            toReachFilter(reach),
           ],
         },
         orderBy: newestFirst,
@@ -48,7 +48,7 @@ export function createDrillStore(db: Database) {
     schedules: (reach: Reach) =>
       prisma.drillSchedule
         .findMany({
-          where: withinReach(reach),
+          where: toReachFilter(reach),
           orderBy: { clusterId: "asc" },
         })
         .then((rows) => rows.sort((a, b) => compareNames(a.datacenter, b.datacenter))),

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import { minuteMs } from "#core/kernel/durations.ts";
 import type { Caller } from "#core/kernel/operation.ts";
-import { startedBy } from "#core/platform/jobs/index.ts";
+import { toStartedBy } from "#core/platform/jobs/index.ts";
 import {
   type ApprovalFixture,
   at,
@@ -47,7 +47,7 @@ async function begin(how: "request" | "prepare", caller: Caller = ada, more = {}
     preflightId: "p-1",
     ...more,
   });
-  return (await fixture.act(caller, (act) => fixture.services.restores[how](input, startedBy(act), act.tx)))
+  return (await fixture.act(caller, (act) => fixture.services.restores[how](input, toStartedBy(act), act.tx)))
     .id;
 }
 const approve = (id: string, caller: Caller = bob) =>

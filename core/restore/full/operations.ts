@@ -3,7 +3,7 @@ import { createRestoreTarget } from "#core/backup/snapshots/index.ts";
 import { type ActContext, defineOperation } from "#core/engine/db/index.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
+import { beginAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
 import type { OriginDeps } from "#core/restore/origin/index.ts";
 import {
   authMethodsCheck,
@@ -25,7 +25,7 @@ import { createRepairOperations } from "./repairs/operations.ts";
 import type { RestoreService } from "./service.ts";
 
 const allRestores = { kind: "restore", id: null, label: "restores" };
-const requesterOf = (context: ActContext) => ({ ...startedBy(context), subject: context.subject });
+const requesterOf = (context: ActContext) => ({ ...toStartedBy(context), subject: context.subject });
 
 export function createRestoreOperations(
   deps: OriginDeps & {

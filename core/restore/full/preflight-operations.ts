@@ -2,7 +2,7 @@ import { snapshotRef } from "#core/backup/snapshots/contract.ts";
 import { createRestoreTarget, snapshotTarget } from "#core/backup/snapshots/index.ts";
 import { type ActContext, defineOperation } from "#core/engine/db/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
+import { beginAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
 import { origin } from "#core/restore/origin/contract.ts";
 import { findOrigin, type OriginDeps, originWithin } from "#core/restore/origin/index.ts";
 import { checkTokenInput, preflight, restoreRef, startPreflightInput, tokenCheck } from "./contract.ts";
@@ -56,7 +56,7 @@ export function createPreflightOperations(
       target: newTarget,
       before: ({ snapshotId }) => snapshots.checkArchive(snapshotId),
       run: async (context, input) =>
-        beginAfterCommit(context, await preflights.prepare(input, startedBy(context), context.tx)),
+        beginAfterCommit(context, await preflights.prepare(input, toStartedBy(context), context.tx)),
     }),
     "restores.preflight": defineOperation({
       api: ["GET /restores/preflights/{id}", "Get the results and impact of a preflight"],

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
-import { startedBy } from "#core/platform/jobs/index.ts";
+import { toStartedBy } from "#core/platform/jobs/index.ts";
 import {
   type ApprovalFixture,
   at,
@@ -45,7 +45,7 @@ async function expectRollback(refused: string | null, more: object = {}): Promis
     ...more,
   });
   const { restores } = fixture.services;
-  const rollback = fixture.act(user("ada"), (act) => restores.prepareReturn(input, startedBy(act), act.tx));
+  const rollback = fixture.act(user("ada"), (act) => restores.prepareReturn(input, toStartedBy(act), act.tx));
   expect(await refusal(rollback)).toMatch(refused ?? /^ok$/);
   expect(
     await fixture.prisma.restore.findMany({ where: { returnOf: "r-1", NOT: { id: "r-2" } } }),

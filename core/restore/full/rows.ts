@@ -3,7 +3,7 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { toJson } from "#core/engine/db/index.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { evaluate, type Reach } from "#core/platform/access/contract.ts";
+import { evaluateAccess, type Reach } from "#core/platform/access/contract.ts";
 import { identityView } from "#core/restore/drills/contract.ts";
 import { originWithin, snapshotDatacenterWithin } from "#core/restore/origin/index.ts";
 import { isCopy } from "#core/restore/origin/names.ts";
@@ -256,6 +256,6 @@ export function whyNotApprove(row: RestoreRecord, viewer: Caller): string | null
   if (viewer.kind !== "person") return "Only a user can approve this, not an API token.";
   if (row.byUserId === viewer.userId) return "You can't approve your own request.";
   const dc = { clusterId: row.clusterId, datacenter: row.datacenter };
-  const verdict = evaluate(viewer, "restore.approve", [dc]);
+  const verdict = evaluateAccess(viewer, "restore.approve", [dc]);
   return verdict.allowed ? null : `${verdict.reason}.`;
 }

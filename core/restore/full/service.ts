@@ -11,7 +11,7 @@ import { createRounds } from "#core/kernel/rounds.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
-import { cancelledBy, type Prepared } from "#core/platform/jobs/index.ts";
+import { createCancelledByError, type Prepared } from "#core/platform/jobs/index.ts";
 import { createRestoreApprovals } from "./approvals.ts";
 import { createKeptMethods } from "./auth-methods/kept.ts";
 import type {
@@ -154,7 +154,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
       const { firstByteSent, safetyId } = job.progress;
       if (firstByteSent)
         throw createConflictError("Data has already been sent to Consul, so the restore can't be cancelled.");
-      job.abort(cancelledBy(byName));
+      job.abort(createCancelledByError(byName));
       if (safetyId !== null) await snapshots.cancel(safetyId, byName).catch(nullIfExpected);
       await job.done;
     },

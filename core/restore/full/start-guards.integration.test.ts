@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from "vitest";
 import type { Prisma } from "#core/engine/db/generated/client.ts";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
-import { startedBy } from "#core/platform/jobs/index.ts";
+import { toStartedBy } from "#core/platform/jobs/index.ts";
 import {
   type ApprovalFixture,
   at,
@@ -78,7 +78,7 @@ async function start({ input, preflight, restore, safety, change }: Situation): 
     ...input,
   });
   return refusal(
-    fixture.act(user("ada"), (act) => fixture.services.restores.prepare(wanted, startedBy(act), act.tx)),
+    fixture.act(user("ada"), (act) => fixture.services.restores.prepare(wanted, toStartedBy(act), act.tx)),
   );
 }
 

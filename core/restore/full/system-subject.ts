@@ -1,4 +1,4 @@
-import { type AuditSubject, systemSubject } from "#core/platform/audit/index.ts";
+import { type AuditSubject, createSystemSubject } from "#core/platform/audit/index.ts";
 import type { PreflightRecord, RestoreRecord } from "./store.ts";
 
 type Own = Pick<
@@ -17,5 +17,5 @@ export function restoreSubject(row: Own & { reason?: string }, act: Act): AuditS
   const { id, clusterId, clusterName, datacenter, snapshotId, correlationId, reason = null } = row;
   const label = `${datacenter} in ${clusterName} from ${snapshotId}`;
   const target = { id, label, scopes: [{ clusterId, datacenter }], snapshotId };
-  return systemSubject({ target, reason, correlationId, ...act });
+  return createSystemSubject({ target, reason, correlationId, ...act });
 }

@@ -1,8 +1,8 @@
-import { type Reach, touches } from "#core/platform/access/contract.ts";
+import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import type { Origin } from "./contract.ts";
 
 const isHidden = (origin: Origin | null, reach: Reach): boolean =>
-  origin?.source?.clusterId != null && !touches(reach, origin.source);
+  origin?.source?.clusterId != null && !isPartlyInReach(reach, origin.source);
 
 export const originWithin = <Known extends Origin | null>(origin: Known, reach: Reach): Known | Origin =>
   isHidden(origin, reach) ? { ...origin, kind: "other", source: null } : origin;

@@ -27,7 +27,7 @@ prepareApprovalFixture((opened) => {
 const approvals = () =>
   fixture.createApprovals({
     users: async () => [],
-    permissionOf: () => "restore.run",
+    getRequiredPermission: () => "restore.run",
     perform: (_name, caller, _input, { cause }) => run("recoveries.apply", caller, cause),
   });
 function run(

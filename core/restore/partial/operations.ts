@@ -2,11 +2,11 @@ import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshot
 import { type ActContext, defineOperation } from "#core/engine/db/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import { formatUtcTime, toUtcDayKey } from "#core/kernel/time-words.ts";
-import { evaluate, neededRoles } from "#core/platform/access/contract.ts";
+import { evaluateAccess, formatNeededRoles } from "#core/platform/access/contract.ts";
 import { savedRef } from "#core/platform/approvals/contract.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
+import { beginAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
 import { checkAccepted } from "./accepted.ts";
 import {
   addFoldersInput,
@@ -43,12 +43,12 @@ export function createPartialRestoreOperations(deps: {
   findLoss: FindLoss;
 }) {
   const { partialRestores, clusters, snapshots, approvals } = deps;
-  const { targetOf, bothTarget, valuesTarget } = createTargets(deps);
+  const { loadTarget, bothTarget, valuesTarget } = createTargets(deps);
   async function whyWithoutValues({ caller }: ActContext, id: string): Promise<string | null> {
     const obstacle = await partialRestores.values.whyUnavailable(await partialRestores.row(id));
     if (obstacle !== null || caller.kind === "system") return obstacle;
-    if (evaluate(caller, "snapshot.values", (await valuesTarget(id)).scopes).allowed) return null;
-    return `To see values, you need the ${neededRoles("snapshot.values")} role for the source and the target.`;
+    if (evaluateAccess(caller, "snapshot.values", (await valuesTarget(id)).scopes).allowed) return null;
+    return `To see values, you need the ${formatNeededRoles("snapshot.values")} role for the source and the target.`;
   }
   const choose = async (input: PlanInput) => {
     const datacenters = [input, await snapshots.scopeOf(input.snapshotId)];
@@ -134,7 +134,7 @@ export function createPartialRestoreOperations(deps: {
         const request = { ...input, choose: () => choose(input) };
         return beginAfterCommit(
           context,
-          await partialRestores.preparePlan(request, startedBy(context), context.tx),
+          await partialRestores.preparePlan(request, toStartedBy(context), context.tx),
         );
       },
     }),
@@ -158,7 +158,7 @@ export function createPartialRestoreOperations(deps: {
         context.subject.target = { ...context.subject.target, label: labelOf(request) };
         return beginAfterCommit(
           context,
-          await partialRestores.preparePlan({ ...request, token }, startedBy(context), context.tx),
+          await partialRestores.preparePlan({ ...request, token }, toStartedBy(context), context.tx),
         );
       },
     }),
@@ -179,7 +179,7 @@ export function createPartialRestoreOperations(deps: {
         await assertNotIntended(plan, deps.findLoss, () => partialRestores.createdAcls(plan.id));
         const { cause } = context.request;
         const isApproved = cause?.kind === "approval" && cause.state === input.id;
-        const by = { ...startedBy(context), isApproved };
+        const by = { ...toStartedBy(context), isApproved };
         return beginAfterCommit(context, await partialRestores.prepareApply(input, by, context.tx));
       },
     }),
@@ -232,10 +232,10 @@ export function createPartialRestoreOperations(deps: {
       audit: "long-act",
       auditAction: "recovery.undo",
       seenWith: "restore.read",
-      target: (_, input) => targetOf(input.id),
+      target: (_, input) => loadTarget(input.id),
       reason: (input) => input.reason,
       run: async (context, input) =>
-        beginAfterCommit(context, await partialRestores.prepareUndo(input, startedBy(context), context.tx)),
+        beginAfterCommit(context, await partialRestores.prepareUndo(input, toStartedBy(context), context.tx)),
     }),
   };
 }

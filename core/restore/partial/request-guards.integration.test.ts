@@ -53,7 +53,7 @@ beforeEach(async () => {
 function createServices() {
   const approvals = fixture.createApprovals({
     users: async () => [],
-    permissionOf: () => "restore.run",
+    getRequiredPermission: () => "restore.run",
     perform: (_name, caller, input, context): Promise<unknown> =>
       run("recoveries.apply", caller, input, context),
   });

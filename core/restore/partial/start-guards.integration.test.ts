@@ -1,7 +1,7 @@
 import path from "node:path";
 import { expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
-import { startedBy } from "#core/platform/jobs/index.ts";
+import { toStartedBy } from "#core/platform/jobs/index.ts";
 import {
   type ApprovalFixture,
   at,
@@ -63,7 +63,7 @@ it.each<(typeof forBoth)[number]>([
   await arrange(situation);
   const wanted = { ...input, accepted: situation.accepted ?? [], strict: true };
   const apply = fixture.act(user("ada"), (act) =>
-    fixture.services.partialRestores.prepareApply(wanted, { ...startedBy(act), isApproved: true }, act.tx),
+    fixture.services.partialRestores.prepareApply(wanted, { ...toStartedBy(act), isApproved: true }, act.tx),
   );
   expect(await refusal(apply)).toMatch(outcome);
 });
@@ -82,7 +82,7 @@ it.each<(typeof forBoth)[number]>([
 ])("if %s, an undo gets %s", async (_, outcome, situation) => {
   await arrange({ ...situation, row: { ...applied, ...situation.row } });
   const undo = fixture.act(user("ada"), (act) =>
-    fixture.services.partialRestores.prepareUndo(input, startedBy(act), act.tx),
+    fixture.services.partialRestores.prepareUndo(input, toStartedBy(act), act.tx),
   );
   expect(await refusal(undo)).toMatch(outcome);
 });

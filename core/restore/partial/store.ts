@@ -2,7 +2,7 @@ import type { Prisma, Recovery as Row } from "#core/engine/db/generated/client.t
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { type TimeCursor, toCursorFilter } from "#core/kernel/time-pages.ts";
-import { type Reach, withinReach } from "#core/platform/access/contract.ts";
+import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 import type { PartialRestoreState } from "./contract.ts";
 
 export type PartialRestoreRecord = Row;
@@ -88,7 +88,7 @@ export function createPartialRestoreStore(db: Database) {
           AND: [
             query.snapshotId === undefined ? {} : { snapshotId: query.snapshotId },
             toCursorFilter("plannedAt", query.before),
-            withinReach(reach),
+            toReachFilter(reach),
           ],
         },
         orderBy: [{ plannedAt: "desc" }, { id: "desc" }],

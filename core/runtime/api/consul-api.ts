@@ -6,9 +6,9 @@ import { newCorrelationId } from "#core/kernel/ids.ts";
 import type { ActSubject, Caller, RequestContext, TicketOwner } from "#core/kernel/operation.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { formatByteSize } from "#core/kernel/words.ts";
-import { evaluate, reachOf, touches } from "#core/platform/access/contract.ts";
+import { computeReach, evaluateAccess, isPartlyInReach } from "#core/platform/access/contract.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
-import { interruptedDetail } from "#core/platform/audit/names.ts";
+import { formatInterruptedDetail } from "#core/platform/audit/names.ts";
 import type { AgentQuestion } from "#core/platform/clusters/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { TokenService } from "#core/platform/tokens/index.ts";
@@ -32,9 +32,9 @@ export function createConsulApi(deps: {
 
   /** Clients of Consul before 1.13 can't add a prefix to the path, so the token determines the cluster. */
   async function onlyCluster(caller: TicketOwner): Promise<string> {
-    const reach = reachOf(caller, "snapshot.save");
+    const reach = computeReach(caller, "snapshot.save");
     const allowedClusters = (await clusters.list()).filter(({ id }) =>
-      touches(reach, { clusterId: id, datacenter: null }),
+      isPartlyInReach(reach, { clusterId: id, datacenter: null }),
     );
     const [first, ...others] = allowedClusters;
     if (first === undefined) throw createNotFoundError("cluster");
@@ -50,9 +50,9 @@ export function createConsulApi(deps: {
 
   /** Like Consul, uses the agent's own datacenter by default. */
   async function datacenterOf(caller: TicketOwner, clusterId: string, named: string | null): Promise<string> {
-    const reach = reachOf(caller, "snapshot.save");
+    const reach = computeReach(caller, "snapshot.save");
     // The operation rejects it and records that.
-    if (!touches(reach, { clusterId, datacenter: null })) return named ?? "unknown";
+    if (!isPartlyInReach(reach, { clusterId, datacenter: null })) return named ?? "unknown";
     const seen = health.seen(clusterId);
     if (named !== null) {
       const isKnown =
@@ -89,7 +89,7 @@ export function createConsulApi(deps: {
     caller: Caller,
     request: RequestContext,
   ) {
-    if (caller.kind !== "system" && !evaluate(caller, "snapshot.save").allowed)
+    if (caller.kind !== "system" && !evaluateAccess(caller, "snapshot.save").allowed)
       await execute(name, caller, null, request);
   }
 
@@ -114,7 +114,7 @@ export function createConsulApi(deps: {
           { ...(await addressedDatacenter(caller, where)), path, query },
           request,
         );
-      const reach = reachOf(caller, "snapshot.save");
+      const reach = computeReach(caller, "snapshot.save");
       const clusterId = await clusterOf(caller, where.cluster);
       // The list is the same in every datacenter, so any that the caller has will do.
       const allowedDatacenter = reach?.find((scope) => scope.clusterId === clusterId)?.datacenter;
@@ -123,7 +123,7 @@ export function createConsulApi(deps: {
       const datacenters = Array.isArray(answer.json) ? answer.json.map(String) : [];
       return {
         ...answer,
-        json: datacenters.filter((name) => touches(reach, { clusterId, datacenter: name })),
+        json: datacenters.filter((name) => isPartlyInReach(reach, { clusterId, datacenter: name })),
       };
     },
 
@@ -153,7 +153,7 @@ export function createConsulApi(deps: {
           audit.write(
             auditSubject,
             isComplete ? "ok" : "failed",
-            isComplete ? formatByteSize(sentBytes) : interruptedDetail(sentBytes),
+            isComplete ? formatByteSize(sentBytes) : formatInterruptedDetail(sentBytes),
           ),
       };
     },

@@ -9,7 +9,7 @@ import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { formatByteSize, pluralize } from "#core/kernel/words.ts";
 import { exportInput } from "#core/platform/audit/contract.ts";
 import { exportName, exportTypes } from "#core/platform/audit/index.ts";
-import { interruptedDetail } from "#core/platform/audit/names.ts";
+import { formatInterruptedDetail } from "#core/platform/audit/names.ts";
 import { assertStillAllowed, type Redeeming, type RedeemingDeps, subject } from "./redeeming.ts";
 
 const storedExport = defineStoredJson("the filter of an export", exportInput);
@@ -47,7 +47,7 @@ export function createExportStreams(
           audit.write(
             auditSubject,
             complete ? "ok" : "failed",
-            complete ? formatByteSize(sentBytes) : interruptedDetail(sentBytes),
+            complete ? formatByteSize(sentBytes) : formatInterruptedDetail(sentBytes),
           ),
       };
     },
@@ -68,7 +68,7 @@ export function createExportStreams(
         pieces: differences(JSON.stringify({ a, b, summary }).slice(0, -1), comparisons.rows(objectId)),
         // The export was recorded when the ticket was created, so only a failure is added.
         finished: async (sentBytes, complete) =>
-          complete ? null : audit.write(auditSubject, "failed", interruptedDetail(sentBytes)),
+          complete ? null : audit.write(auditSubject, "failed", formatInterruptedDetail(sentBytes)),
       };
     },
 
@@ -95,7 +95,7 @@ export function createExportStreams(
           if (complete)
             return audit.write(auditSubject, "ok", `${what}, downloaded as ${formatByteSize(sentBytes)}`);
           const why = isAppError(error) ? ` (${cleanText(error.userMessage, 200)})` : "";
-          return audit.write(auditSubject, "failed", `${what}${why}, ${interruptedDetail(sentBytes)}`);
+          return audit.write(auditSubject, "failed", `${what}${why}, ${formatInterruptedDetail(sentBytes)}`);
         },
       };
     },

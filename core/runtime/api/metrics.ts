@@ -5,8 +5,8 @@ import { commit } from "#core/kernel/release.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { DatacenterStatus } from "#core/monitoring/alerts/index.ts";
 import { type DatacenterMetrics, renderMetrics } from "#core/monitoring/metrics/index.ts";
-import { reachOf, touches } from "#core/platform/access/contract.ts";
-import { conditionOf } from "#core/platform/clusters/names.ts";
+import { computeReach, isPartlyInReach } from "#core/platform/access/contract.ts";
+import { assessDatacenterCondition } from "#core/platform/clusters/names.ts";
 import type { Services } from "../services.ts";
 
 type Answers = Record<string, number>;
@@ -32,7 +32,7 @@ export function createMetrics(services: Services) {
     verdict: string,
   ): Promise<DatacenterMetrics> {
     const { lastGood, lastAttempt, lastProven, objectiveMinutes, removal, health } = one;
-    const { kind } = conditionOf(
+    const { kind } = assessDatacenterCondition(
       { state: health.state, objectiveMinutes, removal },
       lastGood?.takenAt ?? null,
       clock.nowMs(),
@@ -68,7 +68,7 @@ export function createMetrics(services: Services) {
    * @throws AppError `forbidden` without permission for any snapshot
    */
   return async function figures(caller: TicketOwner | null, http: Answers) {
-    const reach = caller === null ? null : reachOf(caller, "snapshot.read");
+    const reach = caller === null ? null : computeReach(caller, "snapshot.read");
     if (reach?.length === 0)
       throw new AppError({ code: "forbidden", userMessage: "Requires a role that can view snapshots." });
     const [{ datacenters }, list, dcs, { alarms: alerts }, summary, jobs, verdictOf] = await Promise.all([
@@ -80,7 +80,7 @@ export function createMetrics(services: Services) {
       runningJobs(),
       services.datacenters.kinds(caller),
     ]);
-    const shown = datacenters.filter((dc) => touches(reach, dc));
+    const shown = datacenters.filter((dc) => isPartlyInReach(reach, dc));
     const isSame = (a: Datacenter, b: Datacenter) =>
       a.clusterId === b.clusterId && a.datacenter === b.datacenter;
     const rows = shown.map((one) => {

@@ -11,7 +11,7 @@ import {
 } from "#core/kernel/operation.ts";
 import type { Permission } from "#core/kernel/permission.ts";
 import type { Scope } from "#core/kernel/scope.ts";
-import { evaluate } from "#core/platform/access/contract.ts";
+import { evaluateAccess } from "#core/platform/access/contract.ts";
 import {
   type Redeemed,
   type TicketKind,
@@ -116,6 +116,6 @@ export function assertStillAllowed(
   permission: Permission,
   scopes: readonly Scope[],
 ): void {
-  const verdict = evaluate(caller, permission, scopes);
+  const verdict = evaluateAccess(caller, permission, scopes);
   if (!verdict.allowed) throw new AppError({ code: "forbidden", userMessage: `${verdict.reason}.` });
 }

@@ -5,7 +5,7 @@ import type { RequestContext, TicketOwner } from "#core/kernel/operation.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { formatByteSize } from "#core/kernel/words.ts";
 import type { TicketUse } from "#core/platform/access/index.ts";
-import { interruptedDetail } from "#core/platform/audit/names.ts";
+import { formatInterruptedDetail } from "#core/platform/audit/names.ts";
 import { createExportStreams } from "./export-streams.ts";
 import { assertStillAllowed, createRedeeming, type RedeemingDeps, subject } from "./redeeming.ts";
 
@@ -53,7 +53,7 @@ export function createStreams(deps: RedeemingDeps & { contents: ContentsService 
           audit.write(
             auditSubject,
             complete ? "ok" : "failed",
-            `${before}${complete ? formatByteSize(sentBytes) : interruptedDetail(sentBytes)}`,
+            `${before}${complete ? formatByteSize(sentBytes) : formatInterruptedDetail(sentBytes)}`,
           ),
       };
     },

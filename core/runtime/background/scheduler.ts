@@ -6,7 +6,7 @@ import { createSecondLooks } from "#core/inspect/changes/index.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import { createWatch } from "#core/monitoring/alerts/index.ts";
-import { systemRequest } from "#core/platform/audit/index.ts";
+import { createSystemRequest } from "#core/platform/audit/index.ts";
 import { createDrillSchedule } from "#core/restore/drills/index.ts";
 import type { RuntimeOptions } from "../base.ts";
 import { isOnlyMoved } from "../database/moved-database.ts";
@@ -54,7 +54,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     remove: (id, request) => execute("snapshots.delete", as("retention"), { id }, request),
     async endHolds() {
       if (await isOnlyMoved(services))
-        await execute("retention.release", as("move check"), {}, systemRequest());
+        await execute("retention.release", as("move check"), {}, createSystemRequest());
     },
     unpin: (id, request) => execute("snapshots.pin", as("retention"), { id, pinned: false }, request),
     restoringDatacenters,
@@ -63,7 +63,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
   const secondLooks = createSecondLooks({
     ...services,
     store: stores.lossRows,
-    take: (dc) => execute("snapshots.take", as(lossCheckName), dc, systemRequest()),
+    take: (dc) => execute("snapshots.take", as(lossCheckName), dc, createSystemRequest()),
     searchLosses: losses.search.catchUp,
     restoringDatacenters,
     everyMs: options.liveChecksEveryMs,
@@ -77,7 +77,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     store: stores.copies,
     found: stores.found,
     hasSeveralHosts: options.lease !== undefined,
-    remove: (id) => execute("snapshots.delete", as("destination"), { id }, systemRequest()),
+    remove: (id) => execute("snapshots.delete", as("destination"), { id }, createSystemRequest()),
   });
   const alertChecks = createWatch({
     ...services,
@@ -99,7 +99,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
   // A rebuilt datacenter has lower indexes, too. Without a new good snapshot, all its later ones would be stale.
   services.snapshots.setBehindListener(async (dc) => {
     if (!(await restoringDatacenters()).has(toScopeKey(dc)))
-      await execute("snapshots.take", as("staleness check"), dc, systemRequest());
+      await execute("snapshots.take", as("staleness check"), dc, createSystemRequest());
   });
   services.events.listen((topics) => {
     if (topics.includes("snapshots")) summarizer.onChange();

@@ -2,7 +2,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { newCorrelationId, newRequestId } from "#core/kernel/ids.ts";
 import type { TicketOwner, UserCaller } from "#core/kernel/operation.ts";
-import { refusalOfSession } from "#core/platform/access/index.ts";
+import { findSessionPolicyError } from "#core/platform/access/index.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import { tokenPrefix } from "#core/platform/tokens/contract.ts";
 import type { TokenService } from "#core/platform/tokens/index.ts";
@@ -40,7 +40,7 @@ export function createCallerOf(deps: {
 
   /** Unknown tokens aren't recorded, because anyone could send any number of them. */
   async function writeRefusal(text: string, headers: Headers, address: string, requestId: string) {
-    const known = await tokens.refusalOf(text);
+    const known = await tokens.findRejectedToken(text);
     if (known === null) return;
     const nowMs = clock.monotonicMs();
     if (nowMs - (loggedMs.get(known.id) ?? Number.NEGATIVE_INFINITY) < refusalEveryMs) return;
@@ -71,7 +71,7 @@ export function createCallerOf(deps: {
     if (bearer?.own !== true) {
       const user = await sessions.authenticate(headers);
       // Streams and metrics aren't operations, so the check in `execute` wouldn't reach them.
-      const refusal = user === null ? null : refusalOfSession(user);
+      const refusal = user === null ? null : findSessionPolicyError(user);
       if (refusal !== null) throw refusal;
       if (user !== null) return user;
     }

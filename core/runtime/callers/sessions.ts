@@ -4,16 +4,16 @@ import { newCorrelationId } from "#core/kernel/ids.ts";
 import { parseInput } from "#core/kernel/input-words.ts";
 import type { ActSubject, Caller, RequestContext } from "#core/kernel/operation.ts";
 import {
-  nextPath,
+  describeProviderProblem,
   type PasskeySignInInput,
   passkeySignInInput,
-  providerProblemWords,
   type SecondFactorInput,
   type SetupInput,
   type SignInInput,
   secondFactorInput,
   setupInput,
   signInInput,
+  toSafeNextPath,
 } from "#core/platform/access/contract.ts";
 import type { AccessService, SignedIn, SignInAnswer } from "#core/platform/access/index.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
@@ -136,9 +136,9 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
       const about = subject("session.sign_in", caller, { id: caller?.userId ?? null, label: name }, request);
       if ("caller" in outcome) {
         await audit.write(about, "ok");
-        return { to: nextPath(outcome.next), setCookies };
+        return { to: toSafeNextPath(outcome.next), setCookies };
       }
-      const problem = providerProblemWords(outcome.problem, name);
+      const problem = describeProviderProblem(outcome.problem, name);
       const said = outcome.who === null ? problem : `${outcome.who}: ${problem}`;
       const words = refusalRows.words(request.address, said);
       if (words !== null) await audit.write(about, "denied", words);

@@ -12,7 +12,7 @@ import {
 import { systemClock } from "#core/kernel/clock.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import { systemSubject } from "#core/platform/audit/index.ts";
+import { createSystemSubject } from "#core/platform/audit/index.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { layFreshRecords, migrationsFolder } from "#testing/fresh-records.ts";
 import { refusal } from "#testing/refusal.ts";
@@ -36,7 +36,7 @@ async function install() {
   await audit.prepare();
   for (const by of ["first", "second", "third"])
     await audit.write(
-      systemSubject({ action: "person.grants", by, target: { id: null, label: "ada" } }),
+      createSystemSubject({ action: "person.grants", by, target: { id: null, label: "ada" } }),
       "ok",
     );
   await db.close();

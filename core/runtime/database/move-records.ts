@@ -14,7 +14,7 @@ import type { Env } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { version } from "#core/kernel/release.ts";
-import { systemSubject } from "#core/platform/audit/index.ts";
+import { createSystemSubject } from "#core/platform/audit/index.ts";
 import { assertKeyOf, keyOfCommand } from "../keyring/master-key.ts";
 import { createRecords } from "../services/records.ts";
 import { databaseOf, postgresqlMigrationsOf } from "./open-records.ts";
@@ -80,7 +80,7 @@ export async function moveRecords(options: {
           userMessage: `The audit log doesn't verify in PostgreSQL as it does in ${file}. The installation wasn't moved.`,
         });
       const about = { action: "records.move", by: "command line", target: { id: null, label: "PostgreSQL" } };
-      await audit.write(systemSubject(about), "ok");
+      await audit.write(createSystemSubject(about), "ok");
     });
     await confirm();
     markPostgresqlUsed(env);

@@ -4,7 +4,7 @@ import { afterAll, expect, it } from "vitest";
 import { z } from "zod";
 import { destinationKinds } from "#core/engine/storage/contract.ts";
 import { channelKinds } from "#core/monitoring/channels/contract.ts";
-import { editText } from "#core/platform/audit/contract.ts";
+import { formatAuditEdit } from "#core/platform/audit/contract.ts";
 import { startClosedServer } from "#testing/faults/closed-server.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { clusterId, type OperationName, startRuntime, systemCaller } from "#testing/runtime.ts";
@@ -184,7 +184,7 @@ it("an entry says where a destination is, and that Object Lock was turned off", 
   const common = { name: "offsite", enabled: false };
   const { id } = await save("copies.saveDestination", { ...common, config: { ...config, lockDays: 30 } });
   await save("copies.saveDestination", { ...common, id, placeChanges: { lockDays: "0" } });
-  expect((await latestEdits()).map(editText)).toEqual(["Object Lock days: 30 → 0"]);
+  expect((await latestEdits()).map(formatAuditEdit)).toEqual(["Object Lock days: 30 → 0"]);
   await save("copies.removeDestination", { id });
   const [entry] = (await snapkeep.execute("audit.list", { actor: "test", limit: 1 })).rows;
   expect(entry?.sentence.map(({ text }) => text).join("")).toBe(
@@ -204,5 +204,5 @@ it("an entry says that a container now uses the host's identity", async () => {
   const common = { name: "container", enabled: false };
   const { id } = await save("copies.saveDestination", { ...common, config });
   await save("copies.saveDestination", { ...common, id, placeChanges: { signIn: "identity" } });
-  expect((await latestEdits()).map(editText)).toContain("sign in: key → identity");
+  expect((await latestEdits()).map(formatAuditEdit)).toContain("sign in: key → identity");
 });

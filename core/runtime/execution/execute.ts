@@ -19,12 +19,12 @@ import type { Permission } from "#core/kernel/permission.ts";
 import type { Scope } from "#core/kernel/scope.ts";
 import {
   type AccessDecision,
-  evaluate,
+  canReadForeignMessages,
+  computeReach,
+  evaluateAccess,
   type Reach,
-  reachOf,
-  readsForeignWords,
 } from "#core/platform/access/contract.ts";
-import { refusalOfSession } from "#core/platform/access/index.ts";
+import { findSessionPolicyError } from "#core/platform/access/index.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import type { LogFailure } from "./failure-log.ts";
 import type { Refusal, RepeatedRefusals } from "./repeated-refusals.ts";
@@ -74,7 +74,8 @@ export function createExecute(deps: Deps) {
     } catch (error) {
       const about = { operation: operation.name, requestId: request.requestId };
       const failure = toDatabaseFullError(error) ?? toAppError(error);
-      const forCaller = caller !== null && readsForeignWords(caller) ? revealServerMessage(failure) : failure;
+      const forCaller =
+        caller !== null && canReadForeignMessages(caller) ? revealServerMessage(failure) : failure;
       // The page repeats the request if allowed, and that is logged.
       if (request.isAhead === true) throw forCaller;
       throw deps.logFailure(forCaller, about, "request rejected or failed");
@@ -120,11 +121,11 @@ function verdictOf(
   permission: Permission | null,
   scopes: readonly Scope[] | null,
 ): AccessDecision {
-  return caller.kind === "system" ? { allowed: true } : evaluate(caller, permission, scopes);
+  return caller.kind === "system" ? { allowed: true } : evaluateAccess(caller, permission, scopes);
 }
 
 function reachFor(caller: Caller, permission: Permission | null): Reach {
-  return caller.kind === "system" || permission === null ? null : reachOf(caller, permission);
+  return caller.kind === "system" || permission === null ? null : computeReach(caller, permission);
 }
 
 /** A call of an operation, passed to each of its steps. */
@@ -156,7 +157,7 @@ async function perform(
     },
   });
   const call: Call = { operation, subject, context };
-  const lacking = refusalOfSession(caller, operation.signIn);
+  const lacking = findSessionPolicyError(caller, operation.signIn);
   if (lacking?.code === "unauthenticated") return refuse(deps, call, raw, lacking);
   // A caller without the permission anywhere learns nothing else, not even whether the input is valid.
   const somewhere = verdictOf(caller, operation.permission, null);

@@ -4,7 +4,7 @@ import { createLimits } from "#core/kernel/limits.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import type { ActSubject, Caller, RequestContext, TicketOwner } from "#core/kernel/operation.ts";
 import type { Grant } from "#core/kernel/permission.ts";
-import { evaluate, roles } from "#core/platform/access/contract.ts";
+import { evaluateAccess, roles } from "#core/platform/access/contract.ts";
 import { inputsFor } from "#testing/data/operation-inputs.ts";
 import { mayRole, operationNames, operationTable } from "#testing/data/operation-table.ts";
 import { noteSecret } from "#testing/evidence.ts";
@@ -222,8 +222,8 @@ it("a restore from another cluster's snapshot is answered like one from none, an
 it("a token has the permissions that both it and its creator have", () => {
   const everywhere = (role: string) => [{ role, clusterId: null, datacenter: null }];
   const token = { grants: everywhere("restorer"), within: everywhere("operator") };
-  expect(evaluate(token, "snapshot.take").allowed).toBe(true);
-  expect(evaluate(token, "restore.run")).toEqual({
+  expect(evaluateAccess(token, "snapshot.take").allowed).toBe(true);
+  expect(evaluateAccess(token, "restore.run")).toEqual({
     allowed: false,
     reason: "The token's creator no longer has the restorer or administrator role",
   });

@@ -1,5 +1,5 @@
 import type { Clock } from "#core/kernel/clock.ts";
-import { networkOf } from "#core/platform/access/index.ts";
+import { toClientNetwork } from "#core/platform/access/index.ts";
 
 const windowMs = 5 * 60_000;
 /** More than the rate limit for sign-ins allows in that time. */
@@ -19,7 +19,7 @@ export function createRefusalRows(clock: Clock) {
      */
     words(address: string, words: string): string | null {
       const nowMs = clock.monotonicMs();
-      const from = networkOf(address);
+      const from = toClientNetwork(address);
       const known = networks.get(from);
       const isFresh = known !== undefined && nowMs - known.sinceMs < windowMs;
       const entry = isFresh ? known : { sinceMs: nowMs, rows: 0 };

@@ -15,7 +15,7 @@ import { readProcessUserName } from "#core/kernel/owner.ts";
 import { version } from "#core/kernel/release.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { changeSignInKey } from "#core/platform/access/index.ts";
-import { systemRequest, systemSubject } from "#core/platform/audit/index.ts";
+import { createSystemRequest, createSystemSubject } from "#core/platform/audit/index.ts";
 import { createRecords } from "../services/records.ts";
 import { type Consequences, readConsequences } from "./consequences.ts";
 import { encryptAgain } from "./encrypt-again.ts";
@@ -89,12 +89,12 @@ function assertNew(key: string, before: Keyring, env: Env): void {
 }
 
 const subjectOfRotation = () => ({
-  ...systemSubject({
+  ...createSystemSubject({
     action: "key.rotate",
     by: `command line (${readProcessUserName()})`,
     target: { id: null, label: "instance key" },
   }),
-  request: { ...systemRequest(), door: "cli" as const },
+  request: { ...createSystemRequest(), door: "cli" as const },
 });
 
 /** SQLite leaves replaced values in free space, and backups in destinations copy that, too. */

@@ -15,7 +15,7 @@ import { postJson } from "#core/monitoring/channels/index.ts";
 import { createEvidenceStore } from "#core/monitoring/evidence/index.ts";
 import { createProtectionStore } from "#core/monitoring/protection/index.ts";
 import { createAccessService, readOidcSettings } from "#core/platform/access/index.ts";
-import { createAuditService, systemSubject } from "#core/platform/audit/index.ts";
+import { createAuditService, createSystemSubject } from "#core/platform/audit/index.ts";
 import {
   createClusterService,
   createClusterStore,
@@ -82,7 +82,7 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version, w
     findCluster: async (nameOrId) => findByIdOrName(await clusters.list(), nameOrId)?.id ?? null,
     noteGroupRoles: ({ provider, userId, name, from, before, after }, tx) => {
       const target = { id: userId, label: name };
-      const subject = systemSubject({ action: "person.grants", by: provider, target });
+      const subject = createSystemSubject({ action: "person.grants", by: provider, target });
       return audit.write({ ...subject, changes: { before, after } }, "ok", from, tx);
     },
   });

@@ -8,7 +8,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { Time, useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { AuditRow } from "#core/platform/audit/contract.ts";
-import { editText } from "#core/platform/audit/names.ts";
+import { formatAuditEdit } from "#core/platform/audit/names.ts";
 import { groupByDay } from "../_lib/days.ts";
 import { shortDetail } from "../_lib/short-detail.ts";
 import css from "./entries.module.css";
@@ -102,7 +102,7 @@ function What({ row }: { row: AuditRow }) {
   };
   // The detail of a pin only repeats its edit, and that of sent data only adds IDs.
   const news = row.action === "restore.send" || edits.some(({ label }) => label === detail) ? null : detail;
-  const evidence = [edits.length === 0 ? "" : `(${edits.map(editText).join(" · ")})`, news ?? ""]
+  const evidence = [edits.length === 0 ? "" : `(${edits.map(formatAuditEdit).join(" · ")})`, news ?? ""]
     .filter((text) => text !== "")
     .map(shortDetail)
     .join(" · ")

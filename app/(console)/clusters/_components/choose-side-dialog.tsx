@@ -4,7 +4,7 @@ import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
 import { formatAndList } from "#core/kernel/words.ts";
 import type { AddressSide, ClusterView } from "#core/platform/clusters/contract.ts";
-import { serversText } from "#core/platform/clusters/names.ts";
+import { describeAddressServers } from "#core/platform/clusters/names.ts";
 import { updateCluster } from "../actions.ts";
 import { draftOf, toInput } from "./cluster-draft.ts";
 import { fetchCluster } from "./fetch-cluster.ts";
@@ -34,7 +34,7 @@ export function ChooseSideDialog({ cluster, side, ...common }: Props) {
       onAct={act.mutate}
     >
       <p>
-        Snapshots and restores will use {formatAndList(addresses)}, with {serversText(side)}.
+        Snapshots and restores will use {formatAndList(addresses)}, with {describeAddressServers(side)}.
       </p>
       <p>
         Snapkeep removes {formatAndList(removed)} from its settings. Consul and existing snapshots don't

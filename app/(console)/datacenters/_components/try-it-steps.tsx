@@ -11,7 +11,7 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { sayFailed } from "#app/_ui/status/say-failed.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { DatacenterAction, DatacenterVerdict } from "#core/monitoring/datacenters/contract.ts";
-import { datacenterHref } from "#core/platform/clusters/names.ts";
+import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import { openUpload } from "../../snapshots/index.ts";
 import { planPart } from "../actions.ts";
 import { isLoss } from "./fleet/alert-lines.ts";
@@ -35,7 +35,7 @@ export function stepsToTry(
   commands: Commands,
   may: (permission: Permission) => boolean,
 ): ReactNode[] {
-  const toDatacenter = <To href={datacenterHref(dc)}>{dc.datacenter}</To>;
+  const toDatacenter = <To href={buildDatacenterHref(dc)}>{dc.datacenter}</To>;
   return [
     <>
       <p>

@@ -6,7 +6,7 @@ import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
 import { ResultPanel } from "#app/_ui/restores/result-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
-import { datacenterHref } from "#core/platform/clusters/names.ts";
+import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import type { PartialRestore, PartialRestoreDetail } from "#core/restore/partial/contract.ts";
 import {
   isMoving,
@@ -75,7 +75,7 @@ function BackToDatacenter({ row }: { row: PartialRestore }) {
   const { clusterId, datacenter, state } = row;
   if (clusterId === null || state === "planned" || isMoving(row)) return null;
   return (
-    <Button variant="primary" component={Link} href={datacenterHref({ clusterId, datacenter })}>
+    <Button variant="primary" component={Link} href={buildDatacenterHref({ clusterId, datacenter })}>
       Back to {datacenterLabel(row)}
     </Button>
   );

@@ -16,7 +16,7 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { Stepper } from "#app/_ui/status/stepper.tsx";
 import { useProof } from "#app/(console)/drills/index.ts";
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
-import { troubleOf } from "#core/platform/clusters/names.ts";
+import { findRestoreObstacle } from "#core/platform/clusters/names.ts";
 import { emptyDraft } from "../_lib/confirm-draft.ts";
 import { hasBlocker, isTargetEmpty } from "../_lib/preflight-words.ts";
 import { ConfirmRail } from "./confirm-rail.tsx";
@@ -84,7 +84,7 @@ function Body({ review, facts, name }: BodyProps) {
   const { preflight, health } = review;
   const { clusterId, datacenter } = review.snapshot ?? {};
   const isOutOfReach =
-    health?.tokenProblem !== undefined || (health !== undefined && troubleOf(health) !== null);
+    health?.tokenProblem !== undefined || (health !== undefined && findRestoreObstacle(health) !== null);
   function checkNewServers() {
     review.run(undefined, draft.token.trim());
     reason.current?.focus({ preventScroll: true });

@@ -35,7 +35,7 @@ export type CopierDeps = ListingDeps &
     drivers: Pick<Drivers, "isEncrypted" | "locksByRules" | "open">;
     ownership: Ownership;
     deletion: Deletion;
-    audit: Pick<AuditService, "deletionOf">;
+    audit: Pick<AuditService, "findSnapshotDeletion">;
     snapshots: SnapshotService;
     contents: Pick<ContentsService, "openWhole">;
     retention: Pick<RetentionService, "judge" | "rulesAt">;

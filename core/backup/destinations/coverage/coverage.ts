@@ -1,5 +1,5 @@
 import type { Clock } from "#core/kernel/clock.ts";
-import { type Reach, touches } from "#core/platform/access/contract.ts";
+import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import type { AnsweredCoverage, Coverage } from "../contract.ts";
 import type { Drivers } from "../drivers.ts";
 import type { CoverageState, LostWith } from "../names.ts";
@@ -49,7 +49,7 @@ export function createCoverage(deps: {
     );
     const offHost = destinations.filter((one) => one.lostWith === null && !isOnHold(one.record));
     const offHostIds = offHost.map(({ record }) => record.id);
-    const seen = (await store.datacenters(offHostIds, now)).filter((dc) => touches(reach, dc));
+    const seen = (await store.datacenters(offHostIds, now)).filter((dc) => isPartlyInReach(reach, dc));
     const latest = await store.latest(now);
 
     const latestIn = (dc: Somewhere, id: string): StoredTime | null =>
@@ -94,7 +94,7 @@ export function createCoverage(deps: {
     const inUse = new Set(datacenters.flatMap(({ copies }) => copies.map((one) => one.destinationId)));
     /** The name of another cluster's destination can reveal that cluster. */
     const isSeen = ({ id, clusterId, datacenter }: DestinationRecord): boolean =>
-      clusterId === null || inUse.has(id) || touches(reach, { clusterId, datacenter });
+      clusterId === null || inUse.has(id) || isPartlyInReach(reach, { clusterId, datacenter });
 
     const found: Coverage = {
       destinations: destinations
@@ -107,7 +107,7 @@ export function createCoverage(deps: {
         })),
       datacenters,
       troubles: (await store.troubles())
-        .filter((one) => touches(reach, one))
+        .filter((one) => isPartlyInReach(reach, one))
         // The destination's own message already explains why they fail.
         .filter(({ destinationId }) => !all.some((record) => record.id === destinationId && isOnHold(record)))
         .map(({ clusterId: _, said, copies, bytes, takenAt, nextTryAt, text, ...rest }) => ({

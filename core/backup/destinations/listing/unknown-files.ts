@@ -4,7 +4,7 @@ import { detectFileKind, inspectArchive, startBytes } from "#core/engine/archive
 import type { Driver, Listed } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import { systemSubject } from "#core/platform/audit/index.ts";
+import { createSystemSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { createJobQueue, type Turn } from "#core/platform/jobs/index.ts";
 import { copyIdOf, fileIdOf } from "../copying/copy-row.ts";
@@ -127,7 +127,7 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
           destinationName: destination.name,
           foundIn: destination.id,
           signal: driver.signal,
-          subject: systemSubject(about),
+          subject: createSystemSubject(about),
           saveLocation: (snapshot, tx) => found.put(keep(snapshot), tx),
         })
         .finally(() => source.destroy());

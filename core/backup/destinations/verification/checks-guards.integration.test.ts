@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { newSnapshotId } from "#core/kernel/ids.ts";
 import type { Caller } from "#core/kernel/operation.ts";
-import { systemSubject } from "#core/platform/audit/index.ts";
+import { createSystemSubject } from "#core/platform/audit/index.ts";
 import { ago, daysAgo, inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { administrator } from "#testing/runtime.ts";
@@ -119,7 +119,7 @@ describe("after a check, the copy of a deleted snapshot", () => {
     async (r) => {
       const target = { id: await idOf(r), label: "s" };
       await r.audit.write(
-        { ...systemSubject({ action: "snapshot.delete", by: "", target }), caller },
+        { ...createSystemSubject({ action: "snapshot.delete", by: "", target }), caller },
         outcome,
       );
     };

@@ -28,7 +28,7 @@ export type Checks = ReturnType<typeof createChecks>;
  */
 export function createChecks(deps: {
   store: Pick<CopyStore, "of" | "removeIfLeft" | "updateIf">;
-  audit: Pick<AuditService, "deletionOf">;
+  audit: Pick<AuditService, "findSnapshotDeletion">;
   deletion: Pick<Deletion, "isFresh" | "readCopy">;
   snapshots: Pick<SnapshotService, "markUnavailable">;
   locks: Pick<Locks, "read">;
@@ -50,7 +50,7 @@ export function createChecks(deps: {
    * keep copies longer on purpose. @returns whether the missing copy is forgotten.
    */
   async function forgetIfErased(copy: CopyRecord): Promise<boolean> {
-    const actorKind = (await audit.deletionOf(copy.snapshotId))?.actorKind;
+    const actorKind = (await audit.findSnapshotDeletion(copy.snapshotId))?.actorKind;
     if ((actorKind !== "person" && actorKind !== "token") || !(await store.removeIfLeft(copy))) return false;
     log.info({ copy: copy.id }, "copy of a deleted snapshot no longer exists");
     return true;

@@ -7,7 +7,7 @@ import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import { systemSubject } from "#core/platform/audit/index.ts";
+import { createSystemSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
 import { isMissing, isRemoteOnly, keptStates, missingCode } from "../names.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
@@ -89,7 +89,7 @@ export function createIntegrity(deps: IntegrityDeps) {
     if (fault === null) log.warn({ snapshotId: id }, "archive is intact again");
     else log.error({ snapshotId: id, text }, "archive is missing or damaged");
     const end: JobEnd = {
-      subject: systemSubject({ action: "snapshot.check", by: "snapkeep", target }),
+      subject: createSystemSubject({ action: "snapshot.check", by: "snapkeep", target }),
       outcome: fault === null ? "ok" : "failed",
       text,
       row: (tx) => store.updateIf(id, [...keptStates], { ...columns, ...checkedAt }, tx),

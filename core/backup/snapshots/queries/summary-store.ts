@@ -1,6 +1,6 @@
 import type { Database } from "#core/engine/db/index.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
-import { type Reach, touches, withinReach } from "#core/platform/access/contract.ts";
+import { isPartlyInReach, type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 import { createLatestStore } from "./latest-store.ts";
 import { newestFirst } from "./row-filters.ts";
 import { createSqlQueries } from "./sql-queries.ts";
@@ -37,21 +37,21 @@ export function createSummaryStore(db: Database) {
     /** The visible datacenters with at least one attempt to take a snapshot. */
     async datacenters(reach: Reach): Promise<Datacenter[]> {
       const datacenters = await queryRows<Datacenter>({ text: datacentersSql, params: [] });
-      return datacenters.filter((dc) => touches(reach, dc));
+      return datacenters.filter((dc) => isPartlyInReach(reach, dc));
     },
     /** The visible datacenters with their names, and whether each has a snapshot or a failure in a period. */
     async namedDatacenters(reach: Reach, period: Span) {
       type NamedDatacenterRow = Datacenter & { clusterName: string | null; drawnId: string | null };
       return (await queryRows<NamedDatacenterRow>(namedDatacentersSql(period))).flatMap(
         ({ clusterName, drawnId, ...dc }) =>
-          clusterName !== null && touches(reach, dc)
+          clusterName !== null && isPartlyInReach(reach, dc)
             ? [{ ...dc, clusterName, isDrawn: drawnId !== null }]
             : [],
       );
     },
     /** The snapshots that are being taken, and the latest attempts up to `now`. */
     async recent(reach: Reach, now: Date) {
-      const where = { NOT: { mode: "file" as const }, AND: [withinReach(reach)] };
+      const where = { NOT: { mode: "file" as const }, AND: [toReachFilter(reach)] };
       const running = await prisma.snapshot.findMany({ where: { ...where, state: "taking" } });
       const latest = await prisma.snapshot.findMany({
         where: { ...where, takenAt: { lte: now } },

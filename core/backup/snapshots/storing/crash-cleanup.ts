@@ -7,7 +7,7 @@ import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import { type AuditService, type AuditSubject, systemSubject } from "#core/platform/audit/index.ts";
+import { type AuditService, type AuditSubject, createSystemSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
 import type { MountCheck } from "../checking/mount-check.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
@@ -139,7 +139,7 @@ async function finishDelete(deps: Deps, row: SnapshotRecord): Promise<void> {
   if (openIntents.length > 0) return;
   // So far, the audit log only says that the deletion has failed.
   const target = toSnapshotTarget(row);
-  const subject = systemSubject({ action: "snapshot.delete", by: "snapkeep", target });
+  const subject = createSystemSubject({ action: "snapshot.delete", by: "snapkeep", target });
   await writeOutcome(subject, "finished after a failed attempt");
 }
 
@@ -147,5 +147,5 @@ function subjectOf(row: SnapshotRecord): AuditSubject {
   const { state, correlationId } = row;
   const action = state === "uploading" ? "snapshot.upload" : "snapshot.take";
   const target = toSnapshotTarget(row);
-  return systemSubject({ action, by: "restart", target, correlationId });
+  return createSystemSubject({ action, by: "restart", target, correlationId });
 }

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { Readable } from "node:stream";
 import { expect, it } from "vitest";
-import { createAuditService, systemSubject } from "#core/platform/audit/index.ts";
+import { createAuditService, createSystemSubject } from "#core/platform/audit/index.ts";
 import { writeArchive } from "#testing/data/archive-writer.ts";
 import { testChainKey } from "#testing/data/audit-log.ts";
 import { loadCases } from "#testing/data/load-cases.ts";
@@ -16,7 +16,11 @@ import { onlyDatacenter, uploadContext } from "./upload.ts";
 const newFixture = prepareRetentionFixtures();
 const id = "s-000000000001";
 const name = `${id}.snap`;
-const subject = systemSubject({ action: "snapshot.upload", by: "snapkeep", target: { id, label: name } });
+const subject = createSystemSubject({
+  action: "snapshot.upload",
+  by: "snapkeep",
+  target: { id, label: name },
+});
 const origin = { clusterId: "c", clusterName: "prod", byName: "ada", requestId: "r", correlationId: "x" };
 const good = writeArchive({ records: [{ type: 0, value: { Node: "a", Address: "a", Datacenter: "dc1" } }] });
 const sameBytes = { archiveSha256: createHash("sha256").update(good).digest("hex") };

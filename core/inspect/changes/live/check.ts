@@ -5,7 +5,7 @@ import type { Datacenter } from "#core/kernel/scope.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { troubleOf } from "#core/platform/clusters/names.ts";
+import { findRestoreObstacle } from "#core/platform/clusters/names.ts";
 import type { Turn } from "#core/platform/jobs/index.ts";
 import type { LiveCheck } from "../contract.ts";
 import { createUnreadableIndexError, type IndexDeps, openIndex } from "../losses/inventory.ts";
@@ -105,7 +105,7 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
       memory.basis = { latestId: latest.id, ...(await findWanted(openRelevantIndexes(dc, latest))) };
     }
     const { basis } = memory;
-    if (troubleOf(dc) !== null) throw createUnavailableError(dc);
+    if (findRestoreObstacle(dc) !== null) throw createUnavailableError(dc);
     const { listings, isTooOld, refusal } = await readNames({
       datacenter: dc.datacenter,
       wanted: basis.wanted,

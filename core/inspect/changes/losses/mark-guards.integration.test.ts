@@ -55,7 +55,7 @@ it.each<[string, string | null, LossChange, "none" | "second-person"]>([
   const bob = { id: "bob", grants: [...user("bob").grants], disabledAt: null, mustChangePassword: false };
   const approvals = fixture.createApprovals({
     users: async () => [bob],
-    permissionOf: () => "schedule.manage",
+    getRequiredPermission: () => "schedule.manage",
     perform: async () => null,
   });
   const operations = createMarkOperations({

@@ -1,5 +1,5 @@
 import { defineOperation } from "#core/engine/db/index.ts";
-import { touches } from "#core/platform/access/contract.ts";
+import { isPartlyInReach } from "#core/platform/access/contract.ts";
 import { lossesAnswer, lossesInput } from "../contract.ts";
 import type { LossReports } from "./reports.ts";
 
@@ -18,7 +18,7 @@ export function createLossOperations({ losses }: { losses: Pick<LossReports, "al
           (loss) =>
             loss.clusterId === (clusterId ?? loss.clusterId) &&
             loss.datacenter === (datacenter ?? loss.datacenter) &&
-            touches(reach, loss),
+            isPartlyInReach(reach, loss),
         );
         return { datacenters: wanted };
       },

@@ -4,7 +4,7 @@ import type { SeenClock } from "#core/kernel/clock.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type TimeCursor, toCursorFilter } from "#core/kernel/time-pages.ts";
-import { type Reach, withinReach } from "#core/platform/access/contract.ts";
+import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 import { missingPart } from "../contract.ts";
 import { storedCounts } from "../count-store.ts";
 import { type LossLevel, lossLevels } from "../names.ts";
@@ -49,7 +49,7 @@ const toScopeFilter = ({ clusterId, datacenter, reach = null }: LossFilter) => (
   AND: [
     clusterId === undefined ? {} : { clusterId },
     datacenter === undefined ? {} : { datacenter },
-    withinReach(reach),
+    toReachFilter(reach),
   ],
 });
 

@@ -5,7 +5,7 @@ import { hourMs } from "#core/kernel/durations.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { troubleOf } from "#core/platform/clusters/names.ts";
+import { findRestoreObstacle } from "#core/platform/clusters/names.ts";
 import type { LossStore } from "../losses/store.ts";
 import { youngMs } from "../rule/ages.ts";
 
@@ -34,7 +34,7 @@ export function createPrimaries({ store, clusters, datacenters, clock }: Primary
 
   return async (dc: Datacenter): Promise<Primary | null> => {
     const reached = datacenters()
-      .filter((candidate) => candidate.clusterId === dc.clusterId && troubleOf(candidate) === null)
+      .filter((candidate) => candidate.clusterId === dc.clusterId && findRestoreObstacle(candidate) === null)
       .map(({ datacenter }) => datacenter);
     const primary = reached.length > 1 && reached.includes(dc.datacenter) ? await ask(dc) : null;
     if (primary === null || !reached.includes(primary.datacenter)) return null;

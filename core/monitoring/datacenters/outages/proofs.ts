@@ -3,7 +3,7 @@ import type { Database } from "#core/engine/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { formatCount } from "#core/kernel/words.ts";
-import { type AuditService, systemSubject } from "#core/platform/audit/index.ts";
+import { type AuditService, createSystemSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Proof } from "../contract.ts";
 import type { TakenSnapshot } from "./history-store.ts";
@@ -121,7 +121,7 @@ export async function saveProof(
   const offer = isKnown ? null : { snapshotId, forkIndex, endedSeenAt: new Date(clock.seenMs()) };
   const key = outage ?? (await store.freeKey(newer ?? { ...dc, since: later.takenAt }));
   const target = await datacenterTarget(deps.clusters, dc);
-  const subject = systemSubject({ action: "datacenter.went_back", by: "snapkeep", target });
+  const subject = createSystemSubject({ action: "datacenter.went_back", by: "snapkeep", target });
   await db.transaction(async (tx) => {
     await store.putProof(key, proof, offer, tx);
     await audit.write(

@@ -9,7 +9,7 @@ import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import type { Aftermath, AlertOffer } from "#core/monitoring/alerts/index.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
-import { troubleOf } from "#core/platform/clusters/names.ts";
+import { findRestoreObstacle } from "#core/platform/clusters/names.ts";
 import { listSurvivors, type Quorum } from "../quorum.ts";
 import { readQuorum } from "../read-quorum.ts";
 import type { Situation } from "../situation.ts";
@@ -87,7 +87,7 @@ export function createOutages(deps: Deps) {
   });
 
   async function readOutageDetails(health: Health, outages: readonly Outage[]): Promise<Situation["outage"]> {
-    const unsaved = troubleOf(health) && {
+    const unsaved = findRestoreObstacle(health) && {
       ...health,
       since: new Date(health.since ?? 0),
       serverIds: [],

@@ -3,7 +3,7 @@ import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { createTurns } from "#core/kernel/turns.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
-import { troubleOf } from "#core/platform/clusters/names.ts";
+import { findRestoreObstacle } from "#core/platform/clusters/names.ts";
 import { judgeOutageEnding } from "./ending.ts";
 import type { TakenSnapshot } from "./history-store.ts";
 import { createLeaderWatch } from "./leader-watch.ts";
@@ -91,7 +91,7 @@ export function createOutageTracker(deps: TrackerDeps) {
 
   async function followOutages(healthReadings: readonly Reading[]): Promise<void> {
     const readings = new Map(healthReadings.map((reading) => [toScopeKey(reading), reading]));
-    const troubled = [...readings.values()].filter((reading) => troubleOf(reading) !== null);
+    const troubled = [...readings.values()].filter((reading) => findRestoreObstacle(reading) !== null);
     if (troubled.length === 0 && !mayHaveRows) return;
     const outages = await store.list();
     mayHaveRows = outages.length + troubled.length > 0;

@@ -9,10 +9,10 @@ import { waitAtMost } from "#core/kernel/ends-within.ts";
 import { type AppError, isAppError } from "#core/kernel/errors.ts";
 import { formatShortList } from "#core/kernel/words.ts";
 import type { ConnectionCheck } from "../contract.ts";
-import { failedReading } from "../read-health.ts";
+import { toFailedHealthReading } from "../read-health.ts";
 import { readAnsweringServers, readServersWithLeader } from "../servers/answering.ts";
 import { createRoutingCheck } from "../servers/misrouting.ts";
-import { pass, warning } from "./check.ts";
+import { createConnectionWarning, pass } from "./check.ts";
 import type { InTime } from "./deadline.ts";
 
 /** The datacenters that an address lists, or its failure. */
@@ -32,7 +32,7 @@ export const probeAddresses = (client: ConsulClient, inTime: InTime): Probe[] =>
  * Finds the address that requests would end up at, without waiting for the timeouts of silent ones.
  * @returns the failures on the way, if there is none.
  */
-export async function firstReached(probes: readonly Probe[]): Promise<Reached | AppError[]> {
+export async function findFirstReachable(probes: readonly Probe[]): Promise<Reached | AppError[]> {
   const allEnded = Promise.all(probes.map(({ result }) => result));
   await Promise.race(probes.map(async ({ result }) => isAppError(await result) && allEnded));
   await waitAtMost(allEnded, graceMs);
@@ -55,34 +55,38 @@ export function checkOtherAddresses(
 ): Promise<ConnectionCheck>[] {
   const otherProbes = probes.filter(({ address }) => address !== reachedAddress);
   if (otherProbes.length === 0) return [];
-  async function serversAt(address: string): Promise<Servers> {
+  async function fetchServersFromAddress(address: string): Promise<Servers> {
     const servers = await inTime(readServersWithLeader(client, datacenter, address));
     return isAppError(servers) ? [] : servers;
   }
-  const reachedServers = serversAt(reachedAddress);
+  const reachedServers = fetchServersFromAddress(reachedAddress);
   const advice = "All addresses must belong to the same cluster.";
 
   return otherProbes.map(async ({ address, result }) => {
     const datacenters = await result;
     if (isAppError(datacenters))
-      return warning("address", `Can't use ${address}`, failedReading(datacenters).problem);
+      return createConnectionWarning(
+        "address",
+        `Can't use ${address}`,
+        toFailedHealthReading(datacenters).problem,
+      );
     if (!datacenters.includes(datacenter))
-      return warning(
+      return createConnectionWarning(
         "address",
         `${address} doesn't know ${datacenter}`,
         `It lists ${formatShortList(datacenters) || "no datacenter"}. ${advice}`,
       );
-    const [expectedServers, servers] = await Promise.all([reachedServers, serversAt(address)]);
+    const [expectedServers, servers] = await Promise.all([reachedServers, fetchServersFromAddress(address)]);
     if (servers.length === 0 || expectedServers.length === 0) {
       const unknownAddress = servers.length === 0 ? address : reachedAddress;
-      return warning(
+      return createConnectionWarning(
         "address",
         `Could not compare the servers at ${address}`,
         `${unknownAddress} named no servers with a leader for ${datacenter}.`,
       );
     }
     return areApart(expectedServers, servers)
-      ? warning(
+      ? createConnectionWarning(
           "address",
           `${address} leads to other servers than ${reachedAddress}`,
           `In ${datacenter}, they have no server in common. ${advice}`,
@@ -101,7 +105,7 @@ export async function checkWrites(
   if (isAppError(datacenters)) return [];
   const words = await inTime(findWriteRestriction(client, { datacenter: datacenters[0] ?? "" }, [address]));
   if (words === null || isAppError(words)) return [];
-  return [warning("address", words.title, `${words.detail} ${words.todo}`)];
+  return [createConnectionWarning("address", words.title, `${words.detail} ${words.todo}`)];
 }
 
 /** A proxy that drops the query does so for every datacenter, so the nearest other one is enough. */
@@ -112,6 +116,8 @@ export async function checkRouting(
   const [, datacenter] = datacenters;
   if (datacenter === undefined) return [];
   const servers = await readAnsweringServers({ client, datacenter, address });
-  const problem = await createRoutingCheck(client, address, datacenters).problemOf(datacenter, servers);
-  return problem === null ? [] : [warning("address", "Requests don't reach the other datacenters", problem)];
+  const problem = await createRoutingCheck(client, address, datacenters).detectProblem(datacenter, servers);
+  return problem === null
+    ? []
+    : [createConnectionWarning("address", "Requests don't reach the other datacenters", problem)];
 }

@@ -2,8 +2,8 @@ import { type ConsulClient, readAutopilot, readClock, readLeader } from "#core/e
 import type { Servers } from "#core/kernel/consul-servers.ts";
 import { type AppError, isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { ConnectionCheck } from "../contract.ts";
-import { serversOfAutopilot } from "../servers/answering.ts";
-import { block, pass, warning } from "./check.ts";
+import { toServersFromAutopilot } from "../servers/answering.ts";
+import { createConnectionBlocker, createConnectionWarning, pass } from "./check.ts";
 
 const clockSlackMs = 30_000;
 
@@ -14,13 +14,14 @@ export function checkVersion(agent: { version: string } | AppError, tlsWords: st
   if (!isAppError(agent)) return pass("reached", "Connected", `${tlsWords}, Consul ${agent.version}`);
   return agent.code === "consul_denied"
     ? pass("reached", "Connected", `${tlsWords}, version unknown (the token lacks agent:read)`)
-    : warning("reached", "Connected, but could not check the version", agent.userMessage);
+    : createConnectionWarning("reached", "Connected, but could not check the version", agent.userMessage);
 }
 
 /** Snapshots get the time of the Snapkeep host. A wrong clock breaks their order and therefore retention. */
 export async function checkClock(client: ConsulClient, nowMs: () => number): Promise<ConnectionCheck[]> {
   const consulMs = await readClock(client).catch(toAppError);
-  if (isAppError(consulMs)) return [warning("clock", "Could not check the clocks", consulMs.userMessage)];
+  if (isAppError(consulMs))
+    return [createConnectionWarning("clock", "Could not check the clocks", consulMs.userMessage)];
   if (consulMs === null) return [];
   const aheadMs = nowMs() - consulMs;
   if (Math.abs(aheadMs) < clockSlackMs)
@@ -28,7 +29,11 @@ export async function checkClock(client: ConsulClient, nowMs: () => number): Pro
   const how = aheadMs > 0 ? "ahead of" : "behind";
   const words = `The Snapkeep host's clock is ${Math.round(Math.abs(aheadMs) / 1_000)} s ${how} Consul's.`;
   return [
-    warning("clock", "Clocks are not in sync", `${words} Snapshot times use the Snapkeep host's clock.`),
+    createConnectionWarning(
+      "clock",
+      "Clocks are not in sync",
+      `${words} Snapshot times use the Snapkeep host's clock.`,
+    ),
   ];
 }
 
@@ -36,7 +41,7 @@ export async function checkLeader(client: ConsulClient, datacenter: string): Pro
   try {
     const leader = await readLeader(client, datacenter);
     if (leader === null)
-      return warning(
+      return createConnectionWarning(
         "leader",
         "No cluster leader",
         "Until a leader is elected, only stale snapshots are possible.",
@@ -44,7 +49,7 @@ export async function checkLeader(client: ConsulClient, datacenter: string): Pro
     return pass("leader", "Leader found", leader);
   } catch (error) {
     const { code, userMessage } = toAppError(error);
-    return warning(
+    return createConnectionWarning(
       "leader",
       code === "consul_no_leader" ? "No cluster leader" : "Could not check the leader",
       userMessage,
@@ -63,17 +68,17 @@ export async function checkServers(
     if (health.Servers.length === 0) return [];
     const healthy = health.Servers.filter((server) => server.Healthy).length;
     const text = `${healthy} of ${health.Servers.length} servers healthy`;
-    const other = clusterOf(serversOfAutopilot(health));
+    const other = clusterOf(toServersFromAutopilot(health));
     return [
-      health.Healthy ? pass("servers", "Servers", text) : warning("servers", "Servers", text),
-      ...(other === null ? [] : [alreadyThere(other)]),
+      health.Healthy ? pass("servers", "Servers", text) : createConnectionWarning("servers", "Servers", text),
+      ...(other === null ? [] : [createAlreadyConnectedBlocker(other)]),
     ];
   } catch (error) {
     const { code, userMessage } = toAppError(error);
     // The check of the leader has reported that.
     if (code === "consul_no_leader") return [];
     return [
-      warning(
+      createConnectionWarning(
         "servers",
         "Server health unknown",
         code === "consul_denied" ? "The token lacks operator:read." : userMessage,
@@ -82,8 +87,8 @@ export async function checkServers(
   }
 }
 
-const alreadyThere = (name: string): ConnectionCheck =>
-  block(
+const createAlreadyConnectedBlocker = (name: string): ConnectionCheck =>
+  createConnectionBlocker(
     "known",
     `Already connected as ${name}`,
     `These are the servers of ${name}. If this address is new, edit ${name} to add it. A second cluster would have its own history, schedules and alerts.`,

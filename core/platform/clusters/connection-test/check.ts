@@ -6,13 +6,21 @@ export const pass = (name: ConnectionCheck["name"], title: string, detail: strin
   title,
   detail,
 });
-export const warning = (name: ConnectionCheck["name"], title: string, detail: string): ConnectionCheck => ({
+export const createConnectionWarning = (
+  name: ConnectionCheck["name"],
+  title: string,
+  detail: string,
+): ConnectionCheck => ({
   name,
   result: "warning",
   title,
   detail,
 });
-export const block = (name: ConnectionCheck["name"], title: string, detail: string): ConnectionCheck => ({
+export const createConnectionBlocker = (
+  name: ConnectionCheck["name"],
+  title: string,
+  detail: string,
+): ConnectionCheck => ({
   name,
   result: "block",
   title,

@@ -1,17 +1,17 @@
 import { type ConsulClient, pickMoreUsefulError, readAgentSelf } from "#core/engine/consul/index.ts";
 import { type AppError, type ErrorCode, isAppError } from "#core/kernel/errors.ts";
 import type { ConnectionCheck, ConnectionReport } from "../contract.ts";
-import { failedReading } from "../read-health.ts";
-import { serviceAddressWarning } from "../service-address.ts";
+import { toFailedHealthReading } from "../read-health.ts";
+import { findServiceAddressWarning } from "../service-address.ts";
 import {
   checkOtherAddresses,
   checkRouting,
   checkWrites,
-  firstReached,
+  findFirstReachable,
   probeAddresses,
 } from "./address-checks.ts";
 import { type ClusterOf, checkClock, checkLeader, checkServers, checkVersion } from "./agent-checks.ts";
-import { block, pass, warning } from "./check.ts";
+import { createConnectionBlocker, createConnectionWarning, pass } from "./check.ts";
 import { createDeadline } from "./deadline.ts";
 import { checkOtherDatacenters, checkToken } from "./token-checks.ts";
 
@@ -28,7 +28,7 @@ type TestOptions = {
   connect: (addresses: string[]) => ConsulClient;
   hasToken: boolean;
   addresses: readonly string[];
-  tlsWordsOf: (address: string) => string;
+  describeTls: (address: string) => string;
   nowMs: () => number;
   clusterOf: ClusterOf;
 };
@@ -41,8 +41,9 @@ type Findings = Omit<ConnectionReport, "durationMs" | "ok">;
 export async function testConnection(options: TestOptions): Promise<ConnectionReport> {
   const startedAt = performance.now();
   const { checks, ...facts } = await runChecks(options);
-  const words = serviceAddressWarning(options.addresses);
-  if (words !== null) checks.push(warning("address", words.title, `${words.detail} ${words.todo}`));
+  const words = findServiceAddressWarning(options.addresses);
+  if (words !== null)
+    checks.push(createConnectionWarning("address", words.title, `${words.detail} ${words.todo}`));
   return {
     checks,
     durationMs: Math.round(performance.now() - startedAt),
@@ -56,41 +57,42 @@ async function runChecks({
   connect,
   addresses,
   hasToken,
-  tlsWordsOf,
+  describeTls,
   nowMs,
   clusterOf,
 }: TestOptions): Promise<Findings> {
   const inTime = createDeadline(limitMs);
   const prober = connect([...addresses]);
   const probes = probeAddresses(prober, inTime);
-  const reached = await firstReached(probes);
-  if (Array.isArray(reached)) return { checks: [notReached(reached)], consulVersion: null, datacenters: [] };
+  const reached = await findFirstReachable(probes);
+  if (Array.isArray(reached))
+    return { checks: [createUnreachableBlocker(reached)], consulVersion: null, datacenters: [] };
   const { address, datacenters } = reached;
   const client = connect(addresses.slice(prober.addresses.indexOf(address)));
 
-  async function orUnchecked(
+  async function awaitChecksOrWarn(
     name: ConnectionCheck["name"],
     work: Promise<ConnectionCheck | ConnectionCheck[]>,
   ): Promise<ConnectionCheck[]> {
     const result = await inTime(work);
     return isAppError(result)
-      ? [warning(name, `Could not check the ${name}`, result.userMessage)]
+      ? [createConnectionWarning(name, `Could not check the ${name}`, result.userMessage)]
       : [result].flat();
   }
-  const tokenChecks = orUnchecked("token", checkToken(client, hasToken));
+  const tokenChecks = awaitChecksOrWarn("token", checkToken(client, hasToken));
   const agent = await inTime(readAgentSelf(client));
   const self = isAppError(agent) ? null : agent;
   const home = self?.datacenter ?? datacenters[0] ?? "";
   const otherDatacenters = datacenters.filter((datacenter) => datacenter !== self?.datacenter);
   const checks = await Promise.all([
-    checkVersion(agent, tlsWordsOf(address)),
+    checkVersion(agent, describeTls(address)),
     ...checkOtherAddresses(prober, probes, { reachedAddress: address, datacenter: home, inTime }),
     ...probes.map((probe) => checkWrites(prober, probe, inTime)),
-    orUnchecked("datacenters", checkRouting(client, reached)),
-    orUnchecked("leader", checkLeader(client, home)),
-    orUnchecked("servers", checkServers(client, home, clusterOf)),
+    awaitChecksOrWarn("datacenters", checkRouting(client, reached)),
+    awaitChecksOrWarn("leader", checkLeader(client, home)),
+    awaitChecksOrWarn("servers", checkServers(client, home, clusterOf)),
     pass("datacenters", "Datacenters found", datacenters.join(", ")),
-    orUnchecked("clock", checkClock(client, nowMs)),
+    awaitChecksOrWarn("clock", checkClock(client, nowMs)),
     tokenChecks,
     // The token's check only passes without ACLs, and a blocked token has to be replaced anyway.
     tokenChecks.then(([check]) =>
@@ -102,8 +104,12 @@ async function runChecks({
   return { checks: checks.flat(), consulVersion: self?.version ?? null, datacenters };
 }
 
-function notReached(failures: readonly AppError[]): ConnectionCheck {
+function createUnreachableBlocker(failures: readonly AppError[]): ConnectionCheck {
   const { code } = failures.reduce(pickMoreUsefulError);
-  const problems = new Set(failures.map((failure) => failedReading(failure).problem));
-  return block("reached", respondedTitles[code] ?? "Can't connect", [...problems].join(" "));
+  const problems = new Set(failures.map((failure) => toFailedHealthReading(failure).problem));
+  return createConnectionBlocker(
+    "reached",
+    respondedTitles[code] ?? "Can't connect",
+    [...problems].join(" "),
+  );
 }

@@ -12,7 +12,7 @@ import { groupBy } from "#core/kernel/group-by.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatAndList } from "#core/kernel/words.ts";
 import type { ConnectionCheck } from "../contract.ts";
-import { block, pass, warning } from "./check.ts";
+import { createConnectionBlocker, createConnectionWarning, pass } from "./check.ts";
 import type { InTime } from "./deadline.ts";
 
 /** An agent accepts 200 connections from one host, and the saved cluster can be using 160. */
@@ -29,10 +29,18 @@ export async function checkToken(client: ConsulClient, hasToken: boolean): Promi
       );
     const canWriteAcls = await readAuthorized(client, { resource: "acl", access: "write" });
     if (canWriteAcls === null)
-      return warning("token", "Could not check the token", `${tokenHelp} Take a snapshot to find out.`);
+      return createConnectionWarning(
+        "token",
+        "Could not check the token",
+        `${tokenHelp} Take a snapshot to find out.`,
+      );
     if (!canWriteAcls)
-      return block("token", "This token can't take snapshots", `Permission denied. ${tokenHelp}`);
-    return warning(
+      return createConnectionBlocker(
+        "token",
+        "This token can't take snapshots",
+        `Permission denied. ${tokenHelp}`,
+      );
+    return createConnectionWarning(
       "token",
       "This is a management token",
       "It can take and restore snapshots. Consul requires a management token because archives contain all secrets.",
@@ -40,21 +48,25 @@ export async function checkToken(client: ConsulClient, hasToken: boolean): Promi
   } catch (error) {
     if (isAppError(error) && error.code === "consul_denied") {
       if (hasToken && hasConsulErrorText("aclNotFound", error))
-        return block(
+        return createConnectionBlocker(
           "token",
           "Unknown token",
           `${ensureFullStop(error.userMessage)} Enter the SecretID of a token, not its AccessorID.`,
         );
       // Without a token, Consul says "not found", which would be misleading.
       return hasToken
-        ? block(
+        ? createConnectionBlocker(
             "token",
             "This token can't take snapshots",
             `${ensureFullStop(error.userMessage)} ${tokenHelp}`,
           )
-        : block("token", "ACL token required", `ACLs are enabled, but no token is set. ${tokenHelp}`);
+        : createConnectionBlocker(
+            "token",
+            "ACL token required",
+            `ACLs are enabled, but no token is set. ${tokenHelp}`,
+          );
     }
-    return warning("token", "Could not check the token", toAppError(error).userMessage);
+    return createConnectionWarning("token", "Could not check the token", toAppError(error).userMessage);
   }
 }
 
@@ -78,7 +90,7 @@ export async function checkOtherDatacenters(
     }),
   );
   return [...groupBy(results.flat(), ({ detail }) => detail)].map(([detail, problems]) =>
-    warning(
+    createConnectionWarning(
       "datacenters",
       `${problems[0]?.title} in ${formatAndList(problems.map(({ datacenter }) => datacenter))}`,
       detail,

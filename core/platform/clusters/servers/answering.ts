@@ -16,7 +16,7 @@ export type ServerQuestion = {
   address?: string | undefined;
 };
 
-export const serversOfAutopilot = (health: {
+export const toServersFromAutopilot = (health: {
   Servers: readonly { ID: string; Address: string }[];
 }): Servers =>
   extractServers({ servers: health.Servers.map(({ ID, Address }) => ({ id: ID, address: Address })) });
@@ -30,7 +30,7 @@ export async function readAnsweringServers(question: ServerQuestion): Promise<Se
   const { client, datacenter, token, address } = question;
   const options = { address, timeoutMs: statusTimeoutMs };
   const health = await readAutopilot(client, datacenter, token, options).catch(nullIfExpected);
-  if (health !== null && health.Servers.length > 0) return serversOfAutopilot(health);
+  if (health !== null && health.Servers.length > 0) return toServersFromAutopilot(health);
   const memberQuery = { ...options, token, onlyServers: true, triesAllAddresses: true };
   const [members, peers] = await Promise.all([
     readGossipMembers(client, datacenter, memberQuery).catch(nullIfExpected),

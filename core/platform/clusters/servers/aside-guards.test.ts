@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { toServers } from "#testing/data/servers.ts";
-import { asideAfterSaving, chooseAside } from "./aside.ts";
+import { chooseAside, keepDistrustedAddresses } from "./aside.ts";
 import { toSides } from "./sides.ts";
 
 it.each<[string, first: string, second: string, known: string, before: string[], after: string[]]>([
@@ -30,7 +30,7 @@ it.each<[string, addresses: string[], after: string[]]>([
   ["without it forgets it", ["own"], []],
   ["only that address brings it back", ["other"], []],
 ])("with an address aside, saving %s", (_, addresses, after) => {
-  expect(asideAfterSaving(["other"], addresses)).toEqual(after);
+  expect(keepDistrustedAddresses(["other"], addresses)).toEqual(after);
 });
 
 it.each<[string, second: string, third: string, sides: string[]]>([

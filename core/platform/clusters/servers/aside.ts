@@ -30,7 +30,10 @@ export function chooseAside(
  * What stays aside when a cluster is saved. Every form and the settings file send the addresses along, so a save
  * says nothing about them. Removing all the others does.
  */
-export function asideAfterSaving(asideBefore: readonly string[], addresses: readonly string[]): string[] {
+export function keepDistrustedAddresses(
+  asideBefore: readonly string[],
+  addresses: readonly string[],
+): string[] {
   const aside = addresses.map(tidyAddress).filter((address) => asideBefore.includes(address));
   return aside.length < addresses.length ? aside : [];
 }

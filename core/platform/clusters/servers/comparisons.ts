@@ -19,7 +19,7 @@ export type AddressComparisons = ReturnType<typeof createAddressComparisons>;
 /** Asks each address of a cluster for its servers, and sets aside those that lead to other ones. */
 export function createAddressComparisons(
   deps: KnownServersDeps & { clock: Clock; log: Logger },
-  known: KnownDatacenters,
+  knownDatacenters: KnownDatacenters,
   stopping: AbortSignal,
 ) {
   const { clusters, clock, log } = deps;
@@ -35,15 +35,15 @@ export function createAddressComparisons(
   const warn = (cluster: ClusterView, error: unknown): void =>
     log.warn({ err: error, clusterId: cluster.id }, "addresses could not be compared");
 
-  function latestOf({ id, updatedAt }: ClusterView) {
+  function findCurrentComparison({ id, updatedAt }: ClusterView) {
     const comparison = latest.get(id);
     return comparison?.updatedAt === updatedAt ? comparison : undefined;
   }
 
-  async function knownServersOf(cluster: ClusterView, datacenter: string): Promise<Servers> {
+  async function loadKnownServers(cluster: ClusterView, datacenter: string): Promise<Servers> {
     const [dc] = await readKnownServers(
       deps,
-      known.inCluster(cluster.id).filter((candidate) => candidate.datacenter === datacenter),
+      knownDatacenters.inCluster(cluster.id).filter((candidate) => candidate.datacenter === datacenter),
     );
     return dc?.servers ?? [];
   }
@@ -53,7 +53,7 @@ export function createAddressComparisons(
     datacenter: string,
     servers: Servers,
   ): Promise<boolean> =>
-    cluster.addresses.length > 1 && areApart(await knownServersOf(cluster, datacenter), servers);
+    cluster.addresses.length > 1 && areApart(await loadKnownServers(cluster, datacenter), servers);
 
   /** An address that lists none of the cluster's datacenters is compared by the servers of its own. */
   async function ask(client: ConsulClient, { clusterId, datacenter }: Datacenter, address: string) {
@@ -61,7 +61,7 @@ export function createAddressComparisons(
       readServersWithLeader(client, datacenter, address),
       readDatacenters(client, { address, timeoutMs: statusTimeoutMs }).catch(nullIfExpected),
     ]);
-    if (names?.[0] === undefined || !known.areForeignNames(clusterId, names))
+    if (names?.[0] === undefined || !knownDatacenters.areForeignNames(clusterId, names))
       return { address, servers, isForeign: false };
     return { address, servers: await readServersWithLeader(client, names[0], address), isForeign: true };
   }
@@ -70,10 +70,10 @@ export function createAddressComparisons(
   async function compare(cluster: ClusterView, datacenter: string): Promise<readonly string[]> {
     const dc = { clusterId: cluster.id, datacenter };
     // Another connected datacenter's servers aren't this one's until a user has accepted them.
-    const trail = known.get(toScopeKey(dc))?.trail;
+    const trail = knownDatacenters.get(toScopeKey(dc))?.trail;
     const knownServers = trail?.movedAddress
       ? trail.formerServers
-      : await knownServersOf(cluster, datacenter);
+      : await loadKnownServers(cluster, datacenter);
     const client = await clusters.client(cluster.id);
     const answers = await Promise.all(client.addresses.map((address) => ask(client, dc, address)));
     answers.sort((a, b) => Number(a.isForeign) - Number(b.isForeign));
@@ -98,10 +98,10 @@ export function createAddressComparisons(
     /** After the start, after saving and every few minutes. Nothing waits for it, because an address can be silent. */
     startIfDue(cluster: ClusterView): void {
       const startedMs = clock.monotonicMs();
-      const previous = latestOf(cluster);
+      const previous = findCurrentComparison(cluster);
       if (cluster.addresses.length < 2 || (previous && startedMs - previous.startedMs < compareEveryMs))
         return;
-      const datacenters = known.inCluster(cluster.id);
+      const datacenters = knownDatacenters.inCluster(cluster.id);
       const dc = datacenters.find(({ state }) => state === "ok") ?? datacenters[0];
       if (dc === undefined || stopping.aborted) return;
       const comparison = { updatedAt: cluster.updatedAt, startedMs, hasEnded: false };
@@ -114,11 +114,11 @@ export function createAddressComparisons(
       );
     },
 
-    sidesOf: (cluster: ClusterView): AddressSide[] =>
+    getAddressSides: (cluster: ClusterView): AddressSide[] =>
       toSides(cluster, lastServers.get(cluster.id) ?? new Map()),
 
     hasCompared: (cluster: ClusterView): boolean =>
-      cluster.addresses.length < 2 || latestOf(cluster)?.hasEnded === true,
+      cluster.addresses.length < 2 || findCurrentComparison(cluster)?.hasEnded === true,
 
     /**
      * Compares at once if these aren't the known servers. Otherwise, they would become the known ones, and the next

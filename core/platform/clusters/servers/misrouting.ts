@@ -12,7 +12,7 @@ export async function assertForwarded(
   { client, address, datacenter }: { client: ConsulClient; address: string; datacenter: string },
   servers: Servers,
 ): Promise<void> {
-  const problem = await createRoutingCheck(client, address).problemOf(datacenter, servers);
+  const problem = await createRoutingCheck(client, address).detectProblem(datacenter, servers);
   if (problem !== null)
     throw new AppError({ code: "consul_error", reason: "misrouted", userMessage: problem });
 }
@@ -45,15 +45,20 @@ export function createRoutingCheck(client: ConsulClient, address: string, names?
   return {
     address,
     /** @returns the problem, or null if there is none or Snapkeep can't tell. */
-    async problemOf(datacenter: string, servers: Servers): Promise<string | null> {
+    async detectProblem(datacenter: string, servers: Servers): Promise<string | null> {
       // Consul sorts datacenters by distance, so the agent's own comes first. Unlike `agent/self`, this needs no token.
-      const [own] =
+      const [agentDatacenter] =
         names ??
         z
           .array(z.string())
           .catch([])
           .parse(await ask("/v1/catalog/datacenters"));
-      if (own === undefined || own === datacenter || !(await areOfAgent(own, servers))) return null;
+      if (
+        agentDatacenter === undefined ||
+        agentDatacenter === datacenter ||
+        !(await areOfAgent(agentDatacenter, servers))
+      )
+        return null;
       return `${address} answers requests for ${datacenter} with the servers of its own datacenter. ${misroutedText}`;
     },
   };

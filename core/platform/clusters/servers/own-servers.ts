@@ -21,20 +21,20 @@ export type Answerer = {
 
 type Round = { listings: Listings; onCompared: () => void };
 
-const lastAddressOf = (client: ConsulClient, datacenter: string): string =>
+const getLastUsedAddress = (client: ConsulClient, datacenter: string): string =>
   client.addressesInOrder(datacenter)[0] ?? "";
 
 /** Keeps the answers of other servers from counting as a datacenter's health, snapshot or plan. */
 export function createOwnServers(
   clusters: ClusterService,
-  known: KnownDatacenters,
+  knownDatacenters: KnownDatacenters,
   comparisons: AddressComparisons,
 ) {
   return {
     /** A round doesn't wait for the comparison of unexpected servers. Their reading is null until `onCompared`. */
     healthReader(cluster: ClusterView, client: ConsulClient, round?: Round) {
       const routingChecks = new Map<string, ReturnType<typeof createRoutingCheck>>();
-      function routingAt(address: string) {
+      function getOrCreateRoutingCheck(address: string) {
         const check =
           routingChecks.get(address) ?? createRoutingCheck(client, address, round?.listings.get(address));
         routingChecks.set(address, check);
@@ -47,12 +47,12 @@ export function createOwnServers(
           return { ...reading, hasAsideAddresses: true };
         if (!reading.leader) return reading;
         const servers = reading.raftServers ?? [{ id: "", address: reading.leader }];
-        const routing = routingAt(lastAddressOf(client, datacenter));
+        const routing = getOrCreateRoutingCheck(getLastUsedAddress(client, datacenter));
         // With a rejected token, the agent can't confirm its datacenter, and the token is the first thing to fix.
-        const problem = reading.tokenProblem ? null : await routing.problemOf(datacenter, servers);
+        const problem = reading.tokenProblem ? null : await routing.detectProblem(datacenter, servers);
         if (problem !== null) return { state: "unreachable", problem, misroutedAddress: routing.address };
         // Servers that the token can't list never become the known ones, and must not cause a comparison in every round.
-        const leaderBefore = known.get(toScopeKey({ clusterId: cluster.id, datacenter }))?.leader;
+        const leaderBefore = knownDatacenters.get(toScopeKey({ clusterId: cluster.id, datacenter }))?.leader;
         if (reading.raftServers === undefined && reading.leader === leaderBefore) return reading;
         if (round === undefined) await comparisons.asideAfterSeeing(cluster, datacenter, servers);
         else if (await comparisons.holdsBack(cluster, datacenter, servers, round.onCompared)) return null;
@@ -60,7 +60,7 @@ export function createOwnServers(
         const isOutdated = addressesBefore.some((address) => !client.addressesInOrder().includes(address));
         return {
           ...(isOutdated ? await readHealth(client, datacenter) : reading),
-          answeredBy: lastAddressOf(client, datacenter),
+          answeredBy: getLastUsedAddress(client, datacenter),
         };
       };
     },
@@ -70,7 +70,7 @@ export function createOwnServers(
       // A snapshot can outlast its cluster.
       if (!(await clusters.exists(clusterId))) return;
       const client = await clusters.client(clusterId);
-      const { servers, address = lastAddressOf(client, datacenter), archivedNames } = answerer;
+      const { servers, address = getLastUsedAddress(client, datacenter), archivedNames } = answerer;
       // An archive that only names this datacenter needs no further request.
       if (archivedNames?.join() !== datacenter)
         await assertForwarded({ client, address, datacenter }, servers);

@@ -10,10 +10,12 @@ export function toSides(
   lastServers: ReadonlyMap<string, Servers>,
 ): AddressSide[] {
   if (asideAddresses.length === 0) return [];
-  const serversAt = (address: string): Servers => lastServers.get(address) ?? [];
+  const getLastSeenServers = (address: string): Servers => lastServers.get(address) ?? [];
   const asideGroups: string[][] = [];
   for (const address of asideAddresses) {
-    const group = asideGroups.find((others) => !areApart(others.flatMap(serversAt), serversAt(address)));
+    const group = asideGroups.find(
+      (others) => !areApart(others.flatMap(getLastSeenServers), getLastSeenServers(address)),
+    );
     if (group === undefined) asideGroups.push([address]);
     else group.push(address);
   }
@@ -22,7 +24,7 @@ export function toSides(
     .filter((group) => group.length > 0)
     .map((group) => ({
       addresses: group,
-      servers: [...new Set(group.flatMap(serversAt).map(({ address }) => address))].sort(),
+      servers: [...new Set(group.flatMap(getLastSeenServers).map(({ address }) => address))].sort(),
       isInUse: group === inUse,
     }));
 }

@@ -21,26 +21,28 @@ export type ServerTrail = z.infer<typeof serverTrail>;
 type Tracked = { raftServers: Servers; trail?: ServerTrail | undefined };
 
 /** Up to 1.4, only the IDs were stored, so an unknown raft address counts as the same one. */
-const overlap = (first: Servers, second: Servers): boolean =>
+const haveCommonServer = (first: Servers, second: Servers): boolean =>
   hasCommonServerId(toServerIds(first), toServerIds(second)) && !areApart(first, second);
 
 /** A datacenter's trail after a health check has read its servers. @param connected can include `before` */
-export function nextTrail(
+export function advanceServerTrail(
   before: Tracked | undefined,
   { servers, address, addresses }: { servers: Servers; address: string; addresses: string[] },
   connected: readonly Tracked[],
 ): ServerTrail {
   const trail = before?.trail ?? { addresses, formerServers: [], movedAddress: null };
   const formerServers = before?.raftServers ?? [];
-  const hasTheseServers = (dc: Tracked): boolean => dc !== before && overlap(dc.raftServers, servers);
+  const hasTheseServers = (dc: Tracked): boolean =>
+    dc !== before && haveCommonServer(dc.raftServers, servers);
   const areJustSaved = trail.addresses.join() !== addresses.join();
   if (!areApart(formerServers, servers)) {
     const isStillMoved = trail.movedAddress !== null && connected.some(hasTheseServers);
     return { ...trail, addresses, movedAddress: isStillMoved ? trail.movedAddress : null };
   }
   // If a cluster is connected twice, one of the two sees a rebuild first.
-  const hadOtherServers = (dc: Tracked): boolean => !overlap(dc.trail?.formerServers ?? [], formerServers);
-  const areBack = trail.movedAddress !== null && overlap(trail.formerServers, servers);
+  const hadOtherServers = (dc: Tracked): boolean =>
+    !haveCommonServer(dc.trail?.formerServers ?? [], formerServers);
+  const areBack = trail.movedAddress !== null && haveCommonServer(trail.formerServers, servers);
   const hasMoved = !areJustSaved && !areBack && connected.filter(hasTheseServers).some(hadOtherServers);
   return { addresses, formerServers, movedAddress: hasMoved ? address : null };
 }

@@ -1,11 +1,11 @@
-import { whyTokenFixed } from "#core/platform/clusters/names.ts";
+import { explainFixedToken } from "#core/platform/clusters/names.ts";
 import type { TokenPlan } from "../contract.ts";
 import type { CheckResult } from "../preflight/line.ts";
 import { whyNotSaveToken } from "../repairs/previous-token.ts";
 import type { Secrets } from "../run/deps.ts";
 
 type Request = {
-  cluster: Parameters<typeof whyTokenFixed>[0] & { id: string };
+  cluster: Parameters<typeof explainFixedToken>[0] & { id: string };
   /** The checks of its preflight. */
   lines: readonly CheckResult[];
   /** They are only in memory, so undefined after a restart. */
@@ -16,7 +16,7 @@ type Request = {
 export function tokenPlanOf({ cluster, lines, secrets }: Request): TokenPlan | null {
   const line = lines.find(({ name, reason }) => name === "token" && reason === "gone");
   if (line === undefined) return null;
-  if (whyTokenFixed(cluster) !== null) return "none";
+  if (explainFixedToken(cluster) !== null) return "none";
   if (secrets === undefined) return line.hasPreviousToken ? "dropped" : "none";
   const maySave = (request: Secrets["repairFor"]): boolean =>
     request !== undefined && whyNotSaveToken(request.caller, { clusterId: cluster.id }) === null;

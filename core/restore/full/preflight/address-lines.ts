@@ -1,10 +1,10 @@
 import { type ConsulClient, findWriteRestriction } from "#core/engine/consul/index.ts";
-import { serviceAddressWarning } from "#core/platform/clusters/index.ts";
+import { findServiceAddressWarning } from "#core/platform/clusters/index.ts";
 import { block, type CheckResult, warning } from "./line.ts";
 
 /** Whether the restore can change where the target's addresses lead. */
 export function addressLines(addresses: readonly string[]): CheckResult[] {
-  const words = serviceAddressWarning(addresses);
+  const words = findServiceAddressWarning(addresses);
   if (words === null) return [];
   const { title, detail, todo } = words;
   const accept = "Snapkeep may not reach these servers to check or roll back the restore";

@@ -7,7 +7,7 @@ import {
 import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatCount, formatShortList, pluralize } from "#core/kernel/words.ts";
-import { type DatacenterHealth, troubleOf } from "#core/platform/clusters/contract.ts";
+import { type DatacenterHealth, findRestoreObstacle } from "#core/platform/clusters/contract.ts";
 import { describeLeader } from "#core/platform/clusters/names.ts";
 import { block, type CheckResult, pass, warning } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
@@ -16,7 +16,7 @@ import { readTokenInUse } from "./token-lines.ts";
 /** Whether the target responds, has a leader, and has healthy servers. */
 export function healthLines(health: DatacenterHealth, label: string): CheckResult[] {
   const { state, problem, serversHealthy, serversTotal } = health;
-  const trouble = troubleOf(health) ?? state;
+  const trouble = findRestoreObstacle(health) ?? state;
   switch (trouble) {
     case "no_leader":
       return [

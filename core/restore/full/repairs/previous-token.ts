@@ -3,7 +3,7 @@ import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { nullIfExpected, nullIfNotFound } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Caller } from "#core/kernel/operation.ts";
-import { evaluate } from "#core/platform/access/contract.ts";
+import { evaluateAccess } from "#core/platform/access/contract.ts";
 import { type ClusterService, hasNewAddress } from "#core/platform/clusters/index.ts";
 import type { RestoreRecord } from "../store.ts";
 
@@ -45,6 +45,8 @@ export function whyNotSaveToken(
   { clusterId }: Pick<RestoreRecord, "clusterId">,
 ): string | null {
   if (caller?.kind === "system") return null;
-  const verdict = evaluate(caller ?? { grants: [] }, "cluster.manage", [{ clusterId, datacenter: null }]);
+  const verdict = evaluateAccess(caller ?? { grants: [] }, "cluster.manage", [
+    { clusterId, datacenter: null },
+  ]);
   return verdict.allowed ? null : `${verdict.reason}.`;
 }

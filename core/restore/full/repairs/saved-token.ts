@@ -1,6 +1,6 @@
 import { readTokenSelf } from "#core/engine/consul/index.ts";
 import { createConflictError, isAppError, nullIfExpected, nullIfNotFound } from "#core/kernel/errors.ts";
-import { whyTokenFixed } from "#core/platform/clusters/names.ts";
+import { explainFixedToken } from "#core/platform/clusters/names.ts";
 import type { Where } from "#core/restore/new-servers/index.ts";
 import { assertSameServersAnswer } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
@@ -35,7 +35,7 @@ export function createSavedToken(deps: RepairsDeps) {
   /** Why Snapkeep can't change the cluster's token at all, or null. */
   async function whyFixed(row: RestoreRecord): Promise<string | null> {
     const cluster = await clusters.get(row.clusterId ?? "").catch(nullIfNotFound);
-    return cluster && whyTokenFixed(cluster);
+    return cluster && explainFixedToken(cluster);
   }
 
   /** Why the cluster can't switch to the token that took the snapshot, or null. */

@@ -1,6 +1,6 @@
 import { toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { type AuditSubject, systemSubject } from "#core/platform/audit/index.ts";
+import { type AuditSubject, createSystemSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import type { PartialRestoreState } from "../names.ts";
@@ -98,5 +98,5 @@ export function subjectOfInterrupted(row: PartialRestoreRecord): AuditSubject {
   const target = { id, label, snapshotId, scopes: [{ clusterId, datacenter }] };
   const action = actions[row.state] ?? "recovery.apply";
   const reason = row.reason === "" ? null : row.reason;
-  return systemSubject({ action, by: "restart", target, reason, correlationId });
+  return createSystemSubject({ action, by: "restart", target, reason, correlationId });
 }

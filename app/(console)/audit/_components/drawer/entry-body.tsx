@@ -12,7 +12,7 @@ import { inSentence } from "#app/_ui/text/format.ts";
 import { Ago, useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { AuditEntryDetail } from "#core/platform/audit/contract.ts";
-import { editText } from "#core/platform/audit/names.ts";
+import { formatAuditEdit } from "#core/platform/audit/names.ts";
 import { clientWords } from "../../_lib/client-words.ts";
 import { initialsOf } from "../../_lib/initials.ts";
 import { Reason, Sentence, SentSecrets } from "../sentence.tsx";
@@ -89,7 +89,7 @@ function factsOf(detail: AuditEntryDetail): Fact[] {
     words !== null && { label: "Result", value: words },
     detail.edits.length > 0 && {
       label: "Changed",
-      value: detail.edits.map((edit) => <div key={edit.field}>{editText(edit)}</div>),
+      value: detail.edits.map((edit) => <div key={edit.field}>{formatAuditEdit(edit)}</div>),
     },
     { label: "Target", value: detail.target },
     { label: "Role", value: actorKind === "token" ? `${role} (API token)` : role },

@@ -10,7 +10,7 @@ import { Time } from "#app/_ui/text/time.tsx";
 import { ConditionAct, SilenceButton } from "#app/(console)/alerts/index.ts";
 import { buildManualTopicHref } from "#core/kernel/manual.ts";
 import type { FleetRow } from "#core/monitoring/datacenters/contract.ts";
-import { datacenterHref } from "#core/platform/clusters/names.ts";
+import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import css from "./alert-groups.module.css";
 import type { Line } from "./alert-lines.ts";
 
@@ -51,7 +51,7 @@ export function VerdictLine({ row }: { row: FleetRow }) {
         </b>
       </p>
       <div className={css.actions}>
-        <Button size="xs" component={Link} href={datacenterHref(row)}>
+        <Button size="xs" component={Link} href={buildDatacenterHref(row)}>
           Show details
         </Button>
       </div>

@@ -8,7 +8,7 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { datacenterHref } from "#core/platform/clusters/names.ts";
+import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 
 /**
  * Says whether a snapshot has the records that are missing in its datacenter. Empty if none are missing, or if they
@@ -27,7 +27,7 @@ export function RemovalNote({ row }: { row: SnapshotDetail }) {
       tone="bad"
       title={`${datacenterLabel(dc)} has lost ${removal.lost}.`}
       action={
-        <Button size="xs" component={Link} href={datacenterHref(dc)}>
+        <Button size="xs" component={Link} href={buildDatacenterHref(dc)}>
           Restore or mark as intended
         </Button>
       }

@@ -6,7 +6,7 @@ import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { LocalTimes, WrittenAt } from "#app/_ui/text/local-times.tsx";
-import { datacenterHref } from "#core/platform/clusters/names.ts";
+import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import classes from "./history-panel.module.css";
 
 /** A datacenter that is down adds no rows, so the latest snapshots can all be green during an outage. */
@@ -30,7 +30,7 @@ export function TroubleBar() {
           </span>
         )}
       </span>
-      <Link className="link" href={only === undefined ? "/" : datacenterHref(only)}>
+      <Link className="link" href={only === undefined ? "/" : buildDatacenterHref(only)}>
         Open
       </Link>
     </section>
