@@ -6,7 +6,7 @@ import {
   createRetentionOperations,
 } from "#core/backup/retention/index.ts";
 import { createScheduleOperations } from "#core/backup/schedules/index.ts";
-import { createSnapshotOperations, snapshotTarget } from "#core/backup/snapshots/index.ts";
+import { createSnapshotOperations, loadSnapshotTarget } from "#core/backup/snapshots/index.ts";
 import {
   createChangeOperations,
   createLossOperations,
@@ -79,7 +79,7 @@ function createFeatureOperations(deps: OperationDeps) {
   return {
     ...createAuditOperations({
       audit: deps.audit,
-      scopeOf: (id) => snapshotTarget(deps.snapshots, id),
+      loadSnapshotTarget: (id) => loadSnapshotTarget(deps.snapshots, id),
       rollbacks: deps.stores.restores,
       issueTicket: deps.tickets.issue,
     }),

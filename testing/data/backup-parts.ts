@@ -5,12 +5,12 @@ import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { pack } from "tar-stream";
-import { entriesOf } from "#core/backup/self/tar-entries.ts";
+import { readTarEntries } from "#core/backup/self/tar-entries.ts";
 
 /** The files in a part of a database backup, or in an archive. */
 export async function unpack(packed: Buffer): Promise<Map<string, Buffer>> {
   const files = new Map<string, Buffer>();
-  for await (const entry of entriesOf(Readable.from([gunzipSync(packed)])))
+  for await (const entry of readTarEntries(Readable.from([gunzipSync(packed)])))
     files.set(entry.header.name, await buffer(entry));
   return files;
 }

@@ -9,11 +9,11 @@ export function createFresh<T>(clock: Clock) {
   const isFresh = ({ atMs }: { atMs: number }): boolean => clock.monotonicMs() - atMs < dayMs;
   return {
     get(key: string): T | null {
-      const found = seen.get(key);
-      return found !== undefined && isFresh(found) ? found.value : null;
+      const entry = seen.get(key);
+      return entry !== undefined && isFresh(entry) ? entry.value : null;
     },
     set(key: string, value: T): void {
-      if (seen.size >= most) for (const [old, one] of seen) if (!isFresh(one)) seen.delete(old);
+      if (seen.size >= most) for (const [old, entry] of seen) if (!isFresh(entry)) seen.delete(old);
       seen.set(key, { atMs: clock.monotonicMs(), value });
     },
     delete: (key: string) => seen.delete(key),

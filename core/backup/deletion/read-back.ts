@@ -19,7 +19,7 @@ export async function readBack(
   const source = await driver.open(objectName, version);
   if (source === null) return "gone";
   try {
-    if ((await digestOf(source, driver.signal)) !== sha256) return "damaged";
+    if ((await hashStream(source, driver.signal)) !== sha256) return "damaged";
   } catch (error) {
     // All other errors concern the destination, not the copy.
     if (isAppError(error) && error.code === "archive_invalid") return "damaged";
@@ -30,13 +30,13 @@ export async function readBack(
 }
 
 /** @throws AppError if the stream ends early. */
-export async function digestOf(source: Readable, signal?: AbortSignal): Promise<string> {
+export async function hashStream(source: Readable, signal?: AbortSignal): Promise<string> {
   const hash = createHash("sha256");
   await pipeline(source, hash, signal === undefined ? {} : { signal }).catch((cause: unknown) => {
     if (cause instanceof AppError) throw cause;
     const said = cause instanceof Error ? cause.message : String(cause);
-    const own = { code: "storage_failed", userMessage: "Could not read the whole copy." } as const;
-    throw createForeignError(own, { said, secrets: [], cause });
+    const failure = { code: "storage_failed", userMessage: "Could not read the whole copy." } as const;
+    throw createForeignError(failure, { said, secrets: [], cause });
   });
   return hash.digest("hex");
 }

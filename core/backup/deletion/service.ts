@@ -10,7 +10,7 @@ import type {
 import type { Clock } from "#core/kernel/clock.ts";
 import { createConflictError, isAppError } from "#core/kernel/errors.ts";
 import { createFresh } from "./fresh.ts";
-import { type CopyCondition, digestOf, readBack } from "./read-back.ts";
+import { type CopyCondition, hashStream, readBack } from "./read-back.ts";
 import { type CopyRecord, type CopyToDelete, createDeletionStore, type Location } from "./store.ts";
 
 /** The prefix of objects that *Test* writes to a destination and removes again. */
@@ -35,7 +35,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
   /** Archives that were read in full here, with the time of their file then. */
   const wholeArchives = createFresh<number>(clock);
 
-  function removerOf(driver: Driver) {
+  function getRemover(driver: Driver) {
     const remover = removers.get(driver);
     if (remover === undefined) throw new Error("a driver that was not opened through guardDriver");
     return remover;
@@ -48,7 +48,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
       readings.delete(copy.id);
       throw error;
     });
-    if (condition === "good") readings.set(copy.id, removerOf(driver).location);
+    if (condition === "good") readings.set(copy.id, getRemover(driver).location);
     else readings.delete(copy.id);
     return condition;
   }
@@ -59,7 +59,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
     const file = await archives.stat(id);
     if (row === null || row.awayAt !== null || file === null) return false;
     if (wholeArchives.get(id) === file.changedAtMs) return true;
-    if ((await digestOf(await archives.open(id))) !== row.archiveSha256) return false;
+    if ((await hashStream(await archives.open(id))) !== row.archiveSha256) return false;
     wholeArchives.set(id, file.changedAtMs);
     return true;
   }
@@ -84,12 +84,12 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
       await removeArchive(id);
       await store.removeSnapshot(id, new Date(clock.nowMs()));
     },
-    deletedAt: store.deletedAt,
+    findDeletionTime: store.findDeletionTime,
     /** Removes the archives that a deletion on another host has left here. @returns their IDs. */
     async removeDeleted(): Promise<string[]> {
       const removed: string[] = [];
       for (const id of await archives.list()) {
-        const deletedAt = await store.deletedAt(id);
+        const deletedAt = await store.findDeletionTime(id);
         const file = deletedAt === null ? null : await archives.stat(id);
         // A later file was put back on purpose.
         if (deletedAt === null || file === null || file.changedAtMs >= deletedAt.getTime()) continue;
@@ -139,7 +139,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
     /** Deletes a copy that was claimed. */
     async removeCopy(driver: Driver, { id, objectName, version }: CopyToDelete): Promise<void> {
       if (!(await store.isClaimed(id))) throw createConflictError("The copy is still needed.");
-      await removerOf(driver).remove(objectName, version);
+      await getRemover(driver).remove(objectName, version);
     },
     /** Deletes the object that a verified copy has replaced: the unencrypted one or a damaged version. */
     async removeReplaced(
@@ -148,11 +148,11 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
       old: { objectName: string; version?: string | null },
     ): Promise<void> {
       if (readings.get(copyId) === null) throw createConflictError("The new copy hasn't been verified.");
-      await removerOf(driver).remove(old.objectName, old.version);
+      await getRemover(driver).remove(old.objectName, old.version);
     },
     async removeTrial(driver: Driver, name: string, stored: Stored): Promise<void> {
       if (!name.startsWith(trialPrefix)) throw new Error(`${name} is no trial`);
-      const { remove, endTrial } = removerOf(driver);
+      const { remove, endTrial } = getRemover(driver);
       await (endTrial?.(name, stored) ?? remove(name, stored.version)).catch((error: unknown) => {
         // A container that locks all objects also keeps test objects.
         if (!isAppError(error) || error.code !== "conflict") throw error;
@@ -161,10 +161,10 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
     /** Removes an old database backup. */
     async removeBackup(driver: Driver, name: string): Promise<void> {
       if (!name.startsWith(backupPrefix)) throw new Error(`${name} is no backup`);
-      await removerOf(driver).remove(name);
+      await getRemover(driver).remove(name);
     },
     /** Removes unfinished uploads and old test objects. @returns how many uploads there were. */
     removeLeftovers: async (driver: Driver, which: Pick<Leftovers, "isOwn" | "before">): Promise<number> =>
-      (await removerOf(driver).tidyUp?.({ ...which, trialPrefix })) ?? 0,
+      (await getRemover(driver).tidyUp?.({ ...which, trialPrefix })) ?? 0,
   };
 }

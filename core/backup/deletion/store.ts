@@ -31,7 +31,7 @@ export function createDeletionStore({ prisma, transaction }: Database) {
         if (count > 0) await tx.deletion.upsert({ where: { id }, create: { id, at }, update: { at } });
       }),
     /** When a snapshot was deleted. Null: it wasn't, or it is in the history again. */
-    async deletedAt(id: string): Promise<Date | null> {
+    async findDeletionTime(id: string): Promise<Date | null> {
       const deletion = await prisma.deletion.findUnique({ where: { id } });
       return deletion === null || (await prisma.snapshot.count({ where: { id } })) > 0 ? null : deletion.at;
     },

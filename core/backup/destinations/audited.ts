@@ -24,7 +24,7 @@ export const auditFields = [
 
 /** A destination for the audit log, with its location unless the key of its settings is lost. */
 export function toAudited(drivers: Drivers, record: DestinationRecord) {
-  const config = drivers.knownConfigOf(record);
+  const config = drivers.tryDecryptConfig(record);
   if (config === null) return record;
   return {
     ...record,

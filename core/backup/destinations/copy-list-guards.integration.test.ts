@@ -30,7 +30,7 @@ it.each<[string, CopyListInput, Reach, string[]]>([
     archivesFolder: fixture.folder,
     store: fixture.copies,
     drivers: createDrivers({ ...fixture, box, targets: createTargetPolicy(false), isRehearsal: false }),
-    backups: { viewOf: () => Promise.reject(new Error("A list of copies needs no backups.")) },
+    backups: { readBackupStatus: () => Promise.reject(new Error("A list of copies needs no backups.")) },
     listingTimes: createListingTimes(fixture.clock),
     backsUpDatabase: false,
   });

@@ -4,11 +4,11 @@ import type { Managed } from "#core/kernel/managed-settings.ts";
 import type { Destination, HeldReason } from "./contract.ts";
 import type { Drivers } from "./drivers.ts";
 import { lostKeysText } from "./encryption/keys.ts";
-import { ownRules } from "./expiry/own-rules.ts";
+import { parseDestinationRules } from "./expiry/own-rules.ts";
 import type { ListingTimes } from "./listing/listing-times.ts";
 import { badCopyStates, type CopyState, type LostWith } from "./names.ts";
 import type { CopyStore, DestinationRecord } from "./store.ts";
-import { faultText, isOnHold } from "./views.ts";
+import { describeCopyFault, isOnHold } from "./views.ts";
 
 const lostConfigText =
   "Its settings were encrypted with an instance key that is lost. Edit the destination and enter them again.";
@@ -16,11 +16,13 @@ const lostConfigText =
 /** A destination and its copies for pages, without secrets. */
 export function createDestinationView(deps: {
   store: Pick<CopyStore, "counts" | "newestFault" | "older" | "unaccepted" | "unencrypted">;
-  drivers: Pick<Drivers, "isEncrypted" | "keysOf" | "knownConfigOf" | "noResponseText">;
-  listingTimes: Pick<ListingTimes, "skippedIn">;
+  drivers: Pick<Drivers, "isEncrypted" | "decryptKeys" | "tryDecryptConfig" | "noResponseText">;
+  listingTimes: Pick<ListingTimes, "getSkippedFolders">;
   managed: Managed;
   /** For Snapkeep's database. */
-  backups: { viewOf(destination: DestinationRecord): Promise<Pick<Destination, "backup" | "databaseUse">> };
+  backups: {
+    readBackupStatus(destination: DestinationRecord): Promise<Pick<Destination, "backup" | "databaseUse">>;
+  };
   lostWith: (record: DestinationRecord) => Promise<LostWith | null>;
   findMount: (folder: string) => Promise<{ type: string } | null>;
 }) {
@@ -42,12 +44,13 @@ export function createDestinationView(deps: {
       ...rest
     } = record;
     const counts = await store.counts(record.id);
-    const config = drivers.knownConfigOf(record);
+    const config = drivers.tryDecryptConfig(record);
     const plain = await store.unencrypted(record.id);
     const isHeld = isOnHold(record);
-    const lostText = config === null ? lostConfigText : drivers.keysOf(record)?.areLost ? lostKeysText : null;
+    const lostText =
+      config === null ? lostConfigText : drivers.decryptKeys(record)?.areLost ? lostKeysText : null;
     const count = (...states: CopyState[]) =>
-      counts.filter(({ state }) => states.includes(state)).reduce((sum, one) => sum + one._count, 0);
+      counts.filter(({ state }) => states.includes(state)).reduce((sum, group) => sum + group._count, 0);
     const good = counts.find(({ state }) => state === "good");
     const [sharedLoss, mount] = await Promise.all([
       lostWith(record),
@@ -60,7 +63,7 @@ export function createDestinationView(deps: {
       placeFields: config === null ? {} : toConfigFormFields(config),
       fixed: managed.why(record.id),
       isSealed: drivers.isEncrypted(record),
-      rules: ownRules(record),
+      rules: parseDestinationRules(record),
       lostWith: sharedLoss,
       fileSystem: mount?.type ?? null,
       counts: {
@@ -69,14 +72,14 @@ export function createDestinationView(deps: {
         bad: count(...badCopyStates),
       },
       searchedAt: record.searchedAt?.toISOString() ?? null,
-      skippedFolders: listingTimes.skippedIn(record),
+      skippedFolders: listingTimes.getSkippedFolders(record),
       bytes: Number(good?._sum.bytes ?? 0n),
       older: await store.older(record),
       unaccepted: await store.unaccepted(record.id),
       copiedAt: good?._max.copiedAt?.toISOString() ?? null,
       checkedAt: good?._min.checkedAt?.toISOString() ?? null,
       lockedUntil: good?._max.lockedUntil?.toISOString() ?? null,
-      ...(await backups.viewOf(record)),
+      ...(await backups.readBackupStatus(record)),
       unencrypted: { copies: plain?.copies ?? 0, backupFiles: plain?.backupFiles ?? 0 },
       hold: !isHeld
         ? null
@@ -89,7 +92,7 @@ export function createDestinationView(deps: {
         lostText ??
         heldText ??
         drivers.noResponseText(record) ??
-        faultText(await store.newestFault(record.id), true),
+        describeCopyFault(await store.newestFault(record.id), true),
     };
   };
 }

@@ -13,7 +13,7 @@ import type { Managed } from "#core/kernel/managed-settings.ts";
 import { createRehearsalError } from "#core/kernel/rehearsal.ts";
 import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
-import { type DestinationKeys, driverKeysOf, lostKeys, readKeys } from "./encryption/keys.ts";
+import { type DestinationKeys, lostKeys, readKeys, toDriverKeys } from "./encryption/keys.ts";
 import type { DestinationRecord } from "./store.ts";
 
 export type Drivers = ReturnType<typeof createDrivers>;
@@ -33,14 +33,14 @@ export function createDrivers({
   isRehearsal: boolean;
 }) {
   const { sealedConfig: contextOf, sealedKeys: keysContextOf } = encryptedColumns.Destination;
-  const configOf = ({ id, sealedConfig }: DestinationRecord): DriverConfig =>
+  const decryptConfig = ({ id, sealedConfig }: DestinationRecord): DriverConfig =>
     storedConfig(box.decrypt(sealedConfig, contextOf(id)));
   /** null where the key of its settings is lost. */
-  function knownConfigOf({ id, sealedConfig }: DestinationRecord): DriverConfig | null {
+  function tryDecryptConfig({ id, sealedConfig }: DestinationRecord): DriverConfig | null {
     const text = openIfFits(box, sealedConfig, contextOf(id));
     return text === null ? null : storedConfig(text);
   }
-  const keysOf = ({
+  const decryptKeys = ({
     id,
     sealedKeys,
   }: Pick<DestinationRecord, "id" | "sealedKeys">): DestinationKeys | null => {
@@ -53,29 +53,29 @@ export function createDrivers({
     return isRehearsal ? createReadOnlyDriver(whole, () => createRehearsalError("destinations")) : whole;
   }
   return {
-    configOf,
-    keysOf,
+    decryptConfig,
+    decryptKeys,
     /** Whether copies are encrypted there. */
     isEncrypted(destination: DestinationRecord): boolean {
-      const keys = keysOf(destination);
+      const keys = decryptKeys(destination);
       return keys !== null && (keys.areLost || keys.used.length > 0);
     },
     /** Identifies the current recovery kit. null: there is none. */
-    kitOf(destination: DestinationRecord): string | null {
-      const recipient = keysOf(destination)?.used[0]?.recovery;
+    computeRecoveryKitId(destination: DestinationRecord): string | null {
+      const recipient = decryptKeys(destination)?.used[0]?.recovery;
       return recipient === undefined
         ? null
         : createHash("sha256").update(recipient).digest("hex").slice(0, 8);
     },
-    knownConfigOf,
+    tryDecryptConfig,
     /** Says that its folder doesn't respond right now, or null. */
     noResponseText(destination: DestinationRecord): string | null {
-      const config = knownConfigOf(destination);
+      const config = tryDecryptConfig(destination);
       return config?.kind === "folder" ? describeUnresponsiveFolder(config.path) : null;
     },
     /** Whether locks follow the retention rules. */
     locksByRules(destination: DestinationRecord): boolean {
-      const config = configOf(destination);
+      const config = decryptConfig(destination);
       return "lockBy" in config && config.lockBy === "rules";
     },
     encryptKeys: (id: string, keys: DestinationKeys): string =>
@@ -91,11 +91,14 @@ export function createDrivers({
     },
     /** @param signal aborts all its operations. */
     async open(destination: DestinationRecord, signal: AbortSignal): Promise<Driver> {
-      const config = managed.withRenewed(destination.id, configOf(destination));
+      const config = managed.withRenewed(destination.id, decryptConfig(destination));
       const driver = await connect(config, signal);
-      const keys = keysOf(destination);
-      const held = keys === null ? null : await driverKeysOf(keys);
-      return deletion.guardDriver(held === null ? driver : createEncryptingDriver(driver, held), destination);
+      const keys = decryptKeys(destination);
+      const driverKeys = keys === null ? null : await toDriverKeys(keys);
+      return deletion.guardDriver(
+        driverKeys === null ? driver : createEncryptingDriver(driver, driverKeys),
+        destination,
+      );
     },
   };
 }

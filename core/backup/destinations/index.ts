@@ -1,14 +1,14 @@
 export { createCopier } from "./copying/copier.ts";
-export { folderNameOf, parseCopyName } from "./copying/object-name.ts";
+export { parseCopyName, toSafeFolderName } from "./copying/object-name.ts";
 export { createLostWith } from "./coverage/lost-with.ts";
 export { createDrivers, type Drivers } from "./drivers.ts";
 export { readKeys, withNewIdentity } from "./encryption/keys.ts";
-export { keepingOf } from "./expiry/own-rules.ts";
+export { toCopyRetention } from "./expiry/own-rules.ts";
 export { createListingTimes } from "./listing/listing-times.ts";
 export { holdsBackups } from "./listing/reconcile.ts";
 export { findUnrecordedCopies } from "./listing/unrecorded-copies.ts";
 export { createDestinationOperations } from "./operations.ts";
-export { homeOf, readMarker } from "./ownership/marker.ts";
+export { fingerprintDataFolder, readMarker } from "./ownership/marker.ts";
 export { createOwnership } from "./ownership/ownership.ts";
 export { createFoundStore } from "./queries/found-store.ts";
 export { createDestinationService } from "./service.ts";

@@ -27,7 +27,9 @@ type Scope = { clusterId: string | null; datacenter: string | null };
 export const isForAll = ({ clusterId, datacenter }: Scope): boolean =>
   clusterId === null && datacenter === null;
 /** The database has data of all clusters, so a destination for a part of them only gets it by an administrator's choice. */
-export const getsDatabase = (destination: Scope & { databaseChoice: DatabaseChoice | null }): boolean =>
+export const isDatabaseRecipient = (
+  destination: Scope & { databaseChoice: DatabaseChoice | null },
+): boolean =>
   isForAll(destination) ||
   destination.databaseChoice === "chosen" ||
   destination.databaseChoice === "inherited";
@@ -42,7 +44,7 @@ export type DatabaseUse = (typeof databaseUses)[number];
 /** Why a destination is on hold. `outdated`: another instance uses it. */
 export const heldReasons = ["missing", "foreign", "shared", "outdated", "unreachable"] as const;
 export type HeldReason = (typeof heldReasons)[number];
-export const heldWords = (reason: HeldReason): string =>
+export const describeHoldReason = (reason: HeldReason): string =>
   reason === "unreachable" ? "Can't be used" : "Wrong location";
 /** `confirmed`: an administrator has confirmed the location. */
 export type HeldFor = HeldReason | "confirmed";
@@ -67,11 +69,13 @@ export type CoverageState = (typeof coverageStates)[number];
 export const leastLockMs = 26 * hourMs;
 
 /** The end of a new copy's lock. @param from the start of its age. */
-export const firstLock = (now: number, { from, leastDays }: { from: number; leastDays: number }): number =>
-  Math.max(now + leastLockMs, from + leastDays * 24 * hourMs);
+export const computeInitialLockEnd = (
+  now: number,
+  { from, leastDays }: { from: number; leastDays: number },
+): number => Math.max(now + leastLockMs, from + leastDays * 24 * hourMs);
 
 /** How long the work in one destination waits for another one. */
 export const destinationPatienceMs = 5_000;
 
 /** The setting with the time of the latest backup of Snapkeep's database in a destination. */
-export const backupKeyOf = (id: string): string => `backup:${id}`;
+export const toBackupSettingKey = (id: string): string => `backup:${id}`;

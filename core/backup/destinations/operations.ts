@@ -26,11 +26,15 @@ import {
 import type { DestinationService } from "./service.ts";
 
 /** A destination receives all secrets of the copied clusters. */
-const own = { kind: "destination", id: null, label: "destinations", scopes: [everywhere] };
+const destinationsTarget = { kind: "destination", id: null, label: "destinations", scopes: [everywhere] };
 
 export function createDestinationOperations(deps: { copies: DestinationService }) {
   const { copies } = deps;
-  const targetOf = async (id: string) => ({ ...own, id, label: (await copies.find(id)).name });
+  const loadAuditTarget = async (id: string) => ({
+    ...destinationsTarget,
+    id,
+    label: (await copies.find(id)).name,
+  });
   const managing = { permission: "destination.manage", output: destinationRef } as const;
   return {
     "copies.destinations": defineOperation({
@@ -40,7 +44,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       permission: "destination.manage",
       audit: "none",
       auditAction: "destination.list",
-      target: () => own,
+      target: () => destinationsTarget,
       run: () => copies.list(),
     }),
     "copies.coverage": defineOperation({
@@ -63,7 +67,8 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       signIn: "recent",
       auditAction: "destination.set",
       auditFields,
-      target: (_, { id, name }) => (id === undefined ? { ...own, label: name } : targetOf(id)),
+      target: (_, { id, name }) =>
+        id === undefined ? { ...destinationsTarget, label: name } : loadAuditTarget(id),
       before: (input, caller) => copies.checkLocation(input, { isSystem: caller?.kind === "system" }),
       run: async (context, input) => {
         const { before, after } = await copies.save(input, context.caller.name, context.tx);
@@ -79,7 +84,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       permission: "destination.manage",
       audit: "none",
       auditAction: "destination.preview",
-      target: () => own,
+      target: () => destinationsTarget,
       run: (_, input) => copies.preview(input),
     }),
     "copies.removeDestination": defineOperation({
@@ -92,7 +97,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       signIn: "recent",
       auditAction: "destination.remove",
       auditFields,
-      target: (_, { id }) => targetOf(id),
+      target: (_, { id }) => loadAuditTarget(id),
       run: async (context, { id }) => {
         context.changed(copies.toAudited(await copies.remove(id, context.tx)), null);
         return { id };
@@ -107,7 +112,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       audit: "change",
       signIn: "recent",
       auditAction: "destination.copy_older",
-      target: (_, { id }) => targetOf(id),
+      target: (_, { id }) => loadAuditTarget(id),
       run: async (context, { id, onlyLatest }) => {
         await (onlyLatest ? copies.copyLatest(id) : copies.copyOlder(id, context.tx));
         return { id };
@@ -119,7 +124,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       input: destinationRef,
       audit: "change",
       auditAction: "destination.retry",
-      target: (_, { id }) => targetOf(id),
+      target: (_, { id }) => loadAuditTarget(id),
       run: async (context, { id }) => {
         await copies.retry(id, context.tx);
         return { id };
@@ -132,7 +137,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       audit: "change",
       signIn: "recent",
       auditAction: "destination.confirm",
-      target: (_, { id }) => targetOf(id),
+      target: (_, { id }) => loadAuditTarget(id),
       run: async (context, { id }) => {
         await copies.confirm(id, context.tx);
         return { id };
@@ -151,7 +156,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       signIn: "recent",
       auditAction: "destination.choose_database",
       auditFields: ["databaseChoice"],
-      target: (_, { id }) => targetOf(id),
+      target: (_, { id }) => loadAuditTarget(id),
       run: async (context, { id, getsDatabase }) => {
         const { before, after } = await copies.chooseDatabase(id, getsDatabase, context.tx);
         context.changed(before, after);
@@ -169,7 +174,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       audit: "change",
       signIn: "recent",
       auditAction: "destination.make_kit",
-      target: (_, { id }) => targetOf(id),
+      target: (_, { id }) => loadAuditTarget(id),
       run: async (context, { id }) => ({ recoveryKey: await copies.beginKeys(id, context.tx) }),
     }),
     "copies.confirmKeys": defineOperation({
@@ -182,7 +187,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       audit: "change",
       signIn: "recent",
       auditAction: "destination.encrypt",
-      target: (_, { id }) => targetOf(id),
+      target: (_, { id }) => loadAuditTarget(id),
       run: async (context, { id, recoveryKey }) => {
         const isApproved = context.request.cause?.kind === "approval";
         await copies.confirmKeys(id, isApproved ? null : recoveryKey, context.tx);
@@ -199,7 +204,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       input: destinationRef,
       audit: "act",
       auditAction: "destination.test",
-      target: (_, { id }) => targetOf(id),
+      target: (_, { id }) => loadAuditTarget(id),
       run: async (_, { id }) => {
         await copies.test(id);
         return { id };
@@ -214,7 +219,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       audit: "act",
       signIn: "recent",
       auditAction: "destination.test",
-      target: (_, { name }) => ({ ...own, label: name }),
+      target: (_, { name }) => ({ ...destinationsTarget, label: name }),
       detail: ({ config }) => formatDestinationLocation(config),
       run: async (_, { config }) => {
         await copies.tryOut(config);

@@ -14,7 +14,7 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { saveDestinationInput } from "./contract.ts";
 import type { Drivers } from "./drivers.ts";
 import type { createOwnRules } from "./expiry/own-rules.ts";
-import { getsDatabase } from "./names.ts";
+import { isDatabaseRecipient } from "./names.ts";
 import { assertNothingLeftBehind } from "./ownership/move.ts";
 import { assertNoOverlap } from "./ownership/no-overlap.ts";
 import type { CopyStore, DestinationRecord } from "./store.ts";
@@ -36,16 +36,16 @@ export function createSave(deps: {
   const { store, drivers, own, clusters, managed, clock, find } = deps;
 
   /** The entered location, if any, and whether it differs from the saved one. */
-  function locationOf({ config: typed, placeChanges }: SaveInput, before: DestinationRecord | null) {
-    const known = before === null ? null : drivers.knownConfigOf(before);
+  function resolveLocation({ config: typed, placeChanges }: SaveInput, before: DestinationRecord | null) {
+    const savedConfig = before === null ? null : drivers.tryDecryptConfig(before);
     const config =
       before === null || placeChanges === undefined
-        ? typed && keepSavedAddressingStyle(known, typed)
-        : applyConfigChanges(drivers.configOf(before), placeChanges);
+        ? typed && keepSavedAddressingStyle(savedConfig, typed)
+        : applyConfigChanges(drivers.decryptConfig(before), placeChanges);
     return {
-      known,
+      known: savedConfig,
       config,
-      isMoved: known !== null && config !== undefined && !isSameLocation(known, config),
+      isMoved: savedConfig !== null && config !== undefined && !isSameLocation(savedConfig, config),
     };
   }
 
@@ -57,7 +57,7 @@ export function createSave(deps: {
      */
     async checkLocation(input: SaveInput, { isSystem }: { isSystem: boolean }): Promise<void> {
       const before = input.id === undefined ? null : await find(input.id);
-      const { known, config, isMoved } = locationOf(input, before);
+      const { known, config, isMoved } = resolveLocation(input, before);
       if (config === undefined || (known !== null && !isMoved)) return;
       await assertNoOverlap(config, deps.archivesFolder, { isSystem });
       if (before === null || !isMoved || isSystem) return;
@@ -73,7 +73,7 @@ export function createSave(deps: {
       if (before !== null) managed.assertFree(before.id);
       if (input.clusterId !== null) await clusters.get(input.clusterId);
       const { config: _config, placeChanges: _changes, rules: _rules, ...rest } = input;
-      const { known, config, isMoved } = locationOf(input, before);
+      const { known, config, isMoved } = resolveLocation(input, before);
       const id = before?.id ?? newDestinationId();
       const sealedConfig = config === undefined ? before?.sealedConfig : drivers.encrypt(id, config);
       if (sealedConfig === undefined)
@@ -92,12 +92,12 @@ export function createSave(deps: {
         databaseChoice: before !== null && isSameScope(before, input) ? before.databaseChoice : null,
         searchedAt: before?.adopts && !isMoved ? before.searchedAt : null,
         searchText: null,
-        rulesJson: own.jsonOf(input, before),
+        rulesJson: own.validateAndSerialize(input, before),
         since: before?.since ?? new Date(clock.seenMs()),
         // The new location can be a replica, with the marker of the old one.
         ...(before === null || isMoved
           ? { ...unmarked, nextMarker: before?.marker ?? before?.nextMarker ?? null }
-          : markerOf(before)),
+          : pickOwnershipFields(before)),
         // After a change of the key or address, the time limit for alerts starts again.
         failingSince: null,
         placedAt: before === null || isMoved ? now : before.placedAt,
@@ -114,21 +114,21 @@ export function createSave(deps: {
       // After a lost key, the old location is unknown.
       const mayBeMoved = isMoved || (before !== null && known === null && config !== undefined);
       // A destination that no longer gets the database keeps its warning, because a replica has the backups, too.
-      if (mayBeMoved && getsDatabase(after)) await store.forgetBackup(id, tx);
+      if (mayBeMoved && isDatabaseRecipient(after)) await store.forgetBackup(id, tx);
       return { before, after };
     },
   };
 }
 
 const unmarked = { marker: null, heldFor: null, heldText: null, heldSince: null };
-const markerOf = ({ marker, nextMarker, heldFor, heldText, heldSince }: DestinationRecord) => ({
+const pickOwnershipFields = ({ marker, nextMarker, heldFor, heldText, heldSince }: DestinationRecord) => ({
   marker,
   nextMarker,
   heldFor,
   heldText,
   heldSince,
 });
-const isSameScope = (one: DestinationRecord, other: SaveInput): boolean =>
-  one.clusterId === other.clusterId && one.datacenter === other.datacenter;
-const isSameLocation = (one: DriverConfig, other: DriverConfig): boolean =>
-  formatDestinationLocation(one) === formatDestinationLocation(other);
+const isSameScope = (destination: DestinationRecord, other: SaveInput): boolean =>
+  destination.clusterId === other.clusterId && destination.datacenter === other.datacenter;
+const isSameLocation = (config: DriverConfig, other: DriverConfig): boolean =>
+  formatDestinationLocation(config) === formatDestinationLocation(other);

@@ -4,7 +4,7 @@ import { type TimeCursor, toCursorFilter } from "#core/kernel/time-pages.ts";
 import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 import { badCopyStates, type ListedCopyState } from "./names.ts";
 import { atOnce, newestFirst } from "./queries/copy-sql.ts";
-import { badCopiesSql, createCoverageStore } from "./queries/coverage-store.ts";
+import { buildBadCopiesSql, createCoverageStore } from "./queries/coverage-store.ts";
 import { createDestinationStore, type DestinationRecord } from "./queries/destination-store.ts";
 import { createExpiryStore } from "./queries/expiry-store.ts";
 import { createLocationStore } from "./queries/location-store.ts";
@@ -78,7 +78,7 @@ export function createCopyStore({ prisma, dialect }: Database) {
     late: (before: Date) =>
       prisma.$queryRawUnsafe<Pick<Copy, "clusterId" | "datacenter" | "destinationId" | "state" | "text">[]>(
         `SELECT "c"."clusterId", "c"."datacenter", "destinationId", "state", "text"
-        ${badCopiesSql(
+        ${buildBadCopiesSql(
           dialect,
           `("copiedAt" IS NULL OR "attempts" > 0) AND COALESCE("startedAt", "takenAt") < ?
           AND "updatedAt" < ? AND COALESCE("placedAt", "updatedAt") < ?`,
@@ -114,7 +114,7 @@ export function createCopyStore({ prisma, dialect }: Database) {
       });
     },
     async page(where: Prisma.CopyWhereInput, before: TimeCursor | null, limit: number, reach: Reach) {
-      const found = await prisma.copy.findMany({
+      const rows = await prisma.copy.findMany({
         where: {
           AND: [
             where,
@@ -126,7 +126,7 @@ export function createCopyStore({ prisma, dialect }: Database) {
         orderBy: newestFirst,
         take: limit + 1,
       });
-      return found.filter((row): row is ListedCopy => row.state !== "expired");
+      return rows.filter((row): row is ListedCopy => row.state !== "expired");
     },
   };
 }

@@ -6,7 +6,7 @@ import type { CopyRecord, DestinationRecord, ListedCopy } from "./store.ts";
 export const isOnHold = ({ heldFor }: Pick<DestinationRecord, "heldFor">): boolean =>
   heldFor !== null && heldFor !== "confirmed";
 
-export const faultText = (
+export const describeCopyFault = (
   fault: Pick<CopyRecord, "text" | "said"> | null,
   isInFull: boolean,
 ): string | null =>
@@ -28,6 +28,6 @@ export function toCopy(
     destinationName: destination?.name ?? "",
     isElsewhere: holder?.isElsewhere ?? false,
     state: isHeld && row.state === "good" ? "waiting" : row.state,
-    text: isHeld ? destination.heldText : faultText(row, isInFull),
+    text: isHeld ? destination.heldText : describeCopyFault(row, isInFull),
   });
 }

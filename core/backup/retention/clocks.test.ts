@@ -4,7 +4,7 @@ import type { KeptSnapshot } from "#core/backup/snapshots/index.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { noRules } from "./names.ts";
 import { withOwnClocks } from "./own-clocks.ts";
-import { plan, type Rules } from "./plan.ts";
+import { planRetention, type Rules } from "./plan.ts";
 
 const begin = Date.parse("2027-01-04T12:20:00Z");
 
@@ -34,7 +34,7 @@ function live(steps: readonly Step[], rules: Rules): number[][] {
       archiveBytes: 1,
     } as const;
     left.push({ ...taken, ...rest });
-    const reasons = plan(withOwnClocks(left, { wallMs, seenMs }), rules, wallMs);
+    const reasons = planRetention(withOwnClocks(left, { wallMs, seenMs }), rules, wallMs);
     left = left.filter(({ id }) => (reasons.get(id)?.length ?? 0) > 0);
     return left.map(({ seenAt }) => seenAt);
   });

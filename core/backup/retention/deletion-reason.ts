@@ -1,7 +1,7 @@
 import { pluralize } from "#core/kernel/words.ts";
 import { createZone } from "#core/kernel/zone.ts";
 import { ruleNames } from "./names.ts";
-import { type Candidate, type Periodic, periodOf, type Rules } from "./plan.ts";
+import { type Candidate, type Periodic, type Rules, toPeriodNumber } from "./plan.ts";
 
 const units: Record<Periodic, string> = {
   hourly: "hour",
@@ -15,7 +15,7 @@ const units: Record<Periodic, string> = {
  * Explains why no rule keeps a snapshot: `Not among the latest 48 hourly snapshots, and another one is kept for that day`.
  * @param good the times of past and future good snapshots of its datacenter.
  */
-export function deletionReason(
+export function explainRetentionDeletion(
   { takenAt, state }: Pick<Candidate, "takenAt" | "state">,
   rules: Rules,
   good: readonly number[],
@@ -26,15 +26,15 @@ export function deletionReason(
   const before = state === "stale" ? Math.max(...good.filter((time) => time < takenAt)) : Number.NaN;
   const rivals = [next, before].filter(Number.isFinite);
   const isLast = (rule: Periodic): boolean =>
-    rivals.every((time) => periodOf(rule, time, zone) !== periodOf(rule, takenAt, zone));
+    rivals.every((time) => toPeriodNumber(rule, time, zone) !== toPeriodNumber(rule, takenAt, zone));
   const active = ruleNames.filter((rule): rule is Periodic => rule !== "last" && rules[rule] > 0);
   const counted = active.findLast(isLast);
   const yields = active.find((rule) => !isLast(rule));
   const latest =
     counted !== undefined
-      ? `the latest ${some(rules[counted], `${counted} snapshot`)}`
+      ? `the latest ${formatCountedNoun(rules[counted], `${counted} snapshot`)}`
       : rules.last > 0
-        ? `the latest ${some(rules.last, "snapshot")}`
+        ? `the latest ${formatCountedNoun(rules.last, "snapshot")}`
         : null;
   if (yields !== undefined) {
     const other = latest === null ? "Another snapshot" : `Not among ${latest}, and another one`;
@@ -46,4 +46,4 @@ export function deletionReason(
 }
 
 /** `48 hourly snapshots`, or `hourly snapshot` for a single one. */
-const some = (count: number, one: string): string => (count === 1 ? one : `${count} ${one}s`);
+const formatCountedNoun = (count: number, noun: string): string => (count === 1 ? noun : `${count} ${noun}s`);

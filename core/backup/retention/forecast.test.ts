@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
-import { deletionReason } from "./deletion-reason.ts";
-import { forecast } from "./forecast.ts";
+import { explainRetentionDeletion } from "./deletion-reason.ts";
+import { forecastDeletions } from "./forecast.ts";
 import { noRules } from "./names.ts";
-import { type Candidate, plan, type Rules } from "./plan.ts";
+import { type Candidate, planRetention, type Rules } from "./plan.ts";
 
 const now = Date.parse("2026-07-23T03:14:00Z");
 
@@ -26,7 +26,7 @@ function hourly(hours: number, rules: Rules) {
   const all = Array.from({ length: hours }, (_, ago) =>
     taken(Date.parse("2026-07-23T02:32Z") - ago * hourMs),
   );
-  const reasons = plan(all, rules, now);
+  const reasons = planRetention(all, rules, now);
   return all.filter(({ id }) => (reasons.get(id)?.length ?? 0) > 0);
 }
 const runs = Array.from({ length: 24 }, (_, hour) => Date.parse("2026-07-23T03:32Z") + hour * hourMs);
@@ -34,7 +34,7 @@ const coming = { now, until: now + dayMs, runs, most: 3 };
 
 it("predicts that each snapshot is deleted at the run that replaces it", () => {
   const rules = { ...noRules, hourly: 48, daily: 30 };
-  const { ids, first } = forecast(hourly(24 * 60, rules), rules, coming);
+  const { ids, first } = forecastDeletions(hourly(24 * 60, rules), rules, coming);
   expect(first.map(({ id, at }) => `${id} goes at ${new Date(at).toISOString().slice(5, 16)}`)).toEqual([
     "07-21T03:32 goes at 07-23T03:32",
     "07-21T04:32 goes at 07-23T04:32",
@@ -42,7 +42,7 @@ it("predicts that each snapshot is deleted at the run that replaces it", () => {
   ]);
   // The last one of a day stays for that day, and each new day deletes the oldest.
   expect(ids).toHaveLength(24);
-  expect(forecast(hourly(24 * 60, rules), rules, { ...coming, before: first[2]?.at ?? 0 })).toEqual({
+  expect(forecastDeletions(hourly(24 * 60, rules), rules, { ...coming, before: first[2]?.at ?? 0 })).toEqual({
     ids,
     first: first.slice(0, 2),
   });
@@ -56,14 +56,14 @@ it("predicts the same as applying the rules at each point in time", () => {
     { ...noRules, leastDays: 1, timeZone: "Asia/Kolkata" },
   ]) {
     const kept = hourly(24 * 40, rules);
-    const { ids, first } = forecast(kept, rules, { ...coming, most: 1_000 });
+    const { ids, first } = forecastDeletions(kept, rules, { ...coming, most: 1_000 });
     const moments = [now, ...runs, ...kept.map(({ takenAt }) => takenAt + rules.leastDays * dayMs)]
       .filter((time) => time >= now && time <= coming.until)
       .sort((a, b) => a - b);
     const slow = new Map<string, number>();
     for (const time of moments) {
       const there = [...kept, ...runs.filter((run) => run <= time).map((run) => taken(run))];
-      const reasons = plan(
+      const reasons = planRetention(
         there.map((one) => ({ ...one, nowByItsClock: time })),
         rules,
         time,
@@ -78,17 +78,20 @@ it("predicts the same as applying the rules at each point in time", () => {
 it("without further runs, snapshots only expire by age, and the latest good one stays", () => {
   const rules = { ...noRules, leastDays: 1 };
   const kept = [taken("2026-07-22T04:00Z"), taken("2026-07-22T05:00Z")];
-  expect(forecast(kept, rules, { ...coming, runs: [] })).toEqual({
+  expect(forecastDeletions(kept, rules, { ...coming, runs: [] })).toEqual({
     ids: ["07-22T04:00"],
     first: [{ id: "07-22T04:00", at: Date.parse("2026-07-23T04:00Z") }],
   });
-  expect(forecast(kept, { ...noRules, last: 2 }, { ...coming, runs: [] })).toEqual({ ids: [], first: [] });
+  expect(forecastDeletions(kept, { ...noRules, last: 2 }, { ...coming, runs: [] })).toEqual({
+    ids: [],
+    first: [],
+  });
 });
 
 it("explains why no rule keeps a snapshot", () => {
   const good = Array.from({ length: 24 * 60 }, (_, ago) => Date.parse("2026-07-23T03:32Z") - ago * hourMs);
   const why = (at: string, rules: Partial<Rules>, state: Candidate["state"] = "verified") =>
-    deletionReason(taken(at, { state }), { ...noRules, ...rules }, good);
+    explainRetentionDeletion(taken(at, { state }), { ...noRules, ...rules }, good);
   expect(why("2026-07-21T03:32Z", { last: 24, hourly: 48, daily: 30 })).toBe(
     "Not among the latest 48 hourly snapshots, and another one is kept for that day",
   );
@@ -101,6 +104,6 @@ it("explains why no rule keeps a snapshot", () => {
 it("the latest snapshot without a loss expires, unless a later one has lost records", () => {
   const rules = { ...noRules, last: 2 };
   const [whole, later] = [taken(now - hourMs, { lacksNone: true }), taken(now)];
-  expect(forecast([whole], rules, coming).first).toEqual([{ id: whole.id, at: runs[1] }]);
-  expect(forecast([whole, later], rules, coming).ids).toEqual([later.id]);
+  expect(forecastDeletions([whole], rules, coming).first).toEqual([{ id: whole.id, at: runs[1] }]);
+  expect(forecastDeletions([whole, later], rules, coming).ids).toEqual([later.id]);
 });

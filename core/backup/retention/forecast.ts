@@ -1,5 +1,5 @@
 import { dayMs } from "#core/kernel/durations.ts";
-import { type Candidate, plan, type Rules } from "./plan.ts";
+import { type Candidate, planRetention, type Rules } from "./plan.ts";
 
 /** When a snapshot loses its last reason to stay, in ms since 1970. */
 export type Going = { id: string; at: number };
@@ -22,7 +22,7 @@ type Coming = {
  * Predicts which snapshots of a datacenter will have no reason to stay if all coming runs succeed, and when
  * the first ones will be deleted.
  */
-export function forecast(
+export function forecastDeletions(
   candidates: readonly Dated[],
   rules: Rules,
   { now, until, runs, most, before = Number.POSITIVE_INFINITY }: Coming,
@@ -34,19 +34,23 @@ export function forecast(
   const moments = [now, ...runs, ...ageEnds].filter((time) => time >= now && time <= until);
   const times = [...new Set(moments)].sort((a, b) => a - b);
 
-  const older = candidates.map((one) => ({ ...one }));
+  const older = candidates.map((candidate) => ({ ...candidate }));
   const coming = runs.map(toCandidate);
   // While nothing is lost, the next run takes over as the latest snapshot without a loss.
   const whole = older.find(({ lacksNone }) => lacksNone);
   const isReplaced =
     whole !== undefined &&
     older.every(({ state, takenAt }) => state !== "verified" || takenAt <= whole.takenAt);
-  const goneAt = (time: number): string[] => {
+  const listIdsExpiredBy = (time: number): string[] => {
     if (isReplaced) whole.lacksNone = runs.every((run) => run > time);
-    older.forEach((one, at) => {
-      one.nowByItsClock = (candidates[at]?.nowByItsClock ?? now) + time - now;
+    older.forEach((candidate, at) => {
+      candidate.nowByItsClock = (candidates[at]?.nowByItsClock ?? now) + time - now;
     });
-    const reasons = plan([...older, ...coming.filter(({ takenAt }) => takenAt <= time)], rules, time);
+    const reasons = planRetention(
+      [...older, ...coming.filter(({ takenAt }) => takenAt <= time)],
+      rules,
+      time,
+    );
     return older.filter(({ id }) => reasons.get(id)?.length === 0).map(({ id }) => id);
   };
 
@@ -56,18 +60,20 @@ export function forecast(
     if (first.length >= most || goneThen.length === gone.length) return;
     if (to - from > 1) {
       const middle = Math.floor((from + to) / 2);
-      const goneMeanwhile = goneAt(times[middle] ?? now);
+      const goneMeanwhile = listIdsExpiredBy(times[middle] ?? now);
       search(from, gone, middle, goneMeanwhile);
       search(middle, goneMeanwhile, to, goneThen);
       return;
     }
-    const known = new Set(gone);
-    first.push(...goneThen.filter((id) => !known.has(id)).map((id) => ({ id, at: times[to] ?? now })));
+    const alreadyExpired = new Set(gone);
+    first.push(
+      ...goneThen.filter((id) => !alreadyExpired.has(id)).map((id) => ({ id, at: times[to] ?? now })),
+    );
   };
   const last = times.length - 1;
-  const goneAtLast = goneAt(times[last] ?? now);
+  const goneAtLast = listIdsExpiredBy(times[last] ?? now);
   const end = times.findLastIndex((time) => time < before);
-  if (end >= 0) search(-1, [], end, end === last ? goneAtLast : goneAt(times[end] ?? now));
+  if (end >= 0) search(-1, [], end, end === last ? goneAtLast : listIdsExpiredBy(times[end] ?? now));
   return { ids: goneAtLast, first: first.slice(0, most) };
 }
 

@@ -36,11 +36,11 @@ export type HoldDeps = SharedHoldDeps & {
  * Finds the holds that protect both a snapshot of a datacenter and its copies.
  * @param attempt the latest snapshot attempt. If no good snapshot succeeds, older ones may be the only useful ones.
  */
-export async function sharedHolds(
+export async function loadSharedHoldFinder(
   scope: Scope,
   attempt: Attempt,
   deps: SharedHoldDeps,
-): Promise<(one: Dated) => Hold[]> {
+): Promise<(snapshot: Dated) => Hold[]> {
   const lossHoldOf = await deps.lossHolds(scope);
   const oldUntil = (await deps.oldDatabase.read())?.seenMs ?? Number.NEGATIVE_INFINITY;
   return ({ id, takenAt, receivedAt, seenAt }) => {
@@ -54,22 +54,22 @@ export async function sharedHolds(
 }
 
 /** Finds what protects each of these snapshots besides the rules. */
-export async function holdsOf(
+export async function loadSnapshotHolds(
   dc: Datacenter,
   unwanted: readonly Dated[],
   attempt: Attempt,
   deps: HoldDeps,
 ): Promise<Map<string, Hold[]>> {
-  const shared = await sharedHolds(dc, attempt, deps);
+  const shared = await loadSharedHoldFinder(dc, attempt, deps);
   const young = unwanted.filter(({ seenAt }) => deps.clock.seenMs() - seenAt < copyWaitMs);
   const waiting = young.length === 0 ? new Set() : await deps.waitingForFirstCopy(young.map(({ id }) => id));
-  const holds = new Map(unwanted.map((one) => [one.id, shared(one)]));
+  const holds = new Map(unwanted.map((snapshot) => [snapshot.id, shared(snapshot)]));
   for (const { id } of young) if (waiting.has(id)) holds.get(id)?.push("copy");
   return holds;
 }
 
 /** Explains in a sentence why snapshots aren't deleted, or returns null. */
-export function heldWords(holds: readonly Hold[], attempt: Attempt): string | null {
+export function describeRetentionHolds(holds: readonly Hold[], attempt: Attempt): string | null {
   if (holds.includes("old database"))
     return "Snapkeep's database may be outdated. Earlier snapshots are kept until an administrator releases them.";
   if (holds.includes("failure") && attempt !== null)

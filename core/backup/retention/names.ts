@@ -7,7 +7,7 @@ export const ruleNames = ["last", "hourly", "daily", "weekly", "monthly", "yearl
 export type RuleName = (typeof ruleNames)[number];
 
 /** The rules that keep something, shortest period first: `last 24`, `30 daily`. */
-export const keptWords = (rules: Record<RuleName, number>): string[] =>
+export const describeKeepRules = (rules: Record<RuleName, number>): string[] =>
   ruleNames
     .filter((name) => rules[name] > 0)
     .map((name) => (name === "last" ? `last ${rules.last}` : `${rules[name]} ${name}`));

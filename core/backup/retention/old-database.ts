@@ -56,13 +56,13 @@ export function createOldDatabase(deps: {
     isCopy: true,
   });
 
-  async function last(tx?: Tx): Promise<Finding | null> {
+  async function readLastFinding(tx?: Tx): Promise<Finding | null> {
     const text = await store.oldDatabase(tx);
     return text === null ? null : storedFinding.readOr(text, unreadable);
   }
   async function read(tx?: Tx): Promise<Finding | null> {
-    const found = await last(tx);
-    return found?.isReleased ? null : found;
+    const lastFinding = await readLastFinding(tx);
+    return lastFinding?.isReleased ? null : lastFinding;
   }
 
   async function note(cause: OldDatabaseCause): Promise<void> {
@@ -80,9 +80,9 @@ export function createOldDatabase(deps: {
 
   /** Call it if a destination isn't as this database left it. Then only an administrator can end the hold. */
   async function doubtMove(destinationId: string): Promise<void> {
-    const found = await read();
-    if (found?.witnesses.includes(destinationId))
-      await store.putOldDatabase(JSON.stringify({ ...found, witnesses: [] }));
+    const openFinding = await read();
+    if (openFinding?.witnesses.includes(destinationId))
+      await store.putOldDatabase(JSON.stringify({ ...openFinding, witnesses: [] }));
   }
 
   return {
@@ -91,32 +91,32 @@ export function createOldDatabase(deps: {
     doubtMove,
     /** Call it for a snapshot that this database should know. An earlier finding may already explain it. */
     async noteNewer(takenAt: Date): Promise<void> {
-      const explainedMs = (await last())?.atMs ?? Number.NEGATIVE_INFINITY;
+      const explainedMs = (await readLastFinding())?.atMs ?? Number.NEGATIVE_INFINITY;
       if (takenAt.getTime() > explainedMs && takenAt.getTime() <= clock.nowMs()) await note("newer copies");
     },
     /** Call it when an administrator has given a destination to this instance. The snapshots still stay. */
     async noteOriginal(): Promise<void> {
-      const found = await read();
-      if (found?.isCopy) await store.putOldDatabase(JSON.stringify({ ...found, isCopy: false }));
+      const openFinding = await read();
+      if (openFinding?.isCopy) await store.putOldDatabase(JSON.stringify({ ...openFinding, isCopy: false }));
     },
     /** @returns null if nothing waits for a release. */
     async view(): Promise<OldDatabaseView | null> {
-      const found = await read();
-      if (found === null) return null;
-      const since = new Date(found.atMs);
-      const snapshots = await store.countBefore(since, new Date(found.seenMs));
-      return snapshots === 0 ? null : { text: found.text, since: since.toISOString(), snapshots };
+      const openFinding = await read();
+      if (openFinding === null) return null;
+      const since = new Date(openFinding.atMs);
+      const snapshots = await store.countBefore(since, new Date(openFinding.seenMs));
+      return snapshots === 0 ? null : { text: openFinding.text, since: since.toISOString(), snapshots };
     },
     /** @throws AppError `conflict` if nothing is kept, or if another instance needs the copies. */
     async release(tx: Tx): Promise<void> {
-      const found = await read(tx);
-      if (found === null) throw createConflictError("No snapshots are waiting to be released.");
+      const openFinding = await read(tx);
+      if (openFinding === null) throw createConflictError("No snapshots are waiting to be released.");
       const name = await store.destinationInUse(tx);
       if (name !== null)
         throw createConflictError(
           `Another instance is using ${name}, and needs its copies. In a test instance, remove that destination first. Otherwise, stop the other instance and confirm the location.`,
         );
-      await store.putOldDatabase(JSON.stringify({ ...found, isReleased: true }), tx);
+      await store.putOldDatabase(JSON.stringify({ ...openFinding, isReleased: true }), tx);
     },
   };
 }

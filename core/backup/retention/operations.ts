@@ -1,5 +1,9 @@
 import { z } from "zod";
-import { datacenterTarget, type SnapshotService, snapshotTarget } from "#core/backup/snapshots/index.ts";
+import {
+  loadDatacenterTarget,
+  loadSnapshotTarget,
+  type SnapshotService,
+} from "#core/backup/snapshots/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
@@ -19,7 +23,7 @@ import type { OldDatabase } from "./old-database.ts";
 import type { RetentionOutlook } from "./outlook.ts";
 import type { RetentionService } from "./service.ts";
 
-const all = { kind: "retention", id: null, label: "retention" };
+const retentionTarget = { kind: "retention", id: null, label: "retention" };
 const auditFields = [...ruleNames, "leastDays", "timeZone", "enabled"];
 
 export const createOutlookOperations = (deps: {
@@ -37,7 +41,7 @@ export const createOutlookOperations = (deps: {
     permission: "snapshot.read",
     audit: "none",
     auditAction: "retention.outlook",
-    target: () => all,
+    target: () => retentionTarget,
     run: (context, input) => deps.outlook.withForecast(input, context.reach),
   }),
   "retention.stored": defineOperation({
@@ -47,7 +51,7 @@ export const createOutlookOperations = (deps: {
     permission: "snapshot.read",
     audit: "none",
     auditAction: "retention.outlook",
-    target: () => all,
+    target: () => retentionTarget,
     run: async ({ reach }) => ({ datacenters: await deps.outlook.stored(reach) }),
   }),
   "retention.release": defineOperation({
@@ -56,7 +60,7 @@ export const createOutlookOperations = (deps: {
     permission: "destination.manage",
     audit: "change",
     auditAction: "retention.release",
-    target: () => ({ ...all, scopes: [everywhere] }),
+    target: () => ({ ...retentionTarget, scopes: [everywhere] }),
     run: async (context) => {
       await deps.oldDatabase.release(context.tx);
       context.afterCommit(deps.onReleased);
@@ -68,7 +72,7 @@ export const createOutlookOperations = (deps: {
 export function createRetentionOperations(deps: {
   retention: RetentionService;
   clusters: ClusterService;
-  snapshots: Pick<SnapshotService, "scopeOf">;
+  snapshots: Pick<SnapshotService, "readScope">;
 }) {
   const { retention, clusters, snapshots } = deps;
   return {
@@ -79,7 +83,7 @@ export function createRetentionOperations(deps: {
       sharesRun: true,
       audit: "none",
       auditAction: "retention.list",
-      target: () => all,
+      target: () => retentionTarget,
       run: (context) => retention.list(context.reach),
     }),
     "retention.preview": defineOperation({
@@ -90,7 +94,7 @@ export function createRetentionOperations(deps: {
       permission: "snapshot.read",
       audit: "none",
       auditAction: "retention.preview",
-      target: () => all,
+      target: () => retentionTarget,
       run: (context, input) => retention.preview(input, context.reach),
     }),
     "retention.why": defineOperation({
@@ -102,7 +106,7 @@ export function createRetentionOperations(deps: {
       audit: "none",
       auditAction: "retention.why",
       seenWith: "snapshot.read",
-      target: (_, { id }) => snapshotTarget(snapshots, id),
+      target: (_, { id }) => loadSnapshotTarget(snapshots, id),
       run: (_, { id }) => retention.why(id),
     }),
     "retention.save": defineOperation({
@@ -115,7 +119,7 @@ export function createRetentionOperations(deps: {
       auditAction: "retention.set",
       auditFields,
       seenWith: "cluster.read",
-      target: (_, input) => datacenterTarget(clusters, input),
+      target: (_, input) => loadDatacenterTarget(clusters, input),
       run: async (context, input) => {
         const { before, after } = await retention.save(input, context.caller.name, context.tx);
         context.changed(before, after);
@@ -133,7 +137,7 @@ export function createRetentionOperations(deps: {
       auditFields,
       seenWith: "snapshot.read",
       target: async (_, { id }) => ({
-        ...(await datacenterTarget(clusters, await retention.find(id))),
+        ...(await loadDatacenterTarget(clusters, await retention.find(id))),
         kind: "retention",
         id,
       }),

@@ -15,7 +15,7 @@ export type Now = {
  * The current time of a clock that showed `wallMs` at a moment and was never changed, if it had only run together with
  * Snapkeep.
  */
-export function nowByClockOf(atMs: number, seenAtMs: number, { wallMs, seenMs }: Now): number {
+export function projectClockToNow(atMs: number, seenAtMs: number, { wallMs, seenMs }: Now): number {
   const ownMs = atMs + seenMs - seenAtMs;
   return Math.abs(ownMs - wallMs) < setMs ? wallMs : ownMs;
 }
@@ -36,20 +36,20 @@ export function withOwnClocks<
   const begins = [wallMs];
   let ahead = wallMs - seenMs;
   for (const { id, receivedAt, seenAt } of byArrival) {
-    const its = receivedAt - seenAt;
-    if (its > ahead + setMs) begins.push(receivedAt);
-    ahead = its;
+    const clockOffsetMs = receivedAt - seenAt;
+    if (clockOffsetMs > ahead + setMs) begins.push(receivedAt);
+    ahead = clockOffsetMs;
     begins[begins.length - 1] = receivedAt;
     setBacks.set(id, begins.length - 1);
   }
   /** A file contains its own creation time, so it counts the set-backs since then. */
   const setBacksOfFile = (takenAt: number): number => {
-    const found = begins.findIndex((begin) => takenAt >= begin);
-    return found === -1 ? begins.length - 1 : found;
+    const beginIndex = begins.findIndex((begin) => takenAt >= begin);
+    return beginIndex === -1 ? begins.length - 1 : beginIndex;
   };
   // The spread comes last: with fields after it, Node 20 needs ten times as long.
   return rows.map((row) => ({
-    nowByItsClock: nowByClockOf(row.receivedAt, row.seenAt, { wallMs, seenMs }),
+    nowByItsClock: projectClockToNow(row.receivedAt, row.seenAt, { wallMs, seenMs }),
     clockSetBacks: row.isFile ? setBacksOfFile(row.takenAt) : (setBacks.get(row.id) ?? 0),
     ...row,
   }));

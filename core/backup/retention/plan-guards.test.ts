@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { noRules, type RuleName } from "./names.ts";
-import { nowByClockOf, withOwnClocks } from "./own-clocks.ts";
-import { type Candidate, certainUntil, plan, type Rules } from "./plan.ts";
+import { projectClockToNow, withOwnClocks } from "./own-clocks.ts";
+import { type Candidate, findGuaranteedKeepTime, planRetention, type Rules } from "./plan.ts";
 
 /** A Saturday. */
 const now = Date.parse("2026-12-19T12:30Z");
@@ -20,7 +20,7 @@ const corrupt = { state: "corrupt" } as const;
 function reasonsOf(given: Given[], rules: Partial<Rules>) {
   const usual = { state: "verified", pinned: false, isProven: false } as const;
   const all = given.map((one, index) => ({ id: String(index), receivedAt: one.takenAt, ...usual, ...one }));
-  return [...plan(all, { ...noRules, ...rules }, now).values()];
+  return [...planRetention(all, { ...noRules, ...rules }, now).values()];
 }
 /** The reasons of each snapshot, or `-` if it is deleted. */
 const wordsOf = (given: Given[], rules: Partial<Rules> = {}) =>
@@ -259,12 +259,12 @@ it.each<[string, Given, Partial<Rules>, string | null]>([
     "2026-12-24T00:00",
   ],
 ])("the date until which a snapshot certainly stays, if %s", (_, one, rules, until) => {
-  expect(certainUntil(reasonsOf([one], rules)[0] ?? [])).toBe(until && Date.parse(`${until}Z`));
+  expect(findGuaranteedKeepTime(reasonsOf([one], rules)[0] ?? [])).toBe(until && Date.parse(`${until}Z`));
 });
 
 it("a reason to keep a snapshot without an end date guarantees no date", () => {
   expect(reasonsOf([days(1)], {})).toEqual([[{ by: "newest", until: null, isCertain: false }]]);
-  expect(certainUntil([{ by: "age", until: null, isCertain: true }])).toBeNull();
+  expect(findGuaranteedKeepTime([{ by: "age", until: null, isCertain: true }])).toBeNull();
 });
 
 describe("the clock that dated a snapshot", () => {
@@ -275,7 +275,7 @@ describe("the clock that dated a snapshot", () => {
     [-minuteMs, 0],
   ])("ignores a wall clock that is wrong by a minute or more: %i ms count as %i", (wrongMs, countedMs) => {
     const clocks = { wallMs: now + wrongMs, seenMs: 5 * dayMs };
-    expect(nowByClockOf(now - dayMs, 4 * dayMs, clocks)).toBe(now + countedMs);
+    expect(projectClockToNow(now - dayMs, 4 * dayMs, clocks)).toBe(now + countedMs);
   });
 
   /** A snapshot that came some hours ago, when the clock was ahead by this much. */

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { noRules } from "./names.ts";
-import { type Candidate, certainUntil, plan, type Rules } from "./plan.ts";
+import { type Candidate, findGuaranteedKeepTime, planRetention, type Rules } from "./plan.ts";
 
 const now = Date.parse("2026-12-19T12:30:00Z");
 
@@ -17,9 +17,11 @@ const snapshot = (takenAt: number, change: Partial<Candidate> = {}): Candidate =
 });
 const at = (text: string, change: Partial<Candidate> = {}) => snapshot(Date.parse(text), change);
 const keptOf = (all: readonly Candidate[], rules: Partial<Rules>, atMs = now): string[] =>
-  [...plan(all, { ...noRules, ...rules }, atMs)].flatMap(([id, reasons]) => (reasons.length > 0 ? [id] : []));
+  [...planRetention(all, { ...noRules, ...rules }, atMs)].flatMap(([id, reasons]) =>
+    reasons.length > 0 ? [id] : [],
+  );
 const reasonsOf = (all: readonly Candidate[], one: Candidate, rules: Partial<Rules> = {}) =>
-  plan(all, { ...noRules, ...rules }, now)
+  planRetention(all, { ...noRules, ...rules }, now)
     .get(one.id)
     ?.map(({ by }) => by);
 
@@ -49,9 +51,11 @@ describe("the rules", () => {
   it("give the earliest time at which a snapshot can be deleted", () => {
     const one = at("2026-12-13T08:00Z");
     const all = [one, snapshot(now)];
-    const reasons = plan(all, { ...noRules, daily: 30, weekly: 8, timeZone: "Europe/Berlin" }, now).get(
-      one.id,
-    );
+    const reasons = planRetention(
+      all,
+      { ...noRules, daily: 30, weekly: 8, timeZone: "Europe/Berlin" },
+      now,
+    ).get(one.id);
     expect(reasons?.map(({ by, until }) => [by, new Date(until ?? 0).toISOString()])).toEqual([
       ["daily", "2027-01-11T23:00:00.000Z"],
       ["weekly", "2027-01-31T23:00:00.000Z"],
@@ -61,7 +65,9 @@ describe("the rules", () => {
   it("guarantee to keep a snapshot once its period is over, or while it is below the minimum age", () => {
     const [night, evening] = [at("2026-12-18T02:00Z"), at("2026-12-18T23:00Z")];
     const certain = (one: Candidate, some: Partial<Rules>, atMs = now) => {
-      const until = certainUntil(plan([night, evening], { ...noRules, ...some }, atMs).get(one.id) ?? []);
+      const until = findGuaranteedKeepTime(
+        planRetention([night, evening], { ...noRules, ...some }, atMs).get(one.id) ?? [],
+      );
       return until === null ? null : new Date(until).toISOString();
     };
     expect(certain(evening, { daily: 7 })).toBe("2026-12-25T00:00:00.000Z");
@@ -142,12 +148,15 @@ it("a snapshot stays at least until its certain date, whatever happens later", (
       for (const quarter of quarters) {
         atMs += quarter * 900_000;
         left.push(snapshot(atMs));
-        const judged = plan(left, some, atMs);
+        const judged = planRetention(left, some, atMs);
         const kept = left.filter(({ id }) => (judged.get(id)?.length ?? 0) > 0);
         const gone = left.filter((one) => !kept.includes(one));
         for (const { id } of gone) expect(promised.get(id) ?? 0).toBeLessThanOrEqual(atMs);
         for (const { id } of kept)
-          promised.set(id, Math.max(promised.get(id) ?? 0, certainUntil(judged.get(id) ?? []) ?? 0));
+          promised.set(
+            id,
+            Math.max(promised.get(id) ?? 0, findGuaranteedKeepTime(judged.get(id) ?? []) ?? 0),
+          );
         left = kept;
       }
     }),

@@ -1,6 +1,6 @@
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { createZone, type Zone } from "#core/kernel/zone.ts";
-import { monthBegin, monthOf } from "./months.ts";
+import { toMonthNumber, toMonthStartMs } from "./months.ts";
 import { type GuardName, type RuleName, ruleNames } from "./names.ts";
 
 export type Rules = Record<RuleName, number> & { leastDays: number; timeZone: string };
@@ -60,17 +60,17 @@ const periods: Record<Periodic, Period> = {
     begin: (week) => (week * 7 - 3) * dayMs,
     longestMs: 7 * dayMs,
   },
-  monthly: { of: monthOf, begin: monthBegin, longestMs: 31 * dayMs },
+  monthly: { of: toMonthNumber, begin: toMonthStartMs, longestMs: 31 * dayMs },
   yearly: {
-    of: (local) => Math.floor(monthOf(local) / 12),
+    of: (local) => Math.floor(toMonthNumber(local) / 12),
     begin: (year) => Date.UTC(year, 0),
     longestMs: 366 * dayMs,
   },
 };
 /** The number of the period that a time is in, by the clocks of a zone. */
-export const periodOf = (rule: Periodic, utc: number, zone: Zone): number =>
+export const toPeriodNumber = (rule: Periodic, utc: number, zone: Zone): number =>
   periods[rule].of(zone.toLocal(utc));
-const setBacksOf = ({ clockSetBacks = 0 }: Candidate): number => clockSetBacks;
+const countClockSetBacks = ({ clockSetBacks = 0 }: Candidate): number => clockSetBacks;
 
 /**
  * Returns the reasons of each snapshot of a datacenter to stay. Snapshots without a reason are deleted. The simulator,
@@ -79,22 +79,22 @@ const setBacksOf = ({ clockSetBacks = 0 }: Candidate): number => clockSetBacks;
  *
  * An upload never displaces a snapshot that Snapkeep took: whatever would stay without the uploads stays with them, too.
  */
-export function plan(
+export function planRetention(
   candidates: readonly Candidate[],
   rules: Rules,
   now: number,
 ): Map<string, readonly Reason[]> {
-  const reasons = planAmong(candidates, rules, now);
+  const reasons = collectKeepReasons(candidates, rules, now);
   if (!candidates.some(({ isUpload }) => isUpload)) return reasons;
   const taken = candidates.filter(({ isUpload }) => !isUpload);
-  for (const [id, ownReasons] of planAmong(taken, rules, now)) {
+  for (const [id, ownReasons] of collectKeepReasons(taken, rules, now)) {
     const further = reasons.get(id)?.filter(({ by }) => !ownReasons.some((reason) => reason.by === by)) ?? [];
     reasons.set(id, [...ownReasons, ...further]);
   }
   return reasons;
 }
 
-function planAmong(
+function collectKeepReasons(
   candidates: readonly Candidate[],
   rules: Rules,
   now: number,
@@ -116,7 +116,10 @@ function planAmong(
     else if (snapshot.state === "corrupt") keep(snapshot, "damaged");
     else counted.push(snapshot);
   }
-  counted.sort((a, b) => setBacksOf(a) - setBacksOf(b) || b.takenAt - a.takenAt || (a.id < b.id ? 1 : -1));
+  counted.sort(
+    (a, b) =>
+      countClockSetBacks(a) - countClockSetBacks(b) || b.takenAt - a.takenAt || (a.id < b.id ? 1 : -1),
+  );
   keepLatest(counted, keep);
 
   const verified = counted.filter(({ state }) => state === "verified");
@@ -132,7 +135,7 @@ function planAmong(
 type Keep = (snapshot: Candidate, by: Reason["by"], until?: number | null, isCertain?: boolean) => void;
 
 /** Until when a snapshot will certainly stay. null: new snapshots can replace it at any time. */
-export function certainUntil(reasons: readonly Reason[]): number | null {
+export function findGuaranteedKeepTime(reasons: readonly Reason[]): number | null {
   const times = reasons.flatMap(({ until, isCertain }) => (isCertain && until !== null ? [until] : []));
   return times.length === 0 ? null : Math.max(...times);
 }
@@ -158,7 +161,7 @@ function keepLast(verified: readonly Candidate[], limit: number, keep: Keep): vo
   const counted = new Set<string>();
   for (const [at, snapshot] of verified.entries()) {
     const key = snapshot.isScripted
-      ? `${setBacksOf(snapshot)} ${Math.floor(snapshot.takenAt / hourMs)}`
+      ? `${countClockSetBacks(snapshot)} ${Math.floor(snapshot.takenAt / hourMs)}`
       : snapshot.id;
     if (at < limit || !counted.has(key)) {
       if (counted.size >= limit) return;
@@ -182,31 +185,35 @@ function keepPeriods(
   { limit, zone, keep, now }: { limit: number; zone: Zone; keep: Keep; now: number },
 ): void {
   const { of, begin, longestMs } = periods[rule];
-  const numberOf = (utc: number): number => of(zone.toLocal(utc));
-  const ageOf = ({ takenAt, nowByItsClock = now }: Candidate): number => nowByItsClock - takenAt;
+  const toPeriod = (utc: number): number => of(zone.toLocal(utc));
+  const computeAgeMs = ({ takenAt, nowByItsClock = now }: Candidate): number => nowByItsClock - takenAt;
   /** The periods with a kept snapshot, by the running time. */
   const keptPeriods = new Set<number>();
   let count = 0;
-  const setBacks = counted.reduce((highest, snapshot) => Math.max(highest, setBacksOf(snapshot)), 0);
+  const setBacks = counted.reduce((highest, snapshot) => Math.max(highest, countClockSetBacks(snapshot)), 0);
   let oldestMs = 0;
   let keeper: Candidate | null = null;
   let period = Number.NaN;
   const closePeriod = () => {
     if (keeper === null) return;
-    const runningPeriod = numberOf(now - ageOf(keeper));
+    const runningPeriod = toPeriod(now - computeAgeMs(keeper));
     if (keptPeriods.size >= limit && !keptPeriods.has(runningPeriod)) return;
     if (count >= limit + wrongPeriods * (1 + setBacks)) return;
     keptPeriods.add(runningPeriod);
     count += 1;
-    oldestMs = Math.max(oldestMs, ageOf(keeper));
-    const openPeriod = numberOf((keeper.nowByItsClock ?? now) - lateMs);
+    oldestMs = Math.max(oldestMs, computeAgeMs(keeper));
+    const openPeriod = toPeriod((keeper.nowByItsClock ?? now) - lateMs);
     keep(keeper, rule, zone.toUtc(begin(period + limit)), period < openPeriod);
   };
   for (const snapshot of counted) {
     // Most of a long history is too old for the rule, and asking the zone is slow.
-    if (keptPeriods.size >= limit && ageOf(snapshot) > oldestMs + longestMs) continue;
-    const snapshotPeriod = numberOf(snapshot.takenAt);
-    if (keeper === null || snapshotPeriod !== period || setBacksOf(snapshot) !== setBacksOf(keeper)) {
+    if (keptPeriods.size >= limit && computeAgeMs(snapshot) > oldestMs + longestMs) continue;
+    const snapshotPeriod = toPeriod(snapshot.takenAt);
+    if (
+      keeper === null ||
+      snapshotPeriod !== period ||
+      countClockSetBacks(snapshot) !== countClockSetBacks(keeper)
+    ) {
       closePeriod();
       [period, keeper] = [snapshotPeriod, snapshot];
     } else if (keeper.state === "stale" && snapshot.state === "verified") keeper = snapshot;

@@ -48,7 +48,7 @@ describe("saving rules", () => {
   ])("delays deletions until an hour after %s", async (_, change, begin) => {
     const fixture = await fixtureWith();
     const { after } = await save(fixture, change);
-    expect(fixture.retention.beginsAt(await fixture.retention.find(after.id))).toEqual(begin);
+    expect(fixture.retention.computeGracePeriodEnd(await fixture.retention.find(after.id))).toEqual(begin);
   });
 
   it("delays deletions by an hour also if the clock was behind, and is corrected", async () => {
@@ -56,7 +56,7 @@ describe("saving rules", () => {
     fixture.setClock(-9 * hourMs);
     await save(fixture, { last: 1 });
     fixture.setClock(0);
-    expect(fixture.retention.beginsAt(await fixture.retention.find("g"))).toEqual(ago(-hourMs));
+    expect(fixture.retention.computeGracePeriodEnd(await fixture.retention.find("g"))).toEqual(ago(-hourMs));
   });
 
   it("changes no rules of another cluster or datacenter", async () => {
@@ -77,10 +77,10 @@ it.each<[string, Change[], string | null, string | null]>([
   ["a cluster are not those of another one", [{ id: "h", clusterId: "b" }], null, "g"],
 ])("the rules of %s", async (_, more, datacenter, id) => {
   const { retention } = await fixtureWith(...more);
-  expect((await retention.rulesAt({ clusterId: "c", datacenter }))?.id ?? null).toBe(id);
+  expect((await retention.findEffectiveRules({ clusterId: "c", datacenter }))?.id ?? null).toBe(id);
 });
 
 it("the rules of a datacenter don't count as those of its cluster", async () => {
   const { retention } = await fixtureWith({ id: "h", clusterId: "b", datacenter: "dc1" });
-  expect(await retention.rulesAt({ clusterId: "b", datacenter: null })).toBeNull();
+  expect(await retention.findEffectiveRules({ clusterId: "b", datacenter: null })).toBeNull();
 });

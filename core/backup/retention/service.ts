@@ -27,24 +27,24 @@ import type {
   saveRetentionInput,
   WhyKept,
 } from "./contract.ts";
-import { forecast } from "./forecast.ts";
+import { forecastDeletions } from "./forecast.ts";
 import type { SharedHoldDeps } from "./holds.ts";
 import { graceMs } from "./names.ts";
-import { nowByClockOf, withOwnClocks } from "./own-clocks.ts";
-import { plan, type Reason, type Rules } from "./plan.ts";
+import { projectClockToNow, withOwnClocks } from "./own-clocks.ts";
+import { planRetention, type Reason, type Rules } from "./plan.ts";
 import { simulateInThread } from "./simulate-in-thread.ts";
 import type { RetentionRecord, RetentionStore, RunRecord } from "./store.ts";
-import { whyWords } from "./words.ts";
+import { explainWhyKept } from "./words.ts";
 
 export type RetentionServiceDeps = {
   store: RetentionStore;
   clusters: ClusterService;
-  snapshots: Pick<SnapshotService, "get" | "keptOf" | "datacenters">;
+  snapshots: Pick<SnapshotService, "get" | "listKeptSnapshots" | "datacenters">;
   /**
    * For each of some datacenters, the latest snapshot with the usual number of records, and the latest one that
    * doesn't even lack a few. A slow drain is restored from them.
    */
-  fullIn: (datacenters: readonly Datacenter[]) => Promise<(dc: Datacenter) => Full>;
+  loadFullSnapshotFinder: (datacenters: readonly Datacenter[]) => Promise<(dc: Datacenter) => Full>;
   lossHolds: SharedHoldDeps["lossHolds"];
   managed: Managed;
   clock: SeenClock;
@@ -66,20 +66,26 @@ export function createRetentionService(deps: RetentionServiceDeps) {
 
   /** Leaves out snapshots of removed clusters, which have no rules. */
   async function datacenters(): Promise<Held[]> {
-    const [all, names, seen] = await Promise.all([store.list(), clusters.names(), snapshots.datacenters()]);
+    const [retentions, names, seen] = await Promise.all([
+      store.list(),
+      clusters.names(),
+      snapshots.datacenters(),
+    ]);
     return seen.flatMap(({ clusterId, datacenter }) => {
       const clusterName = names.get(clusterId);
       if (clusterName === undefined) return [];
-      return [{ clusterId, clusterName, datacenter, retention: holdsFor(all, { clusterId, datacenter }) }];
+      return [
+        { clusterId, clusterName, datacenter, retention: holdsFor(retentions, { clusterId, datacenter }) },
+      ];
     });
   }
 
   /** @returns a function that reads all snapshots of one of these datacenters, with what the rules need to know. */
-  async function candidatesIn(datacenters: readonly Datacenter[], now = nowOf(clock)) {
-    const fullOf = await deps.fullIn(datacenters);
+  async function prepareCandidateLoader(datacenters: readonly Datacenter[], now = readClocks(clock)) {
+    const fullOf = await deps.loadFullSnapshotFinder(datacenters);
     return async (dc: Datacenter) => {
       const { latest, withoutLoss } = fullOf(dc);
-      return withOwnClocks(await snapshots.keptOf(dc), now).map((row) =>
+      return withOwnClocks(await snapshots.listKeptSnapshots(dc), now).map((row) =>
         Object.assign(row, { isFull: row.id === latest, lacksNone: row.id === withoutLoss }),
       );
     };
@@ -87,44 +93,44 @@ export function createRetentionService(deps: RetentionServiceDeps) {
 
   /** All snapshots of a datacenter, each with its reasons to stay under these rules. */
   async function judge(dc: Datacenter, rules: Rules) {
-    const now = nowOf(clock);
-    const candidatesOf = await candidatesIn([dc], now);
+    const now = readClocks(clock);
+    const candidatesOf = await prepareCandidateLoader([dc], now);
     const rows = await candidatesOf(dc);
-    const reasons = plan(rows, rules, now.wallMs);
+    const reasons = planRetention(rows, rules, now.wallMs);
     return rows.map((row) => ({ row, reasons: reasons.get(row.id) ?? [] }));
   }
 
   /** The same, and whether a loss keeps each, for answers about what will be deleted. */
   async function judgeWithLosses(dc: Datacenter, rules: Rules) {
     const holdOf = await deps.lossHolds(dc);
-    return (await judge(dc, rules)).map((one) => ({ ...one, hold: holdOf(dc, one.row) }));
+    return (await judge(dc, rules)).map((judgement) => ({ ...judgement, hold: holdOf(dc, judgement.row) }));
   }
 
   /** Until when a change can be reverted, by the current clock. */
-  function beginsAt({ seenAt, updatedAt }: RetentionRecord): Date {
-    const now = nowOf(clock);
+  function computeGracePeriodEnd({ seenAt, updatedAt }: RetentionRecord): Date {
+    const now = readClocks(clock);
     const changedMs = updatedAt.getTime();
-    const setByMs = now.wallMs - nowByClockOf(changedMs, (seenAt ?? updatedAt).getTime(), now);
+    const setByMs = now.wallMs - projectClockToNow(changedMs, (seenAt ?? updatedAt).getTime(), now);
     return new Date(changedMs + graceMs + setByMs);
   }
 
   return {
     datacenters,
-    candidatesIn,
+    prepareCandidateLoader,
     judge,
-    beginsAt,
+    computeGracePeriodEnd,
 
     /**
      * The rules that apply to a datacenter, or to a whole cluster with null. Returns null if nothing is deleted
      * automatically.
      */
-    async rulesAt({ clusterId, datacenter }: Pick<RetentionRecord, "clusterId" | "datacenter">) {
-      const all = await store.list();
-      const found =
+    async findEffectiveRules({ clusterId, datacenter }: Pick<RetentionRecord, "clusterId" | "datacenter">) {
+      const retentions = await store.list();
+      const effectiveRules =
         datacenter === null
-          ? all.find((one) => one.clusterId === clusterId && one.datacenter === null)
-          : holdsFor(all, { clusterId, datacenter });
-      return found?.enabled ? found : null;
+          ? retentions.find((retention) => retention.clusterId === clusterId && retention.datacenter === null)
+          : holdsFor(retentions, { clusterId, datacenter });
+      return effectiveRules?.enabled ? effectiveRules : null;
     },
 
     async list(reach: Reach): Promise<RetentionList> {
@@ -142,7 +148,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
                 {
                   ...toRetention(record, clusterName),
                   fixed: managed.why(record.id),
-                  beginsAt: beginsAt(record).toISOString(),
+                  beginsAt: computeGracePeriodEnd(record).toISOString(),
                 },
               ];
         }),
@@ -155,13 +161,13 @@ export function createRetentionService(deps: RetentionServiceDeps) {
     },
 
     /** The rules of exactly this cluster or datacenter, not inherited ones. */
-    ownAt: ({ clusterId, datacenter }: Pick<RetentionRecord, "clusterId" | "datacenter">, tx: Tx) =>
-      store.findAt(clusterId, datacenter, tx),
+    findOwnRules: ({ clusterId, datacenter }: Pick<RetentionRecord, "clusterId" | "datacenter">, tx: Tx) =>
+      store.findByScope(clusterId, datacenter, tx),
 
     async find(id: string): Promise<RetentionRecord> {
-      const found = await store.find(id);
-      if (found === null) throw createNotFoundError("retention");
-      return found;
+      const retention = await store.find(id);
+      if (retention === null) throw createNotFoundError("retention");
+      return retention;
     },
 
     async save(input: z.output<typeof saveRetentionInput>, byName: string, tx: Tx) {
@@ -169,7 +175,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
       if (input.enabled) assertKeepsSomething(input);
       await clusters.get(input.clusterId);
       const now = new Date(clock.nowMs());
-      const before = await store.findAt(input.clusterId, input.datacenter, tx);
+      const before = await store.findByScope(input.clusterId, input.datacenter, tx);
       if (before !== null) managed.assertFree(before.id);
       assertUnambiguousZone(input.timeZone, before?.timeZone);
       const after: RetentionRecord = {
@@ -196,15 +202,15 @@ export function createRetentionService(deps: RetentionServiceDeps) {
       const { clusterId, datacenter, cron, timeZone } = input;
       const rules = { ...input, timeZone: isTimeZone(timeZone) ? timeZone : "UTC" };
       const now = clock.nowMs();
-      const own = (await store.list()).filter(
-        (one) => one.clusterId === clusterId && one.datacenter !== null,
+      const datacenterOverrides = (await store.list()).filter(
+        (retention) => retention.clusterId === clusterId && retention.datacenter !== null,
       );
       const concerned = (await datacenters()).filter(
         (dc) =>
           dc.clusterId === clusterId &&
           isPartlyInReach(reach, dc) &&
           (datacenter === null
-            ? own.every((one) => one.datacenter !== dc.datacenter)
+            ? datacenterOverrides.every((override) => override.datacenter !== dc.datacenter)
             : dc.datacenter === datacenter),
       );
       const byDatacenter = await Promise.all(concerned.map((dc) => judgeWithLosses(dc, rules)));
@@ -215,9 +221,9 @@ export function createRetentionService(deps: RetentionServiceDeps) {
         timetable === null ? [] : listRunTimesUntil(timetable, new Date(now), new Date(until)).map(Number);
       const expiredIds = new Set(
         byDatacenter.flatMap(
-          (its) =>
-            forecast(
-              its.map(({ row }) => row),
+          (judgements) =>
+            forecastDeletions(
+              judgements.map(({ row }) => row),
               rules,
               { now, until, runs, most: 0 },
             ).ids,
@@ -232,7 +238,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
         now: {
           kept: judged.length - going.length,
           deleted: going.length,
-          freedBytes: bytesOf(going),
+          freedBytes: sumKeptBytes(going),
         },
         expiring: judged.filter(
           ({ row, reasons, hold }) => reasons.length > 0 && hold === null && expiredIds.has(row.id),
@@ -243,31 +249,33 @@ export function createRetentionService(deps: RetentionServiceDeps) {
 
     async why(id: string): Promise<WhyKept> {
       const { clusterId, datacenter } = await snapshots.get(id);
-      const held = (await datacenters()).find(
+      const ownDatacenter = (await datacenters()).find(
         (dc) => dc.clusterId === clusterId && dc.datacenter === datacenter,
       );
-      if (!held?.retention?.enabled) return { isOn: false, text: "", reasons: [] };
-      const found = (await judgeWithLosses(held, held.retention)).find(({ row }) => row.id === id);
-      const reasons = found?.reasons ?? [];
-      if (found?.hold) {
+      if (!ownDatacenter?.retention?.enabled) return { isOn: false, text: "", reasons: [] };
+      const judgement = (await judgeWithLosses(ownDatacenter, ownDatacenter.retention)).find(
+        ({ row }) => row.id === id,
+      );
+      const reasons = judgement?.reasons ?? [];
+      if (judgement?.hold) {
         const others = reasons.filter(({ by }) => by !== "full").map(toView);
         const text =
-          found.hold === "outage"
+          judgement.hold === "outage"
             ? "This snapshot is kept because it has writes that the datacenter may have lost."
             : "This snapshot is kept because it contains records that were later deleted from Consul.";
         return { isOn: true, text, reasons: [...others, { by: "full", until: null }] };
       }
       // Retention never deletes a history entry without an archive.
-      const text = found === undefined ? "" : whyWords(reasons);
+      const text = judgement === undefined ? "" : explainWhyKept(reasons);
       return { isOn: true, text, reasons: reasons.map(toView) };
     },
   };
 }
 
-export const bytesOf = (rows: readonly KeptSnapshot[]): number =>
+export const sumKeptBytes = (rows: readonly KeptSnapshot[]): number =>
   rows.reduce((sum, { archiveBytes }) => sum + archiveBytes, 0);
 
-const nowOf = (clock: SeenClock) => ({ wallMs: clock.nowMs(), seenMs: clock.seenMs() });
+const readClocks = (clock: SeenClock) => ({ wallMs: clock.nowMs(), seenMs: clock.seenMs() });
 
 const toView = ({ by, until }: Reason) => ({
   by,

@@ -1,13 +1,13 @@
 import { expect, it } from "vitest";
 import { listNextRunTimes } from "#core/kernel/cron.ts";
 import { noRules } from "./names.ts";
-import { plan, type Rules } from "./plan.ts";
-import { simulate } from "./simulate.ts";
+import { planRetention, type Rules } from "./plan.ts";
+import { simulateRetentionYear } from "./simulate.ts";
 import { simulateInThread } from "./simulate-in-thread.ts";
 
 const now = Date.parse("2026-12-19T12:30:00Z");
 const year = (cron: string, rules: Partial<Rules> = {}) =>
-  simulate({ cron, timeZone: "UTC" }, { ...noRules, ...rules }, now);
+  simulateRetentionYear({ cron, timeZone: "UTC" }, { ...noRules, ...rules }, now);
 
 it.each([
   ["*/15 * * * *", 365 * 96],
@@ -36,7 +36,7 @@ it("runs every minute are combined, with the same result", () => {
   const timeZone = "Asia/Kolkata";
   const rules = { ...noRules, last: 90, hourly: 30, weekly: 3, leastDays: 2, timeZone };
   const table = { cron: "* * * * *", timeZone };
-  const { runs, keptRuns, kept } = simulate(table, rules, now);
+  const { runs, keptRuns, kept } = simulateRetentionYear(table, rules, now);
   expect([runs, keptRuns]).toEqual([365 * 1_440, 2 * 1_440 + 2]);
   // The latest 90, and one for each other hour of two days.
   expect(kept.length).toBeLessThan(150);
@@ -51,7 +51,7 @@ it("runs every minute are combined, with the same result", () => {
     pinned: false,
     isProven: false,
   }));
-  const whole = plan(candidates, rules, now);
+  const whole = planRetention(candidates, rules, now);
   expect(kept.flatMap(({ at, by }) => (by.includes("hourly") ? [at] : []))).toEqual(
     candidates.flatMap(({ id }) => (whole.get(id)?.some(({ by }) => by === "hourly") ? [id] : [])),
   );
@@ -70,5 +70,5 @@ it("rules that keep thousands of snapshots are planned in a thread, with the sam
   const simulated = await simulateInThread(...year);
   clearInterval(timer);
   expect(turns).toBeGreaterThan(2);
-  expect(simulated).toEqual(simulate(...year));
+  expect(simulated).toEqual(simulateRetentionYear(...year));
 });

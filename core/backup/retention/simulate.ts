@@ -2,7 +2,7 @@ import { listRunsOfPastYear, type Timetable } from "#core/kernel/cron.ts";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { createZone } from "#core/kernel/zone.ts";
 import { type RuleName, ruleNames } from "./names.ts";
-import { type Candidate, plan, type Rules } from "./plan.ts";
+import { type Candidate, planRetention, type Rules } from "./plan.ts";
 
 const quarterMs = 15 * minuteMs;
 
@@ -19,8 +19,12 @@ export type Simulated = {
 };
 
 /** Simulates what the rules keep after a year of a schedule without failures. Both use the schedule's time zone. */
-export function simulate(table: Timetable, rules: Omit<Rules, "timeZone">, now: number): Simulated {
-  const { runs, leftOut, times } = yearBefore(now, table, rules);
+export function simulateRetentionYear(
+  table: Timetable,
+  rules: Omit<Rules, "timeZone">,
+  now: number,
+): Simulated {
+  const { runs, leftOut, times } = listPastYearRuns(now, table, rules);
   const candidates = times.map(
     (takenAt): Candidate => ({
       id: String(takenAt),
@@ -31,13 +35,13 @@ export function simulate(table: Timetable, rules: Omit<Rules, "timeZone">, now: 
       isProven: false,
     }),
   );
-  const reasons = plan(candidates, { ...rules, timeZone: table.timeZone }, now);
-  const kept = candidates.flatMap(({ id, takenAt }) => {
-    const all = reasons.get(id) ?? [];
-    const by = ruleNames.filter((rule) => all.some((reason) => reason.by === rule));
-    return all.length === 0 ? [] : [{ at: new Date(takenAt).toISOString(), by }];
+  const reasons = planRetention(candidates, { ...rules, timeZone: table.timeZone }, now);
+  const keptSnapshots = candidates.flatMap(({ id, takenAt }) => {
+    const keepReasons = reasons.get(id) ?? [];
+    const by = ruleNames.filter((rule) => keepReasons.some((reason) => reason.by === rule));
+    return keepReasons.length === 0 ? [] : [{ at: new Date(takenAt).toISOString(), by }];
   });
-  return { runs, keptRuns: kept.length + leftOut, kept };
+  return { runs, keptRuns: keptSnapshots.length + leftOut, kept: keptSnapshots };
 }
 
 /**
@@ -45,7 +49,11 @@ export function simulate(table: Timetable, rules: Omit<Rules, "timeZone">, now: 
  * rules apply, and before that the latest of each day. For a run each minute, that is one in a thousand. `leftOut`: how
  * many of the others stay because of the minimum age.
  */
-function yearBefore(now: number, table: Timetable, { last, hourly, leastDays }: Omit<Rules, "timeZone">) {
+function listPastYearRuns(
+  now: number,
+  table: Timetable,
+  { last, hourly, leastDays }: Omit<Rules, "timeZone">,
+) {
   const clocks = createZone(table.timeZone);
   const nowThere = clocks.toLocal(now);
   const { dates, minutes } = listRunsOfPastYear(table, Math.floor(nowThere / dayMs) * dayMs);
@@ -67,12 +75,12 @@ function yearBefore(now: number, table: Timetable, { last, hourly, leastDays }: 
       const there = date + minute * minuteMs;
       if (there > nowThere || there <= nowThere - 365 * dayMs) continue;
       const hourBefore = hour;
-      const its = Math.floor(there / quarterMs);
+      const runQuarter = Math.floor(there / quarterMs);
       // In every time zone, an hour starts at a quarter hour, and calculating the offset is slow.
-      if (its !== quarter) {
+      if (runQuarter !== quarter) {
         offsetMs = clocks.toUtc(there) - there;
         hour = Math.floor(clocks.toLocal(there + offsetMs) / hourMs);
-        quarter = its;
+        quarter = runQuarter;
       }
       if (runs < last || hour !== hourBefore) times.push(there + offsetMs);
       else if (there > youngest) leftOut += 1;

@@ -27,7 +27,7 @@ export function createRetentionStore({ prisma, dialect }: Database) {
         orderBy: [{ clusterId: "asc" }, { datacenter: { sort: "asc", nulls: "first" } }],
       }),
     find: (id: string, tx: Tx = prisma) => tx.retention.findUnique({ where: { id } }),
-    findAt: (clusterId: string, datacenter: string | null, tx: Tx) =>
+    findByScope: (clusterId: string, datacenter: string | null, tx: Tx) =>
       tx.retention.findFirst({ where: { clusterId, datacenter } }),
     put: (row: RetentionRecord, tx: Tx) =>
       tx.retention.upsert({ where: { id: row.id }, create: row, update: row }),
@@ -43,13 +43,13 @@ export function createRetentionStore({ prisma, dialect }: Database) {
       null,
     /** The number of Snapkeep's own snapshots from before a time that have an archive or a copy. */
     async countBefore(at: Date, seenAt: Date): Promise<number> {
-      const [found] = await prisma.$queryRaw<{ count: bigint }[]>`
+      const [row] = await prisma.$queryRaw<{ count: bigint }[]>`
         SELECT COUNT(*) AS "count" FROM (
           SELECT "id" FROM "Snapshot" WHERE "state" IN ('verified', 'stale', 'corrupt') AND "foundIn" IS NULL
             AND ("takenAt" <= ${at} OR "seenAt" <= ${seenAt})
           UNION SELECT "snapshotId" FROM "Copy" WHERE "copiedAt" IS NOT NULL AND NOT "isFound"
             AND ("takenAt" <= ${at} OR "seenAt" <= ${seenAt})) AS "before"`;
-      return Number(found?.count ?? 0n);
+      return Number(row?.count ?? 0n);
     },
     /** Those snapshots, and the unknown ones with Snapkeep's names that destinations have. Each row has the totals. */
     kept: (at: Date, seenAt: Date, limit: number) => prisma.$queryRaw<KeptRow[]>`

@@ -8,7 +8,7 @@ import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import { createSystemRequest } from "#core/platform/audit/index.ts";
-import { type Hold, type HoldDeps, heldWords, holdsOf } from "./holds.ts";
+import { describeRetentionHolds, type Hold, type HoldDeps, loadSnapshotHolds } from "./holds.ts";
 import type { Held, RetentionService } from "./service.ts";
 import type { RetentionRecord, RetentionStore } from "./store.ts";
 
@@ -22,7 +22,7 @@ const runsKeptMs = 400 * 24 * 3_600_000;
 
 export type SweepDeps = HoldDeps & {
   store: RetentionStore;
-  retention: Pick<RetentionService, "beginsAt" | "judge" | "datacenters">;
+  retention: Pick<RetentionService, "computeGracePeriodEnd" | "judge" | "datacenters">;
   snapshots: Pick<SnapshotService, "missingBytes" | "missingReserve" | "newestAttempt" | "pinsThatEnded">;
   /** Run the operations as Snapkeep itself, with their audit entries. */
   remove: (id: string, request: RequestContext) => Promise<unknown>;
@@ -44,8 +44,8 @@ export function createSweep(deps: SweepDeps) {
   const { store, retention, snapshots, clock, log } = deps;
   /** When holds were last ignored. A snapshot that failed before that may succeed now. */
   let relievedAt = new Date(0);
-  const isRestoring = async (held: Held): Promise<boolean> =>
-    (await deps.restoringDatacenters()).has(toScopeKey(held));
+  const isRestoring = async (dc: Held): Promise<boolean> =>
+    (await deps.restoringDatacenters()).has(toScopeKey(dc));
 
   async function runRound(): Promise<void> {
     const now = new Date(clock.nowMs());
@@ -55,11 +55,12 @@ export function createSweep(deps: SweepDeps) {
       });
     await deps.endHolds?.().catch((error: unknown) => log.warn({ err: error }, "hold could not be ended"));
     const rounds: Round[] = [];
-    for (const held of await retention.datacenters()) {
-      const rules = held.retention;
-      if (signal.aborted || rules === null || !rules.enabled || retention.beginsAt(rules) > now) continue;
-      if (await isRestoring(held)) continue;
-      const round = { held, rules, swept: { deleted: 0, freedBytes: 0, kept: 0, text: null } };
+    for (const dc of await retention.datacenters()) {
+      const rules = dc.retention;
+      if (signal.aborted || rules === null || !rules.enabled || retention.computeGracePeriodEnd(rules) > now)
+        continue;
+      if (await isRestoring(dc)) continue;
+      const round = { held: dc, rules, swept: { deleted: 0, freedBytes: 0, kept: 0, text: null } };
       rounds.push(round);
       await sweep(round, []);
     }
@@ -82,7 +83,9 @@ export function createSweep(deps: SweepDeps) {
   async function freeDiskSpace(rounds: readonly Round[]): Promise<void> {
     const attempts = await Promise.all(rounds.map(({ held }) => snapshots.newestAttempt(held)));
     // A quota doesn't show in the free space.
-    const hasFailed = attempts.some((one) => one?.failureCode === "storage_full" && one.takenAt > relievedAt);
+    const hasFailed = attempts.some(
+      (attempt) => attempt?.failureCode === "storage_full" && attempt.takenAt > relievedAt,
+    );
     let missing = await snapshots.missingBytes(hasFailed);
     if (missing <= 0) return;
     const endings: readonly (readonly Hold[])[] = [
@@ -128,7 +131,7 @@ export function createSweep(deps: SweepDeps) {
       // The snapshot that has displaced one of these may lack its records.
       if (unwanted.length > 0 && !(await deps.searchLosses(held))) return freedBytes;
       const attempt = await snapshots.newestAttempt(held);
-      const holds = await holdsOf(held, unwanted, attempt, deps);
+      const holds = await loadSnapshotHolds(held, unwanted, attempt, deps);
       const going = unwanted.filter(
         ({ id, archiveBytes }) =>
           (holds.get(id) ?? []).every((hold) => ended.includes(hold)) &&
@@ -137,11 +140,13 @@ export function createSweep(deps: SweepDeps) {
       );
       swept.kept = judged.length;
       if (ended.length === 0)
-        swept.text = leftWords([...left.values()]) ?? heldWords([...holds.values()].flat(), attempt);
+        swept.text =
+          describeUndeletedSnapshots([...left.values()]) ??
+          describeRetentionHolds([...holds.values()].flat(), attempt);
       if (going.length === 0) return freedBytes;
       // Snapshots without a copy are deleted last.
-      const first = (id: string): number => (holds.get(id)?.includes("copy") ? 1 : 0);
-      going.sort((a, b) => first(a.id) - first(b.id) || a.takenAt - b.takenAt);
+      const rankForDeletion = (id: string): number => (holds.get(id)?.includes("copy") ? 1 : 0);
+      going.sort((a, b) => rankForDeletion(a.id) - rankForDeletion(b.id) || a.takenAt - b.takenAt);
       for (const { id, archiveBytes } of going.slice(0, atOnce)) {
         if (signal.aborted || left.size >= failuresMost || freedBytes >= mostBytes) return freedBytes;
         // A restore can start at any time, and a long history takes minutes to delete.
@@ -155,7 +160,7 @@ export function createSweep(deps: SweepDeps) {
           if (ended.length > 0) swept.text = diskSpaceWords;
         } catch (error) {
           left.set(id, toAppError(error).userMessage);
-          swept.text = leftWords([...left.values()]);
+          swept.text = describeUndeletedSnapshots([...left.values()]);
         }
       }
     }
@@ -186,7 +191,7 @@ export function createSweep(deps: SweepDeps) {
 const diskSpaceWords =
   "The archive disk was full or almost full. Expired snapshots were deleted early to make space for the next snapshot.";
 
-function leftWords(reasons: readonly string[]): string | null {
+function describeUndeletedSnapshots(reasons: readonly string[]): string | null {
   const [first] = reasons;
   return first === undefined
     ? null

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { whyWords } from "./words.ts";
+import { explainWhyKept } from "./words.ts";
 
 const until = Date.parse("2027-03-08T00:00:00Z");
 
-it.each<[Parameters<typeof whyWords>[0], string]>([
+it.each<[Parameters<typeof explainWhyKept>[0], string]>([
   [[], "No retention rule keeps it. It will be deleted soon."],
   [[{ by: "daily", until }], "Kept until at least 8 Mar 2027 because of the daily rule."],
   [
@@ -22,5 +22,5 @@ it.each<[Parameters<typeof whyWords>[0], string]>([
     "Kept because it is the latest good snapshot.",
   ],
 ])("%j reads %s", (reasons, words) => {
-  expect(whyWords(reasons)).toBe(words);
+  expect(explainWhyKept(reasons)).toBe(words);
 });

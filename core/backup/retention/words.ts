@@ -25,7 +25,7 @@ const ruleWords: Record<RuleName | "age", string> = {
 const isRule = (by: Reason["by"]): by is RuleName | "age" => !(by in guardWords);
 
 /** Explains why a snapshot stays: `Kept until at least 7 Mar 2027 because of the daily rule.` */
-export function whyWords(reasons: readonly Pick<Reason, "by" | "until">[]): string {
+export function explainWhyKept(reasons: readonly Pick<Reason, "by" | "until">[]): string {
   if (reasons.length === 0) return "No retention rule keeps it. It will be deleted soon.";
   const guards = reasons.flatMap(({ by }) => (isRule(by) ? [] : [guardWords[by]]));
   if (guards.length > 0) return `Kept because ${guards[0]}.`;

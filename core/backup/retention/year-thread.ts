@@ -1,6 +1,8 @@
 // The program of the thread that simulate-in-thread.ts starts.
 import { parentPort, workerData } from "node:worker_threads";
-import { simulate } from "./simulate.ts";
+import { simulateRetentionYear } from "./simulate.ts";
 
 // The event loop parses text three times as fast as it receives ten thousand objects.
-parentPort?.postMessage(JSON.stringify(simulate(...(workerData as Parameters<typeof simulate>))));
+parentPort?.postMessage(
+  JSON.stringify(simulateRetentionYear(...(workerData as Parameters<typeof simulateRetentionYear>))),
+);

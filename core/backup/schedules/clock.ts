@@ -4,9 +4,16 @@ import { newRequestId } from "#core/kernel/ids.ts";
 import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
-import { endInterrupted, type RunDeps, runOnce } from "./run.ts";
+import { endInterruptedRun, type RunDeps, runOnce } from "./run.ts";
 import type { Planned, ScheduleService } from "./service.ts";
-import { dueSlot, expectedSlot, freeIds, type Missed, nextStart, type Slot } from "./slots.ts";
+import {
+  computeNextStart,
+  createRunIdAllocator,
+  findDueSlot,
+  findExpectedSlot,
+  type Missed,
+  type Slot,
+} from "./slots.ts";
 import type { NewRun, RunRecord, ScheduleRecord, ScheduleStore } from "./store.ts";
 
 const checkEveryMs = 250;
@@ -37,9 +44,9 @@ type Appointment = Planned & {
 };
 type Due = { one: Appointment; slot: Slot; missed: Missed | null; next: Date | null };
 
-function settle(one: Appointment, next: Date | null): void {
-  one.startsAt = next;
-  one.atMs = next?.getTime() ?? Number.POSITIVE_INFINITY;
+function settle(appointment: Appointment, next: Date | null): void {
+  appointment.startsAt = next;
+  appointment.atMs = next?.getTime() ?? Number.POSITIVE_INFINITY;
 }
 
 /**
@@ -59,12 +66,12 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
   let last: { wallMs: number; monotonicMs: number } | null = null;
 
   /** New entries are checked immediately, because a run may already be due. */
-  async function makePlan(known: ReadonlyMap<string, Appointment>, nowMs: number) {
+  async function makePlan(previousPlan: ReadonlyMap<string, Appointment>, nowMs: number) {
     const next = new Map<string, Appointment>();
     for (const { schedule, ...dc } of await schedules.datacenters()) {
       if (!schedule?.enabled) continue;
       const key = toScopeKey(dc);
-      const before = known.get(key);
+      const before = previousPlan.get(key);
       const isSame = before?.schedule.updatedAt.getTime() === schedule.updatedAt.getTime();
       const isKnown = isSame && before !== undefined;
       next.set(key, {
@@ -110,17 +117,20 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
   }
 
   /** Finds the run of a datacenter that is due, if any. An error doesn't affect other datacenters. */
-  async function dueOf(one: Appointment, now: Date): Promise<Due | null> {
-    const { schedule, datacenter } = one;
+  async function findDueRun(appointment: Appointment, now: Date): Promise<Due | null> {
+    const { schedule, datacenter } = appointment;
     try {
       const expected =
-        one.startsAt === null ? null : expectedSlot(schedule, datacenter, { startsAt: one.startsAt, now });
-      if (expected !== null) return { one, slot: expected.slot, missed: null, next: expected.next };
-      one.lastDueAt ??= (await store.lastRun(schedule.id, datacenter, now))?.dueAt ?? never;
-      const due = dueSlot(schedule, datacenter, { now, lastDueAt: one.lastDueAt });
-      const next = nextStart(schedule, datacenter, now);
-      if (due === null) settle(one, next);
-      return due === null ? null : { one, ...due, next };
+        appointment.startsAt === null
+          ? null
+          : findExpectedSlot(schedule, datacenter, { startsAt: appointment.startsAt, now });
+      if (expected !== null)
+        return { one: appointment, slot: expected.slot, missed: null, next: expected.next };
+      appointment.lastDueAt ??= (await store.lastRun(schedule.id, datacenter, now))?.dueAt ?? never;
+      const due = findDueSlot(schedule, datacenter, { now, lastDueAt: appointment.lastDueAt });
+      const next = computeNextStart(schedule, datacenter, now);
+      if (due === null) settle(appointment, next);
+      return due === null ? null : { one: appointment, ...due, next };
     } catch (error) {
       noteFailure();
       log.warn({ err: error, datacenter }, "schedule could not be checked");
@@ -132,13 +142,14 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
   async function keep(datacenters: readonly Appointment[], now: Date): Promise<void> {
     const restoring = await deps.restoringDatacenters();
     // During a restore, the run stays due until a newer one replaces it.
-    const free = datacenters.filter((one) => !restoring.has(toScopeKey(one)));
+    const free = datacenters.filter((appointment) => !restoring.has(toScopeKey(appointment)));
     const due: Due[] = [];
-    for (const one of free) due.push(...[await dueOf(one, now)].filter((found) => found !== null));
+    for (const appointment of free)
+      due.push(...[await findDueRun(appointment, now)].filter((dueRun) => dueRun !== null));
     if (due.length === 0) return;
     const begun = await store.transaction(async (tx) => {
-      const all = due.flatMap(({ slot, missed }) => (missed === null ? [slot] : [slot, missed]));
-      const freeId = freeIds(await store.runsAt(all, tx), clock.seenMs());
+      const slots = due.flatMap(({ slot, missed }) => (missed === null ? [slot] : [slot, missed]));
+      const freeId = createRunIdAllocator(await store.listRunsForSlots(slots, tx), clock.seenMs());
       const open = await store.openRuns(tx);
       const rows: NewRun[] = [];
       for (const { one, slot, missed } of due) {
@@ -165,7 +176,7 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
         rows.push(
           running === undefined
             ? { ...about, ...slot, id, state: "running", requestId: newRequestId() }
-            : { ...about, ...slot, id, state: "skipped", text: skippedText(running), finishedAt: now },
+            : { ...about, ...slot, id, state: "skipped", text: describeSkipReason(running), finishedAt: now },
         );
       }
       return store.createRuns(rows, tx);
@@ -185,12 +196,12 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
   /** Only reads the database if a retry may be due. */
   async function tryAgain(now: Date): Promise<void> {
     const waiting = (await store.openRuns()).filter(({ state }) => state === "retrying");
-    const timeOf = ({ nextTryAt }: RunRecord): number =>
+    const getRetryTimeMs = ({ nextTryAt }: RunRecord): number =>
       Math.min(nextTryAt?.getTime() ?? 0, now.getTime() + longestWaitMs);
-    const due = waiting.filter((run) => timeOf(run) <= now.getTime());
+    const due = waiting.filter((run) => getRetryTimeMs(run) <= now.getTime());
     tryAgainAtMs = Math.min(
       Number.POSITIVE_INFINITY,
-      ...waiting.filter((run) => !due.includes(run)).map(timeOf),
+      ...waiting.filter((run) => !due.includes(run)).map(getRetryTimeMs),
     );
     for (const run of due) {
       if (stopping.signal.aborted) return;
@@ -239,7 +250,7 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
     /** Runs once at start, after the snapshots were handled: finishes runs of ended processes. */
     async cleanUpAfterCrash(): Promise<number> {
       const left = (await store.openRuns()).filter(({ state }) => state === "running");
-      for (const run of left) await endInterrupted(running, run);
+      for (const run of left) await endInterruptedRun(running, run);
       return left.length;
     },
     start: rounds.start,
@@ -255,7 +266,7 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
 
 /** Earlier than any run. */
 const never = new Date(0);
-const skippedText = ({ dueAt }: RunRecord): string =>
+const describeSkipReason = ({ dueAt }: RunRecord): string =>
   `The ${dueAt.toISOString().slice(11, 16)} UTC snapshot was still running.`;
 const missedText = "Snapkeep wasn't running, a restore was in progress, or the clock was changed.";
 /** If the clock is set back, a retry in minutes must not be delayed by days. */

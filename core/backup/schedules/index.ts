@@ -1,5 +1,5 @@
 export { createScheduleClock } from "./clock.ts";
-export { objectiveOf } from "./objective.ts";
+export { computeRpoMinutes } from "./objective.ts";
 export { createObjectiveHistory, type ObjectiveRecord } from "./objective-history.ts";
 export { createObjectives } from "./objectives-in-force.ts";
 export { createScheduleOperations } from "./operations.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { objectiveOf } from "./objective.ts";
+import { computeRpoMinutes } from "./objective.ts";
 
 const now = new Date("2026-03-01T00:00:00Z");
 const following = { objectiveMinutes: 360, objectiveFollows: true };
@@ -13,7 +13,7 @@ it.each([
   ["0 4 * * 1", 169],
   ["@monthly", 745],
 ])("an RPO that follows the schedule %s is %d hours", (cron, hours) => {
-  expect(objectiveOf(following, { ...daily, cron }, now)).toBe(hours * 60);
+  expect(computeRpoMinutes(following, { ...daily, cron }, now)).toBe(hours * 60);
 });
 
 it.each([
@@ -21,5 +21,5 @@ it.each([
   ["there is no schedule", following, null],
   ["the schedule is disabled", following, { ...daily, enabled: false }],
 ])("the stored number applies if %s", (_, cluster, schedule) => {
-  expect(objectiveOf(cluster, schedule, now)).toBe(360);
+  expect(computeRpoMinutes(cluster, schedule, now)).toBe(360);
 });

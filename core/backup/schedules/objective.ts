@@ -8,7 +8,7 @@ const cachedGaps = new Map<string, number>();
 const cachedGapsMax = 5_000;
 
 /** The longest time between two runs. The margin of an objective covers the day on which the clocks change. */
-export function longestGapMinutes({ cron }: Timetable, now: Date): number {
+export function computeLongestGapMinutes({ cron }: Timetable, now: Date): number {
   const key = `${Math.floor(now.getTime() / dayMs)} ${cron}`;
   const minutes =
     cachedGaps.get(key) ?? measureYearlyRuns({ cron, timeZone: "UTC" }, now).longestGapMs / minuteMs;
@@ -18,11 +18,11 @@ export function longestGapMinutes({ cron }: Timetable, now: Date): number {
 }
 
 /** A datacenter's RPO in minutes: the cluster's number, or its schedule's longest interval plus a margin. */
-export function objectiveOf(
+export function computeRpoMinutes(
   cluster: Pick<MonitoringSettings, "objectiveMinutes" | "objectiveFollows">,
   schedule: (Timetable & { enabled: boolean }) | null,
   now: Date,
 ): number {
   if (!cluster.objectiveFollows || !schedule?.enabled) return cluster.objectiveMinutes;
-  return longestGapMinutes(schedule, now) + runAllowanceMinutes;
+  return computeLongestGapMinutes(schedule, now) + runAllowanceMinutes;
 }

@@ -9,9 +9,9 @@ import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { holdsFor } from "#core/platform/clusters/names.ts";
 import { runAllowanceMinutes } from "./names.ts";
-import { longestGapMinutes, objectiveOf } from "./objective.ts";
+import { computeLongestGapMinutes, computeRpoMinutes } from "./objective.ts";
 import { createObjectiveHistory, type ObjectiveRecord } from "./objective-history.ts";
-import { nextStart } from "./slots.ts";
+import { computeNextStart } from "./slots.ts";
 import type { ScheduleRecord, ScheduleStore } from "./store.ts";
 
 const settingKey = "schedules.objectives";
@@ -40,12 +40,12 @@ export function createObjectives({ db, store, clock, log }: Deps) {
   const warn = (error: unknown): void => log.warn({ err: error }, "RPOs could not be saved");
 
   /** When an RPO that is new now began. The wait for a first run also ends while Snapkeep is stopped. */
-  function beginMsOf(firstRun: InForce["firstRun"], schedule: ScheduleRecord | null): number {
+  function computeRpoStartMs(firstRun: InForce["firstRun"], schedule: ScheduleRecord | null): number {
     if (firstRun === undefined || firstRun.savedMs !== schedule?.updatedAt.getTime()) return clock.nowMs();
     return Math.min(clock.nowMs(), firstRun.atMs + runAllowanceMinutes * minuteMs);
   }
 
-  async function objectiveNow(
+  async function resolveCurrentRpo(
     dc: DatacenterHealth,
     schedule: ScheduleRecord,
     minutes: number,
@@ -57,7 +57,9 @@ export function createObjectives({ db, store, clock, log }: Deps) {
     const { firstRun } = before;
     // A stored first run that is further ahead than the RPO was calculated with a wrong clock, and is calculated again.
     const isPlanned = firstRun?.savedMs === savedMs && firstRun.atMs <= now.getTime() + minutes * minuteMs;
-    const atMs = isPlanned ? firstRun.atMs : (nextStart(schedule, dc.datacenter, now) ?? now).getTime();
+    const atMs = isPlanned
+      ? firstRun.atMs
+      : (computeNextStart(schedule, dc.datacenter, now) ?? now).getTime();
     const overMs = atMs + runAllowanceMinutes * minuteMs;
     // The shorter RPO applies early if a recent snapshot meets it until the first run is over.
     const applies =
@@ -72,9 +74,9 @@ export function createObjectives({ db, store, clock, log }: Deps) {
     objectives: AllInForce,
   ): Promise<DatacenterHealth> {
     const [key, now] = [toScopeKey(dc), new Date(clock.nowMs())];
-    const targetMinutes = objectiveOf(cluster, schedule, now);
+    const targetMinutes = computeRpoMinutes(cluster, schedule, now);
     if (cluster.objectiveFollows && schedule?.enabled)
-      objectives[key] = await objectiveNow(
+      objectives[key] = await resolveCurrentRpo(
         dc,
         schedule,
         targetMinutes,
@@ -84,7 +86,7 @@ export function createObjectives({ db, store, clock, log }: Deps) {
     return {
       ...dc,
       objectiveMinutes: objectives[key]?.minutes ?? targetMinutes,
-      ...(schedule?.enabled && { scheduleGapMinutes: longestGapMinutes(schedule, now) }),
+      ...(schedule?.enabled && { scheduleGapMinutes: computeLongestGapMinutes(schedule, now) }),
     };
   }
 
@@ -106,11 +108,11 @@ export function createObjectives({ db, store, clock, log }: Deps) {
       const wait = cluster?.objectiveFollows ? objectives[toScopeKey(dc)]?.firstRun : undefined;
       const health = cluster === undefined ? dc : await withObjective(dc, cluster, schedule, objectives);
       withObjectives.push(health);
-      const record = { sinceMs: beginMsOf(wait, schedule), minutes: health.objectiveMinutes };
+      const record = { sinceMs: computeRpoStartMs(wait, schedule), minutes: health.objectiveMinutes };
       // After an upgrade, the first record judges all earlier time, where the longer RPO of a wait would hide misses.
       const beforeWait =
         cluster && wait && recorded[toScopeKey(dc)] === undefined
-          ? [{ ...record, minutes: objectiveOf(cluster, schedule, new Date(clock.nowMs())) }]
+          ? [{ ...record, minutes: computeRpoMinutes(cluster, schedule, new Date(clock.nowMs())) }]
           : [];
       current.set(toScopeKey(dc), [...beforeWait, record]);
     }

@@ -1,6 +1,6 @@
 import { ruleNames } from "#core/backup/retention/contract.ts";
 import type { RetentionService } from "#core/backup/retention/index.ts";
-import { datacenterTarget } from "#core/backup/snapshots/index.ts";
+import { loadDatacenterTarget } from "#core/backup/snapshots/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
 import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
@@ -16,7 +16,7 @@ import {
 } from "./contract.ts";
 import type { ScheduleService } from "./service.ts";
 
-const all = { kind: "schedule", id: null, label: "schedules" };
+const schedulesTarget = { kind: "schedule", id: null, label: "schedules" };
 const auditFields = [
   "cron",
   "timeZone",
@@ -30,24 +30,28 @@ const auditFields = [
 const ruleFields = [...ruleNames, "leastDays", "timeZone", "enabled"] as const;
 
 type Somewhere = { clusterId: string; datacenter: string | null };
-type Rules = Awaited<ReturnType<RetentionService["ownAt"]>>;
+type Rules = Awaited<ReturnType<RetentionService["findOwnRules"]>>;
 
 /** A schedule and the retention rules that change with it, for the audit log. */
 function toEntry(schedule: object | null, rules: Rules): object | null {
   if (rules === null) return schedule;
   return { ...schedule, retention: Object.fromEntries(ruleFields.map((field) => [field, rules[field]])) };
 }
-const scopeOf = ({ clusterId, datacenter }: Somewhere): Somewhere => ({ clusterId, datacenter });
+const toScope = ({ clusterId, datacenter }: Somewhere): Somewhere => ({ clusterId, datacenter });
 
 export function createScheduleOperations(deps: {
   schedules: ScheduleService;
   clusters: ClusterService;
-  retention: Pick<RetentionService, "ownAt" | "remove" | "save">;
+  retention: Pick<RetentionService, "findOwnRules" | "remove" | "save">;
   /** Call it after every change. */
   reschedule: () => void;
 }) {
   const { schedules, clusters, retention, reschedule } = deps;
-  const reading = { permission: "snapshot.read" as const, audit: "none" as const, target: () => all };
+  const reading = {
+    permission: "snapshot.read" as const,
+    audit: "none" as const,
+    target: () => schedulesTarget,
+  };
   return {
     "schedules.list": defineOperation({
       api: ["GET /schedules", "List schedules"],
@@ -92,14 +96,18 @@ export function createScheduleOperations(deps: {
       auditAction: "schedule.set",
       auditFields,
       seenWith: "cluster.read",
-      target: (_, input) => datacenterTarget(clusters, input),
+      target: (_, input) => loadDatacenterTarget(clusters, input),
       run: async (context, input) => {
-        const { retention: given, ...schedule } = input;
-        const scope = scopeOf(input);
-        const rules = given === undefined ? null : { ...given, ...scope };
+        const { retention: retentionInput, ...schedule } = input;
+        const scope = toScope(input);
+        const rules = retentionInput === undefined ? null : { ...retentionInput, ...scope };
         const { before, after } = await schedules.save(schedule, context.caller.name, context.tx);
-        const kept = rules === null ? null : await retention.save(rules, context.caller.name, context.tx);
-        context.changed(toEntry(before, kept?.before ?? null), toEntry(after, kept?.after ?? null));
+        const savedRetention =
+          rules === null ? null : await retention.save(rules, context.caller.name, context.tx);
+        context.changed(
+          toEntry(before, savedRetention?.before ?? null),
+          toEntry(after, savedRetention?.after ?? null),
+        );
         context.afterCommit(reschedule);
         return { id: after.id };
       },
@@ -115,14 +123,14 @@ export function createScheduleOperations(deps: {
       auditFields,
       seenWith: "snapshot.read",
       target: async (_, { id }) => ({
-        ...(await datacenterTarget(clusters, await schedules.find(id))),
+        ...(await loadDatacenterTarget(clusters, await schedules.find(id))),
         kind: "schedule",
         id,
       }),
       run: async (context, input) => {
         const { id } = input;
-        const scope = scopeOf(await schedules.find(id));
-        const rules = input.retention === "keep" ? null : await retention.ownAt(scope, context.tx);
+        const scope = toScope(await schedules.find(id));
+        const rules = input.retention === "keep" ? null : await retention.findOwnRules(scope, context.tx);
         const removed = await schedules.remove(id, context.tx);
         if (rules !== null) await retention.remove(rules.id, context.tx);
         context.changed(toEntry(removed, rules), null);

@@ -60,7 +60,7 @@ async function attemptSnapshot(
 }
 
 /** After a restart, saves the result of a run that was in progress when Snapkeep stopped. */
-export async function endInterrupted(deps: RunDeps, run: RunRecord): Promise<void> {
+export async function endInterruptedRun(deps: RunDeps, run: RunRecord): Promise<void> {
   const snapshot = run.requestId === null ? null : await deps.snapshots.findByRequest(run.requestId);
   const neverStarted = { id: "", state: "failed", failureCode: "stopping", failureText: null } as const;
   await saveResult(deps, run, snapshot ?? neverStarted);
@@ -72,7 +72,7 @@ async function saveResult(
   ended: Ended,
 ): Promise<void> {
   const now = new Date(clock.nowMs());
-  const end = endOf(run, ended, now);
+  const end = toRunResult(run, ended, now);
   const isOver = end.state !== "retrying";
   if (end.state === "failed")
     log.error({ runId: run.id, datacenter: run.datacenter, reason: end.text }, "a scheduled snapshot failed");
@@ -90,7 +90,7 @@ async function saveResult(
   );
 }
 
-function endOf(run: RunRecord, { state, failureCode, failureText }: Ended, now: Date): End {
+function toRunResult(run: RunRecord, { state, failureCode, failureText }: Ended, now: Date): End {
   if (state === "verified" || state === "stale") return { state, text: null, nextTryAt: null };
   // A stop of Snapkeep doesn't count as a failed attempt.
   if (failureCode === "stopping" || state === "taking")

@@ -33,9 +33,9 @@ import {
   scheduleRun,
 } from "./contract.ts";
 import { badStates } from "./names.ts";
-import { longestGapMinutes } from "./objective.ts";
-import { inKinds } from "./recent.ts";
-import { nextStart, spreadMs } from "./slots.ts";
+import { computeLongestGapMinutes } from "./objective.ts";
+import { groupSimilarRuns } from "./recent.ts";
+import { computeNextStart, computeStaggerMs } from "./slots.ts";
 import type { RunRecord, ScheduleRecord, ScheduleStore } from "./store.ts";
 
 export type ScheduleServiceDeps = {
@@ -62,36 +62,39 @@ const recentMs = 30 * 24 * 3_600_000;
 const badMost = 1_000;
 
 /** Datacenters with the same timing have the same runs, which are slow to calculate. */
-const timingOf = (schedule: ScheduleRecord, datacenter: string): string =>
-  `${schedule.cron} ${schedule.timeZone} ${spreadMs(schedule, datacenter)}`;
+const toTimingKey = (schedule: ScheduleRecord, datacenter: string): string =>
+  `${schedule.cron} ${schedule.timeZone} ${computeStaggerMs(schedule, datacenter)}`;
 
 /** Manages schedules. `clock.ts` runs them. */
 export function createScheduleService({ store, clusters, health, managed, clock }: ScheduleServiceDeps) {
-  const now = (): Date => new Date(clock.nowMs());
+  const getNow = (): Date => new Date(clock.nowMs());
 
   /** Every known or scheduled datacenter, with its effective schedule. */
-  const datacenters = async (): Promise<Planned[]> => plannedOf(await store.list(), await clusters.names());
+  const datacenters = async (): Promise<Planned[]> =>
+    assignSchedules(await store.list(), await clusters.names());
 
-  function plannedOf(
+  function assignSchedules(
     schedules: readonly ScheduleRecord[],
     clusterNames: ReadonlyMap<string, string>,
   ): Planned[] {
     return [...clusterNames].flatMap(([clusterId, clusterName]) => {
-      const named = schedules.flatMap((one) =>
-        one.clusterId === clusterId && one.datacenter !== null ? [one.datacenter] : [],
+      const scheduledDatacenters = schedules.flatMap((candidate) =>
+        candidate.clusterId === clusterId && candidate.datacenter !== null ? [candidate.datacenter] : [],
       );
-      return [...new Set([...health.seen(clusterId), ...named])].sort(compareNames).map((datacenter) => {
-        const schedule = holdsFor(schedules, { clusterId, datacenter });
-        return { clusterId, clusterName, datacenter, schedule };
-      });
+      return [...new Set([...health.seen(clusterId), ...scheduledDatacenters])]
+        .sort(compareNames)
+        .map((datacenter) => {
+          const schedule = holdsFor(schedules, { clusterId, datacenter });
+          return { clusterId, clusterName, datacenter, schedule };
+        });
     });
   }
 
   async function withRuns(planned: readonly Planned[]): Promise<ScheduledDatacenter[]> {
-    const from = now();
+    const from = getNow();
     const lastRuns = await store.lastRuns(planned, from);
-    const nextStartOf = memoizeByKey(timingOf, (schedule, datacenter) =>
-      nextStart(schedule, datacenter, from),
+    const nextStartOf = memoizeByKey(toTimingKey, (schedule, datacenter) =>
+      computeNextStart(schedule, datacenter, from),
     );
     return planned.map(({ schedule, ...dc }) => {
       const lastRun = lastRuns.get(toScopeKey(dc));
@@ -105,10 +108,12 @@ export function createScheduleService({ store, clusters, health, managed, clock 
     });
   }
 
-  async function marksOf(planned: readonly Planned[]): Promise<RecentRuns["places"]> {
+  async function loadRunHistories(planned: readonly Planned[]): Promise<RecentRuns["places"]> {
     const scheduled = planned.filter(({ schedule }) => schedule !== null);
-    const runsOf = await store.latestRuns(scheduled, now(), marksMost);
-    const sizes = await store.sizesOf([...runsOf.values()].flatMap(([run]) => run?.snapshotId ?? []));
+    const runsOf = await store.latestRuns(scheduled, getNow(), marksMost);
+    const sizes = await store.readSizesAndDurations(
+      [...runsOf.values()].flatMap(([run]) => run?.snapshotId ?? []),
+    );
     return scheduled.map(({ clusterId, datacenter }) => {
       const newestFirst = runsOf.get(toScopeKey({ clusterId, datacenter })) ?? [];
       const latest = sizes.find(({ id }) => id === newestFirst[0]?.snapshotId);
@@ -125,16 +130,16 @@ export function createScheduleService({ store, clusters, health, managed, clock 
 
     /** When the snapshots of each datacenter will begin, up to a time. */
     async runsUntil(until: Date): Promise<(dc: Datacenter) => readonly number[]> {
-      const [all, from] = [await store.list(), now()];
-      const runsOf = memoizeByKey(timingOf, (schedule, datacenter) => {
-        const spread = spreadMs(schedule, datacenter);
-        const unshifted = (time: Date): Date => new Date(time.getTime() - spread);
-        return listRunTimesUntil(schedule, unshifted(from), unshifted(until)).map(
+      const [schedules, from] = [await store.list(), getNow()];
+      const runsOf = memoizeByKey(toTimingKey, (schedule, datacenter) => {
+        const spread = computeStaggerMs(schedule, datacenter);
+        const subtractStagger = (time: Date): Date => new Date(time.getTime() - spread);
+        return listRunTimesUntil(schedule, subtractStagger(from), subtractStagger(until)).map(
           (time) => time.getTime() + spread,
         );
       });
       return (dc) => {
-        const schedule = holdsFor(all, dc);
+        const schedule = holdsFor(schedules, dc);
         return schedule?.enabled ? runsOf(schedule, dc.datacenter) : [];
       };
     },
@@ -146,14 +151,14 @@ export function createScheduleService({ store, clusters, health, managed, clock 
         store.countSince(since, null, reach),
         store.countSince(since, badStates, reach),
         store.runsSince(since, badStates, badMost, reach),
-        marksOf(seen),
+        loadRunHistories(seen),
       ]);
-      return { places: marks, count, badCount, bad: inKinds(bad.map(toRun)) };
+      return { places: marks, count, badCount, bad: groupSimilarRuns(bad.map(toRun)) };
     },
 
     async list(reach: Reach): Promise<ScheduleList> {
       const [records, names] = [await store.list(), await clusters.names()];
-      const seen = plannedOf(records, names).filter((dc) => isPartlyInReach(reach, dc));
+      const seen = assignSchedules(records, names).filter((dc) => isPartlyInReach(reach, dc));
       const wordsOf = memoizeByKey((cron: string) => cron, describeCron);
       const used = new Set(seen.map(({ schedule }) => schedule?.id));
       const schedules = records.flatMap((record) => {
@@ -174,24 +179,24 @@ export function createScheduleService({ store, clusters, health, managed, clock 
     },
 
     async find(id: string): Promise<ScheduleRecord> {
-      const found = await store.find(id);
-      if (found === null) throw createNotFoundError("schedule");
-      return found;
+      const schedule = await store.find(id);
+      if (schedule === null) throw createNotFoundError("schedule");
+      return schedule;
     },
 
     async save(input: z.output<typeof saveScheduleInput>, byName: string, tx: Tx) {
-      assertTimetable(input, now());
+      assertTimetable(input, getNow());
       await clusters.get(input.clusterId);
-      const before = await store.findAt(input.clusterId, input.datacenter, tx);
+      const before = await store.findByScope(input.clusterId, input.datacenter, tx);
       assertUnambiguousZone(input.timeZone, before?.timeZone);
       if (before !== null) managed.assertFree(before.id);
       const after: ScheduleRecord = {
         ...input,
         id: before?.id ?? newScheduleId(),
         byName,
-        createdAt: before?.createdAt ?? now(),
+        createdAt: before?.createdAt ?? getNow(),
         // A changed schedule isn't responsible for earlier times. Saving the same values isn't a change.
-        updatedAt: before !== null && isAlreadySaved(before, input) ? before.updatedAt : now(),
+        updatedAt: before !== null && isAlreadySaved(before, input) ? before.updatedAt : getNow(),
       };
       await store.put(after, tx);
       return { before, after };
@@ -208,20 +213,20 @@ export function createScheduleService({ store, clusters, health, managed, clock 
         ...(clusterId === undefined ? {} : { clusterId }),
         ...(datacenter === undefined ? {} : { datacenter }),
       };
-      const found = await store.runs(filter, readTimeCursor(cursor), limit, reach);
-      const { rows, nextCursor } = toTimePage(found, limit, ({ dueAt }) => dueAt);
+      const runRecords = await store.runs(filter, readTimeCursor(cursor), limit, reach);
+      const { rows, nextCursor } = toTimePage(runRecords, limit, ({ dueAt }) => dueAt);
       return { rows: rows.map(toRun), nextCursor };
     },
 
     /** Previews an unsaved schedule as words and times. */
     preview(table: Timetable): Preview {
       try {
-        assertTimetable(table, now());
-        const next = listNextRunTimes(table, now(), previewTimes).map((time) => time.toISOString());
+        assertTimetable(table, getNow());
+        const next = listNextRunTimes(table, getNow(), previewTimes).map((time) => time.toISOString());
         return {
           words: describeCron(table.cron),
           next,
-          gapMinutes: longestGapMinutes(table, now()),
+          gapMinutes: computeLongestGapMinutes(table, getNow()),
           problem: null,
         };
       } catch (error) {

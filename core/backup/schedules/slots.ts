@@ -10,34 +10,34 @@ export type Slot = { id: string; dueAt: Date };
 export type Missed = Slot & { times: number };
 
 /** A constant delay per datacenter, so that its snapshots keep their distance. */
-export function spreadMs({ id, spreadSeconds }: Timed, datacenter: string): number {
+export function computeStaggerMs({ id, spreadSeconds }: Timed, datacenter: string): number {
   if (spreadSeconds === 0) return 0;
   const hash = createHash("sha256").update(`${id}/${datacenter}`).digest();
   return (hash.readUInt32BE() / 2 ** 32) * spreadSeconds * 1_000;
 }
 
-const later = (time: Date, ms: number): Date => new Date(time.getTime() + ms);
+const addMs = (time: Date, ms: number): Date => new Date(time.getTime() + ms);
 
 /** When the next snapshot of a datacenter begins. */
-export function nextStart(schedule: Timed, datacenter: string, now: Date): Date | null {
-  const spread = spreadMs(schedule, datacenter);
-  const next = findNextRunTime(schedule, later(now, -spread));
-  return next === null ? null : later(next, spread);
+export function computeNextStart(schedule: Timed, datacenter: string, now: Date): Date | null {
+  const spread = computeStaggerMs(schedule, datacenter);
+  const next = findNextRunTime(schedule, addMs(now, -spread));
+  return next === null ? null : addMs(next, spread);
 }
 
 /**
  * Checks the expected time first. If no other one came in between, this takes one calculation instead of four, which
  * matters for a thousand datacenters.
  */
-export function expectedSlot(
+export function findExpectedSlot(
   schedule: Timed,
   datacenter: string,
   { startsAt, now }: { startsAt: Date; now: Date },
 ): { slot: Slot; next: Date | null } | null {
-  const next = nextStart(schedule, datacenter, startsAt);
+  const next = computeNextStart(schedule, datacenter, startsAt);
   if (next !== null && next <= now) return null;
-  const dueAt = later(startsAt, -spreadMs(schedule, datacenter));
-  return { slot: { id: slotId(schedule.id, datacenter, dueAt), dueAt }, next };
+  const dueAt = addMs(startsAt, -computeStaggerMs(schedule, datacenter));
+  return { slot: { id: toSlotId(schedule.id, datacenter, dueAt), dueAt }, next };
 }
 
 /**
@@ -45,16 +45,16 @@ export function expectedSlot(
  * schedule.
  * @returns the run, and the times that were missed before it.
  */
-export function dueSlot(
+export function findDueSlot(
   schedule: Timed,
   datacenter: string,
   { now, lastDueAt }: { now: Date; lastDueAt: Date | null },
 ): { slot: Slot; missed: Missed | null } | null {
-  const dueAt = findLatestDueTime(schedule, later(now, -spreadMs(schedule, datacenter)));
+  const dueAt = findLatestDueTime(schedule, addMs(now, -computeStaggerMs(schedule, datacenter)));
   // If a schedule was saved while the clock was ahead, it starts immediately, not when that time comes.
   const savedAt = schedule.updatedAt > now ? new Date(0) : schedule.updatedAt;
   if (dueAt === null || dueAt <= savedAt || (lastDueAt !== null && dueAt <= lastDueAt)) return null;
-  const toSlot = (time: Date): Slot => ({ id: slotId(schedule.id, datacenter, time), dueAt: time });
+  const toSlot = (time: Date): Slot => ({ id: toSlotId(schedule.id, datacenter, time), dueAt: time });
   const since = lastDueAt !== null && lastDueAt > savedAt ? lastDueAt : savedAt;
   const isNew = since.getTime() === 0;
   const { count, newest } = isNew
@@ -63,7 +63,7 @@ export function dueSlot(
   return { slot: toSlot(dueAt), missed: newest === null ? null : { ...toSlot(newest), times: count } };
 }
 
-const slotId = (scheduleId: string, datacenter: string, dueAt: Date): string =>
+const toSlotId = (scheduleId: string, datacenter: string, dueAt: Date): string =>
   `${scheduleId}/${encodeURIComponent(datacenter)}@${dueAt.toISOString()}`;
 
 /**
@@ -73,7 +73,7 @@ const slotId = (scheduleId: string, datacenter: string, dueAt: Date): string =>
 const sameMs = 600_000;
 
 /** Returns an unused ID for the run of a time, or null if it ran just now. */
-export function freeIds(there: readonly { id: string; seenAt: Date | null }[], seenMs: number) {
+export function createRunIdAllocator(there: readonly { id: string; seenAt: Date | null }[], seenMs: number) {
   const byTime = new Map<string, { count: number; newestMs: number }>();
   for (const { id, seenAt } of there) {
     const [time = id, repeated = "0"] = id.split("+");

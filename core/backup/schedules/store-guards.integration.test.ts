@@ -59,5 +59,5 @@ it.each([
     },
     db.prisma,
   );
-  expect((await store.findAt(clusterId, datacenter, db.prisma)) !== null).toBe(replaces);
+  expect((await store.findByScope(clusterId, datacenter, db.prisma)) !== null).toBe(replaces);
 });

@@ -16,7 +16,7 @@ type Scheduled = Datacenter & { schedule: { id: string } | null };
 type ShortRun = Pick<RunRecord, "id" | "state" | "times" | "snapshotId"> & { dueAt: string };
 
 const newestFirst = [{ dueAt: "desc" as const }, { id: "desc" as const }];
-const since = (dueAt: Date, states: readonly RunState[] | null) => ({
+const buildSinceFilter = (dueAt: Date, states: readonly RunState[] | null) => ({
   dueAt: { gte: dueAt },
   ...(states === null ? {} : { state: { in: [...states] } }),
 });
@@ -55,7 +55,7 @@ export function createScheduleStore({ prisma, dialect, transaction }: Database) 
         orderBy: [{ clusterId: "asc" }, { datacenter: { sort: "asc", nulls: "first" } }],
       }),
     find: (id: string, tx: Tx = prisma) => tx.schedule.findUnique({ where: { id } }),
-    findAt: (clusterId: string, datacenter: string | null, tx: Tx) =>
+    findByScope: (clusterId: string, datacenter: string | null, tx: Tx) =>
       tx.schedule.findFirst({ where: { clusterId, datacenter } }),
     put: (row: ScheduleRecord, tx: Tx) =>
       tx.schedule.upsert({ where: { id: row.id }, create: row, update: row }),
@@ -63,7 +63,7 @@ export function createScheduleStore({ prisma, dialect, transaction }: Database) 
 
     createRuns: (rows: NewRun[], tx: Tx) => tx.scheduleRun.createManyAndReturn({ data: rows }),
     /** Existing runs at these times. */
-    async runsAt(slots: readonly Slot[], tx: Tx): Promise<Pick<RunRecord, "id" | "seenAt">[]> {
+    async listRunsForSlots(slots: readonly Slot[], tx: Tx): Promise<Pick<RunRecord, "id" | "seenAt">[]> {
       const dueAt = { in: [...new Set(slots.map((slot) => slot.dueAt.getTime()))].map((ms) => new Date(ms)) };
       return tx.scheduleRun.findMany({
         where: { dueAt },
@@ -89,14 +89,14 @@ export function createScheduleStore({ prisma, dialect, transaction }: Database) 
       return new Map(runs.map((run) => [toScopeKey(run), run]));
     },
     /** Size and duration of those snapshots that still exist. */
-    sizesOf: (ids: string[]) =>
+    readSizesAndDurations: (ids: string[]) =>
       prisma.snapshot.findMany({
         where: { id: { in: ids } },
         select: { id: true, archiveBytes: true, durationMs: true },
       }),
     /** Whether Snapkeep has taken a verified snapshot in this time. */
     async hasSnapshot({ clusterId, datacenter }: Datacenter, from: Date, until: Date): Promise<boolean> {
-      const found = await prisma.snapshot.findFirst({
+      const snapshot = await prisma.snapshot.findFirst({
         where: {
           clusterId,
           datacenter,
@@ -106,13 +106,13 @@ export function createScheduleStore({ prisma, dialect, transaction }: Database) 
         },
         select: { id: true },
       });
-      return found !== null;
+      return snapshot !== null;
     },
     countSince: (dueAt: Date, states: readonly RunState[] | null, reach: Reach) =>
-      prisma.scheduleRun.count({ where: { AND: [since(dueAt, states), toReachFilter(reach)] } }),
+      prisma.scheduleRun.count({ where: { AND: [buildSinceFilter(dueAt, states), toReachFilter(reach)] } }),
     runsSince: (dueAt: Date, states: readonly RunState[], take: number, reach: Reach) =>
       prisma.scheduleRun.findMany({
-        where: { AND: [since(dueAt, states), toReachFilter(reach)] },
+        where: { AND: [buildSinceFilter(dueAt, states), toReachFilter(reach)] },
         orderBy: newestFirst,
         take,
       }),

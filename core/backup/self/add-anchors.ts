@@ -9,5 +9,8 @@ export async function addAnchors(tar: TarFile, dataFolder: string, lastEntry: nu
     ({ entry }) => entry <= lastEntry,
   );
   if (anchors.length > 0)
-    await tar.addBytes(anchorsName, Buffer.from(anchors.map((one) => `${JSON.stringify(one)}\n`).join("")));
+    await tar.addBytes(
+      anchorsName,
+      Buffer.from(anchors.map((anchor) => `${JSON.stringify(anchor)}\n`).join("")),
+    );
 }

@@ -15,7 +15,7 @@ import { journalName, lockName, unfinishedSuffix } from "./leftovers.ts";
  */
 export async function assertRestorable(env: Env, archives: string | null): Promise<void> {
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
-  const names = (await entriesIn(dataFolder)).map(({ name }) => name);
+  const names = (await listFolderEntries(dataFolder)).map(({ name }) => name);
   if (env.isRehearsal || names.includes(postgresqlMarkName) || readDatabaseUrl(env) !== null) {
     const rule = `${env.isRehearsal ? "A rehearsal" : "With PostgreSQL, a restore"} needs an empty folder.`;
     const journal = await readFile(path.join(dataFolder, journalName), "utf8").catch(() => "");
@@ -36,7 +36,7 @@ async function assertEmpty(
   advice: string,
   root: string = folder,
 ): Promise<void> {
-  for (const entry of await entriesIn(folder)) {
+  for (const entry of await listFolderEntries(folder)) {
     const file = path.join(folder, entry.name);
     if (entry.name === "lost+found" || entry.name.startsWith(lockName)) continue;
     if (entry.isDirectory()) await assertEmpty(file, restoredFiles, advice, root);
@@ -45,7 +45,7 @@ async function assertEmpty(
   }
 }
 
-const entriesIn = (folder: string): Promise<Dirent[]> =>
+const listFolderEntries = (folder: string): Promise<Dirent[]> =>
   readdir(folder, { withFileTypes: true }).catch((error: NodeJS.ErrnoException) => {
     if (error.code === "ENOENT") return [];
     throw openFault(folder, error);

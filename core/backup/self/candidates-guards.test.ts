@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { candidatesOf, unsignedWarning } from "./candidates.ts";
+import { describeUnsignedBackup, selectCandidateSeries } from "./candidates.ts";
 
-type Series = Parameters<typeof unsignedWarning>[0];
-type Choice = Parameters<typeof unsignedWarning>[1];
+type Series = Parameters<typeof describeUnsignedBackup>[0];
+type Choice = Parameters<typeof describeUnsignedBackup>[1];
 
 const series = (id: string, installation: string | null, isEncrypted = false) =>
   ({
@@ -40,7 +40,7 @@ it.each<[string, Series[], Partial<Choice>, Series[]]>([
   ["takes a signed one with a kit if none is encrypted", [unsigned, signed], { hasKit: true }, [signed]],
   ["takes none with a kit if it can't check the signature", [signed], { hasKit: true, hasKey: false }, []],
 ])("a restore of Snapkeep %s", (_, all, choice, tried) => {
-  expect(candidatesOf(all, { ...usual, ...choice }).candidates).toEqual(tried);
+  expect(selectCandidateSeries(all, { ...usual, ...choice }).candidates).toEqual(tried);
 });
 
 it.each([
@@ -49,5 +49,5 @@ it.each([
   ["a signature without its key", 1, signed, false],
   ["no signature", 1, unsigned, true],
 ])("a backup with %s has %i warnings", (_, count, backup, hasKey) => {
-  expect(unsignedWarning(backup, { ...usual, hasKey })).toHaveLength(count);
+  expect(describeUnsignedBackup(backup, { ...usual, hasKey })).toHaveLength(count);
 });

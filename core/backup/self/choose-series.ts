@@ -3,13 +3,26 @@ import { createEncryptingDriver } from "#core/engine/storage/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
-import { type BackupCriteria, candidatesOf, othersLines, timesOf, unsignedWarning } from "./candidates.ts";
+import {
+  type BackupCriteria,
+  describeOtherOwners,
+  describeUnsignedBackup,
+  formatSeriesTimes,
+  selectCandidateSeries,
+} from "./candidates.ts";
 import type { NewFiles } from "./create-data-folder.ts";
 import { databaseName } from "./held.ts";
 import { NotSigned, type Reading } from "./read-part.ts";
-import { isDiskFull, type ReadDatabase, readDatabase, readFiles, reasonOf, utc } from "./read-series.ts";
-import { inRestoreOrder } from "./restore-order.ts";
-import { changesName, type Series, seriesIn, shortInstallation } from "./series.ts";
+import {
+  describeRestoreError,
+  formatBackupTime,
+  isDiskFull,
+  type ReadDatabase,
+  readDatabase,
+  readFiles,
+} from "./read-series.ts";
+import { sortSeriesForRestore } from "./restore-order.ts";
+import { changesName, groupIntoSeries, type Series, shortenInstallationId } from "./series.ts";
 import type { DestinationContents } from "./with-hidden.ts";
 
 /** What the user says about the backup to restore. */
@@ -31,7 +44,8 @@ export type ChosenBackup = {
   lines: readonly string[];
 };
 
-const refusal = (userMessage: string): AppError => new AppError({ code: "invalid_input", userMessage });
+const createInvalidInputError = (userMessage: string): AppError =>
+  new AppError({ code: "invalid_input", userMessage });
 
 /**
  * Chooses among the backups in a destination. `restore` writes the latest whole one that matches the choice.
@@ -42,45 +56,50 @@ export async function chooseSeries(
   { env, identities, installation, until, onBytes }: SeriesChoice,
 ) {
   const driver = createEncryptingDriver(opened, { recipients: [], identities });
-  const byFileTime = seriesIn(listed);
-  const all = await inRestoreOrder(byFileTime, driver);
+  const byFileTime = groupIntoSeries(listed);
+  const allSeries = await sortSeriesForRestore(byFileTime, driver);
   const marker = await readMarker(opened);
   const secret = env.SNAPKEEP_KEY_LOST === true ? undefined : env.SNAPKEEP_SECRET;
   const key = secret === undefined ? null : createSecretBox(secret);
-  const asked: BackupCriteria = {
-    holder: marker === null || marker === "unreadable" ? null : shortInstallation(marker.installation),
+  const criteria: BackupCriteria = {
+    holder: marker === null || marker === "unreadable" ? null : shortenInstallationId(marker.installation),
     installation: installation ?? null,
     until: until ?? null,
     hasKit: identities.length > 0,
     hasKey: key !== null,
   };
-  const { candidates, wanted, passedOver } = candidatesOf(all, asked);
+  const { candidates, wanted, passedOver } = selectCandidateSeries(allSeries, criteria);
   const faults: string[] = [];
-  const noneFits = (): AppError => {
+  const createNoUsableBackupError = (): AppError => {
     const whose = wanted === null ? "" : ` of installation ${wanted}`;
-    const when = until === undefined ? "" : ` up to ${utc(until)}`;
+    const when = until === undefined ? "" : ` up to ${formatBackupTime(until)}`;
     const title =
       faults.length > 0
         ? `No backup${whose} in ${where} is complete.`
         : `${where} has no backup${whose}${when}.`;
-    return refusal([title, ...faults, ...passedOver(null), ...othersLines(all, null)].join(" "));
+    return createInvalidInputError(
+      [title, ...faults, ...passedOver(null), ...describeOtherOwners(allSeries, null)].join(" "),
+    );
   };
-  if (candidates.length === 0) throw noneFits();
+  if (candidates.length === 0) throw createNoUsableBackupError();
 
   /** @returns null if the series can't be used. */
   async function tryDatabase(reading: Reading): Promise<ReadDatabase | null> {
     const { series } = reading;
-    if (series.isEncrypted && !asked.hasKit) throw needsKit(where, faults, candidates);
-    const name = `The ${timesOf([series])} backup`;
+    if (series.isEncrypted && !criteria.hasKit) throw needsKit(where, faults, candidates);
+    const name = `The ${formatSeriesTimes([series])} backup`;
     try {
       const read = await readDatabase(reading);
-      const its = read?.installation == null ? null : shortInstallation(read.installation);
-      if (its === null || wanted === null || wanted.startsWith(its)) return read;
-      faults.push(`${name} is from another installation. To restore it, add --installation ${its}.`);
+      const backupInstallation = read?.installation == null ? null : shortenInstallationId(read.installation);
+      if (backupInstallation === null || wanted === null || wanted.startsWith(backupInstallation))
+        return read;
+      faults.push(
+        `${name} is from another installation. To restore it, add --installation ${backupInstallation}.`,
+      );
     } catch (error) {
       if (isDiskFull(error) || (isAppError(error) && error.code === "storage_failed")) throw error;
       faults.push(
-        `${name} ${error instanceof NotSigned ? otherKeyText : `can't be used: ${reasonOf(error)}`}`,
+        `${name} ${error instanceof NotSigned ? otherKeyText : `can't be used: ${describeRestoreError(error)}`}`,
       );
     }
     return null;
@@ -90,8 +109,8 @@ export async function chooseSeries(
     async restore(newFiles: NewFiles): Promise<{ names: string[]; backup: ChosenBackup }> {
       for (const series of candidates) {
         // The recovery kit authenticates an encrypted series.
-        const its = series.isEncrypted || series.owner === null ? null : key;
-        const reading = { driver, series, newFiles, onBytes, key: its, until: asked.until };
+        const signatureKey = series.isEncrypted || series.owner === null ? null : key;
+        const reading = { driver, series, newFiles, onBytes, key: signatureKey, until: criteria.until };
         const read = await tryDatabase(reading);
         await newFiles.drop(changesName);
         if (read === null) {
@@ -100,20 +119,24 @@ export async function chooseSeries(
         }
         const files = await readFiles(reading, read);
         const lines = [
-          foundLine(all, series, new Date(read.about.at), !byFileTime.includes(series)),
-          ...newerFilesLine(series, candidates, candidatesOf(byFileTime, asked).candidates),
-          ...othersLines(all, series),
+          describeFoundBackups(allSeries, series, new Date(read.about.at), !byFileTime.includes(series)),
+          ...describeSkippedNewerBackup(
+            series,
+            candidates,
+            selectCandidateSeries(byFileTime, criteria).candidates,
+          ),
+          ...describeOtherOwners(allSeries, series),
           ...passedOver(series),
           ...faults,
           ...read.faults,
           ...files.faults,
           ...(series.parts.some(({ name }) => hidden.has(name)) ? [wasHiddenText] : []),
           ...(hiddenFault === null ? [] : [hiddenFault]),
-          ...unsignedWarning(series, asked),
+          ...describeUnsignedBackup(series, criteria),
         ];
         return { names: [databaseName, ...files.names], backup: { at: read.about.at, lines } };
       }
-      throw noneFits();
+      throw createNoUsableBackupError();
     },
   };
 }
@@ -127,17 +150,22 @@ const isSameOwner = ({ owner }: Series, other: Series): boolean =>
   owner === null || owner.instance === other.owner?.instance;
 
 /** A wrong clock, or a copy that didn't preserve the times of its files, gives one backup two different times. */
-function foundLine(all: readonly Series[], restored: Series, restoredAt: Date, isRedated: boolean): string {
-  const found = `Backups found: ${timesOf(all.filter((one) => isSameOwner(one, restored)))}.`;
-  if (timesOf([restored]) === utc(restoredAt)) return found;
+function describeFoundBackups(
+  allSeries: readonly Series[],
+  restored: Series,
+  restoredAt: Date,
+  isRedated: boolean,
+): string {
+  const backupList = `Backups found: ${formatSeriesTimes(allSeries.filter((series) => isSameOwner(series, restored)))}.`;
+  if (formatSeriesTimes([restored]) === formatBackupTime(restoredAt)) return backupList;
   const times = isRedated
     ? "the time inside each backup, or its file's time if that is earlier or the file is unreadable"
     : "when their files were last modified";
-  return `${found} The list shows ${times}. The restored database is from the ${timesOf([restored])} backup. Its own time and --at use the clock of the Snapkeep host that wrote it.`;
+  return `${backupList} The list shows ${times}. The restored database is from the ${formatSeriesTimes([restored])} backup. Its own time and --at use the clock of the Snapkeep host that wrote it.`;
 }
 
 /** Names the backup that the files' times would have chosen. It is the latest one if its clock was behind all the time. */
-function newerFilesLine(
+function describeSkippedNewerBackup(
   restored: Series,
   candidates: readonly Series[],
   byFileTime: readonly Series[],
@@ -145,7 +173,7 @@ function newerFilesLine(
   const remaining = candidates.slice(candidates.indexOf(restored));
   const [first = restored] = byFileTime.flatMap(({ id }) => remaining.filter((series) => series.id === id));
   if (first === restored) return [];
-  const time = timesOf([first]);
+  const time = formatSeriesTimes([first]);
   return [
     `The ${time} backup was passed over: its files were modified later, but the time inside it is earlier. That is normal in a copied destination. If the Snapkeep host's clock was behind instead, restore again with --at "${time}".`,
   ];
@@ -153,7 +181,7 @@ function newerFilesLine(
 
 function needsKit(where: string, faults: readonly string[], candidates: readonly Series[]): AppError {
   const plain = candidates.filter(({ isEncrypted }) => !isEncrypted);
-  const older = `To restore an older backup that isn't encrypted, add --at with its time: ${timesOf(plain)}.`;
+  const older = `To restore an older backup that isn't encrypted, add --at with its time: ${formatSeriesTimes(plain)}.`;
   const title = `The latest backups in ${where} are encrypted. Put the key of the recovery kit into a file and add --recovery-key FILE.`;
-  return refusal([...faults, title, ...(plain.length > 0 ? [older] : [])].join(" "));
+  return createInvalidInputError([...faults, title, ...(plain.length > 0 ? [older] : [])].join(" "));
 }

@@ -11,7 +11,13 @@ import { rehearsalName } from "#core/kernel/rehearsal.ts";
 import { syncFolder } from "#core/kernel/sync-folder.ts";
 import { assertRestorable } from "./assert-restorable.ts";
 import { anchorsName, archivesName, databaseName } from "./held.ts";
-import { companionsOf, journalName, lockName, removeUnfinished, unfinishedSuffix } from "./leftovers.ts";
+import {
+  journalName,
+  lockName,
+  removeUnfinished,
+  toSqliteSidecarPaths,
+  unfinishedSuffix,
+} from "./leftovers.ts";
 import { moveAside, type ReplacedFiles } from "./move-aside.ts";
 import { changesName } from "./series.ts";
 
@@ -30,7 +36,7 @@ export type NewFiles = {
  * These describe the former database, so they are replaced even if the backup has none. SQLite would apply the old log
  * to the restored database, and later anchors would look like removed audit entries.
  */
-const outdatedNames = [...companionsOf(databaseName), anchorsName, rehearsalName];
+const outdatedNames = [...toSqliteSidecarPaths(databaseName), anchorsName, rehearsalName];
 
 /**
  * Creates a data folder, or fills one that has no database. The files get their final names after `fill` has written and
@@ -71,11 +77,11 @@ export async function createDataFolder<Report extends { names: readonly string[]
 type Staging = { newFiles: NewFiles; putInPlace(names: readonly string[]): Promise<ReplacedFiles[]> };
 
 function createStaging(dataFolder: string, archives: string): Staging {
-  const pathOf = (name: string): string =>
+  const toTargetPath = (name: string): string =>
     name.startsWith(`${archivesName}/`)
       ? path.join(archives, path.posix.basename(name))
       : path.join(dataFolder, ...name.split("/"));
-  const temporaryPath = (name: string): string => `${pathOf(name)}${unfinishedSuffix}`;
+  const temporaryPath = (name: string): string => `${toTargetPath(name)}${unfinishedSuffix}`;
   const identicalNames = new Set<string>();
 
   async function drop(name: string): Promise<void> {
@@ -86,7 +92,7 @@ function createStaging(dataFolder: string, archives: string): Staging {
   async function write(name: string, content: Content): Promise<string> {
     identicalNames.delete(name);
     const checksum = await writeFile(temporaryPath(name), content);
-    if (name !== changesName && checksum === (await checksumOf(pathOf(name)))) {
+    if (name !== changesName && checksum === (await readFileChecksum(toTargetPath(name)))) {
       // Dropped at once, because the disk may not have space for all archives twice.
       await drop(name);
       identicalNames.add(name);
@@ -95,19 +101,19 @@ function createStaging(dataFolder: string, archives: string): Staging {
   }
 
   async function putInPlace(names: readonly string[]): Promise<ReplacedFiles[]> {
-    const differs = (name: string): boolean => !identicalNames.has(name);
-    const newNames = names.filter((name) => name !== databaseName && differs(name));
+    const isDifferent = (name: string): boolean => !identicalNames.has(name);
+    const newNames = names.filter((name) => name !== databaseName && isDifferent(name));
     const replaced = await moveAside(
       dataFolder,
-      [...outdatedNames.filter(differs), ...newNames].map((name) => ({ name, file: pathOf(name) })),
+      [...outdatedNames.filter(isDifferent), ...newNames].map((name) => ({ name, file: toTargetPath(name) })),
     );
     const journal = path.join(dataFolder, journalName);
-    await appendFile(journal, `\n${newNames.map(pathOf).join("\n")}`, { mode: 0o600, flush: true });
+    await appendFile(journal, `\n${newNames.map(toTargetPath).join("\n")}`, { mode: 0o600, flush: true });
     inheritFolderOwner(journal);
-    for (const name of newNames) await rename(temporaryPath(name), pathOf(name));
-    for (const folder of new Set(newNames.map((name) => path.dirname(pathOf(name)))))
+    for (const name of newNames) await rename(temporaryPath(name), toTargetPath(name));
+    for (const folder of new Set(newNames.map((name) => path.dirname(toTargetPath(name)))))
       await syncFolder(folder);
-    await rename(temporaryPath(databaseName), pathOf(databaseName));
+    await rename(temporaryPath(databaseName), toTargetPath(databaseName));
     await rm(journal);
     await syncFolder(dataFolder);
     return replaced;
@@ -117,7 +123,7 @@ function createStaging(dataFolder: string, archives: string): Staging {
 }
 
 /** null if the file is missing or unreadable. An unreadable one counts as different, so it is moved aside. */
-async function checksumOf(file: string): Promise<string | null> {
+async function readFileChecksum(file: string): Promise<string | null> {
   const hash = createHash("sha256");
   try {
     for await (const chunk of createReadStream(file)) hash.update(chunk);

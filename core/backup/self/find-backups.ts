@@ -2,7 +2,7 @@ import { type DriverConfig, formatDestinationLocation } from "#core/engine/stora
 import { openDriver, withOwnRegion } from "#core/engine/storage/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
-import { seriesIn } from "./series.ts";
+import { groupIntoSeries } from "./series.ts";
 import { listWithHidden } from "./with-hidden.ts";
 
 /**
@@ -20,7 +20,7 @@ export async function findBackups(configs: readonly DriverConfig[], targets: Tar
     const contents = await listWithHidden(
       await openDriver(await withOwnRegion(config, targets), { targets, signal }),
     );
-    if (seriesIn(contents.listed).length > 0) {
+    if (groupIntoSeries(contents.listed).length > 0) {
       const lines = empty.map((other) => `Found no backup in ${other}, so Snapkeep used ${where}.`);
       return { ...contents, where, lines };
     }

@@ -11,7 +11,7 @@ import { createDataFolder } from "./create-data-folder.ts";
 import { findBackups } from "./find-backups.ts";
 import { databaseName, keyName } from "./held.ts";
 import type { ReplacedFiles } from "./move-aside.ts";
-import { restoredKey, restoredNote } from "./restored.ts";
+import { restoredKey, serializeRestoredNote } from "./restored.ts";
 
 export type DestinationRestore = ChosenBackup & {
   dataFolder: string;
@@ -43,29 +43,29 @@ export async function restoreFromDestination(options: Options): Promise<Destinat
     { env, withArchives: false },
     async (newFiles) => {
       const restored = await chosen.restore(newFiles);
-      const note = restoredNote({ from: where, at: restored.backup.at, withoutArchives: true });
+      const note = serializeRestoredNote({ from: where, at: restored.backup.at, withoutArchives: true });
       noteInCopy(newFiles.temporaryPath(databaseName), restoredKey, note);
       return restored;
     },
   );
-  const hiddenCopies = laterCopies([...contents.hidden.values()], new Date(backup.at));
+  const hiddenCopies = countLaterCopies([...contents.hidden.values()], new Date(backup.at));
   return {
     ...backup,
     lines: [
       ...contents.lines,
       ...backup.lines,
-      ...(hiddenCopies === 0 ? [] : [hiddenCopiesText(hiddenCopies)]),
+      ...(hiddenCopies === 0 ? [] : [describeHiddenCopies(hiddenCopies)]),
     ],
     dataFolder,
     replaced,
     hasKey: names.includes(keyName),
-    laterCopies: laterCopies(contents.listed, new Date(backup.at)) - hiddenCopies,
+    laterCopies: countLaterCopies(contents.listed, new Date(backup.at)) - hiddenCopies,
   };
 }
 
 /** By the times in their names. */
-const laterCopies = (listed: readonly Listed[], at: Date): number =>
+const countLaterCopies = (listed: readonly Listed[], at: Date): number =>
   listed.filter(({ name }) => (parseCopyName(name)?.takenAt ?? at) > at).length;
 
-const hiddenCopiesText = (count: number): string =>
+const describeHiddenCopies = (count: number): string =>
   `Warning: the bucket has hidden versions of ${pluralize(count, "snapshot")} that this backup doesn't know. Snapkeep only adds them to the history after you have removed their delete markers.`;

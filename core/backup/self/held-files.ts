@@ -3,7 +3,7 @@ import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import path from "node:path";
 import { nullIfMissing } from "#core/kernel/missing-file.ts";
-import { anchorsName, wholeFilesOf } from "./held.ts";
+import { anchorsName, listCompleteFiles } from "./held.ts";
 import type { HeldFile } from "./series.ts";
 
 /** The folders whose files go to destinations: archived audit entries, and the files of partial restores. */
@@ -19,24 +19,24 @@ export const isAuditName = (name: string): boolean => name.startsWith("audit/");
 export function createHeldFiles(dataFolder: string): () => Promise<HeldFile[]> {
   const sums = new Map<string, string>();
   return async () => {
-    const found: HeldFile[] = [];
+    const backupFiles: HeldFile[] = [];
     for (const folder of sentFolders) {
-      for (const file of await wholeFilesOf(path.join(dataFolder, folder))) {
+      for (const file of await listCompleteFiles(path.join(dataFolder, folder))) {
         const name = `${folder}/${file}`;
         if (name === anchorsName) continue;
         const facts = await stat(path.join(dataFolder, name)).catch(nullIfMissing);
         if (facts === null) continue;
         const key = `${name} ${facts.size} ${facts.mtimeMs}`;
-        const sha256 = sums.get(key) ?? (await sumOf(path.join(dataFolder, name)));
+        const sha256 = sums.get(key) ?? (await hashFile(path.join(dataFolder, name)));
         sums.set(key, sha256);
-        found.push({ name, sha256 });
+        backupFiles.push({ name, sha256 });
       }
     }
-    return found;
+    return backupFiles;
   };
 }
 
-export async function sumOf(file: string): Promise<string> {
+export async function hashFile(file: string): Promise<string> {
   const hash = createHash("sha256");
   for await (const chunk of createReadStream(file, { highWaterMark: 1024 * 1024 }))
     hash.update(chunk as Buffer);

@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
-import { wholeFilesOf } from "./held.ts";
+import { listCompleteFiles } from "./held.ts";
 
 it.each([
   ["file", "s.snap", true],
@@ -12,5 +12,5 @@ it.each([
   const folder = folderWith({});
   if (kind === "folder") mkdirSync(path.join(folder, name));
   else writeFileSync(path.join(folder, name), "an archive");
-  expect(await wholeFilesOf(folder)).toEqual(isWhole ? [name] : []);
+  expect(await listCompleteFiles(folder)).toEqual(isWhole ? [name] : []);
 });

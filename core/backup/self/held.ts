@@ -24,7 +24,7 @@ const allowed = new RegExp(
 export const isHeldName = (name: string): boolean => allowed.test(name);
 
 /** Complete files in a folder; empty if it doesn't exist. */
-export async function wholeFilesOf(folder: string): Promise<string[]> {
+export async function listCompleteFiles(folder: string): Promise<string[]> {
   const entries = await readdir(folder, { withFileTypes: true }).catch((error: NodeJS.ErrnoException) => {
     if (error.code === "ENOENT") return [];
     throw error;

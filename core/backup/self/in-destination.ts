@@ -1,7 +1,7 @@
 import path from "node:path";
 import { backupPrefix, type Deletion } from "#core/backup/deletion/index.ts";
 import type { createDrivers, createOwnership, DestinationRecord } from "#core/backup/destinations/index.ts";
-import { getsDatabase } from "#core/backup/destinations/names.ts";
+import { isDatabaseRecipient } from "#core/backup/destinations/names.ts";
 import type { OldDatabase } from "#core/backup/retention/index.ts";
 import { computeKeyMark, type Database } from "#core/engine/db/index.ts";
 import type { Driver, Listed } from "#core/engine/storage/index.ts";
@@ -9,14 +9,14 @@ import { createConflictError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { createHeldFiles, hasValues } from "./held-files.ts";
-import { knowsLastPart, noteLastPart } from "./last-part.ts";
+import { isLastPartKnown, noteLastPart } from "./last-part.ts";
 import { isOwnSeries, type OwnSeries } from "./owner.ts";
-import { heldObject, newSeries, ownerName } from "./series.ts";
-import { unwantedObjects, type Wanted } from "./unwanted.ts";
+import { formatSeriesOwner, newSeries, toFileObjectName } from "./series.ts";
+import { selectUnwantedObjects, type Wanted } from "./unwanted.ts";
 import { isComplete, isFull, type WritingDeps, type Written, writePart } from "./write-series.ts";
 
 export type InDestinationDeps = WritingDeps & {
-  drivers: Pick<ReturnType<typeof createDrivers>, "kitOf" | "isEncrypted">;
+  drivers: Pick<ReturnType<typeof createDrivers>, "computeRecoveryKitId" | "isEncrypted">;
   ownership: Pick<ReturnType<typeof createOwnership>, "mayHaveOriginal" | "mayDelete" | "whyHeld">;
   deletion: Pick<Deletion, "removeBackup">;
   db: Database;
@@ -32,11 +32,11 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
   const written = new Map<string, Written & { terms: string }>();
 
   /** A series has one location, recovery kit and instance key. A change of them starts a new one. */
-  const termsOf = (destination: DestinationRecord): string =>
+  const toSeriesTerms = (destination: DestinationRecord): string =>
     [
       destination.sealedConfig,
-      drivers.kitOf(destination),
-      getsDatabase(destination),
+      drivers.computeRecoveryKitId(destination),
+      isDatabaseRecipient(destination),
       computeKeyMark(deps.box),
     ].join();
 
@@ -44,10 +44,11 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
   const isHeld = async ({ destination, driver }: Visit): Promise<boolean> =>
     (await ownership.whyHeld(destination, driver, { atOnce: true })) !== null;
 
-  async function wantedIn({ destination, owner }: Visit) {
+  async function planBackupContents({ destination, owner }: Visit) {
     const isEncrypted = drivers.isEncrypted(destination);
-    const getsValues = isEncrypted && getsDatabase(destination) && destination.databaseChoice !== "inherited";
-    const kit = drivers.kitOf(destination);
+    const getsValues =
+      isEncrypted && isDatabaseRecipient(destination) && destination.databaseChoice !== "inherited";
+    const kit = drivers.computeRecoveryKitId(destination);
     const local = await heldFiles();
     const files = local
       .filter(({ name }) => getsValues || !hasValues(name))
@@ -56,16 +57,16 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
       getsValues,
       local,
       nowMs: clock.nowMs(),
-      gets: !getsDatabase(destination) ? "nothing" : isEncrypted ? "encrypted" : "plain",
+      gets: !isDatabaseRecipient(destination) ? "nothing" : isEncrypted ? "encrypted" : "plain",
       isOwn: (series) => isOwnSeries(series, owner, destination),
-      needed: new Set(files.map((file) => heldObject(file, isEncrypted))),
+      needed: new Set(files.map((file) => toFileObjectName(file, isEncrypted))),
     };
     return { isEncrypted, files, wanted };
   }
 
   async function removeUnwanted({ destination, driver }: Visit, listed: readonly Listed[], wanted: Wanted) {
     if (!ownership.mayDelete(destination)) return;
-    for (const name of unwantedObjects(listed, wanted))
+    for (const name of selectUnwantedObjects(listed, wanted))
       await deps.deletion.removeBackup(driver, name).catch((error: unknown) => {
         driver.signal.throwIfAborted();
         // A bucket that locks everything doesn't allow this.
@@ -73,11 +74,15 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
       });
   }
 
-  function seriesFor({ destination, owner }: Visit, listed: readonly Listed[], isEncrypted: boolean) {
-    const terms = `${termsOf(destination)} ${ownerName(owner)}`;
-    const known = written.get(destination.id);
-    if (known?.terms === terms && !isFull(known)) {
-      if (isComplete(known, listed)) return known;
+  function continueOrStartSeries(
+    { destination, owner }: Visit,
+    listed: readonly Listed[],
+    isEncrypted: boolean,
+  ) {
+    const terms = `${toSeriesTerms(destination)} ${formatSeriesOwner(owner)}`;
+    const currentSeries = written.get(destination.id);
+    if (currentSeries?.terms === terms && !isFull(currentSeries)) {
+      if (isComplete(currentSeries, listed)) return currentSeries;
       log.warn(
         { destination: destination.name },
         "a part of the database's backup is gone; starting a new one",
@@ -87,7 +92,7 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
   }
 
   return {
-    termsOf,
+    toSeriesTerms,
     /** The next backup starts a new series. */
     forget: (id: string): unknown => written.delete(id),
 
@@ -95,11 +100,11 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
     async backUp(visit: Visit): Promise<boolean> {
       const { destination, driver } = visit;
       if ((await isHeld(visit)) || ownership.mayHaveOriginal(destination)) return false;
-      const { isEncrypted, files, wanted } = await wantedIn(visit);
-      const listed = await backupsIn(driver);
-      if (!(await knowsLastPart(deps.db, destination.id, listed)))
+      const { isEncrypted, files, wanted } = await planBackupContents(visit);
+      const listed = await listBackupObjects(driver);
+      if (!(await isLastPartKnown(deps.db, destination.id, listed)))
         await deps.oldDatabase.doubtMove(destination.id);
-      const before = seriesFor(visit, listed, isEncrypted);
+      const before = continueOrStartSeries(visit, listed, isEncrypted);
       const isNew = before.parts.length === 0;
       // Deleting comes first, because a full disk gets no space otherwise.
       await removeUnwanted(visit, listed, { ...wanted, current: isNew ? null : before.series });
@@ -112,7 +117,8 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
       }
       written.set(destination.id, { ...after, terms: before.terms });
       await noteLastPart(deps.db, destination.id, after);
-      if (isNew) await removeUnwanted(visit, await backupsIn(driver), { ...wanted, current: after.series });
+      if (isNew)
+        await removeUnwanted(visit, await listBackupObjects(driver), { ...wanted, current: after.series });
       return true;
     },
 
@@ -120,9 +126,9 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
     async clear(visit: Visit): Promise<boolean> {
       const { destination, driver } = visit;
       if ((await isHeld(visit)) || !ownership.mayDelete(destination)) return false;
-      const { wanted } = await wantedIn(visit);
-      await removeUnwanted(visit, await backupsIn(driver), { ...wanted, current: null });
-      const { length } = await backupsIn(driver);
+      const { wanted } = await planBackupContents(visit);
+      await removeUnwanted(visit, await listBackupObjects(driver), { ...wanted, current: null });
+      const { length } = await listBackupObjects(driver);
       if (length === 0) return !(await isHeld(visit));
       throw createConflictError(
         `Snapkeep can't delete ${pluralize(length, "file")} in ${backupPrefix}. It only deletes its own backups, and no locked files. Delete the rest manually.`,
@@ -131,9 +137,9 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
   };
 }
 
-async function backupsIn(driver: Driver): Promise<Listed[]> {
-  const found: Listed[] = [];
-  for await (const one of driver.list(backupPrefix.slice(0, -1)))
-    if (one.name.startsWith(backupPrefix)) found.push(one);
-  return found;
+async function listBackupObjects(driver: Driver): Promise<Listed[]> {
+  const backupObjects: Listed[] = [];
+  for await (const object of driver.list(backupPrefix.slice(0, -1)))
+    if (object.name.startsWith(backupPrefix)) backupObjects.push(object);
+  return backupObjects;
 }

@@ -1,6 +1,6 @@
 export { type DestinationRestore, restoreFromDestination } from "./from-destination.ts";
 export { anchorsName, databaseName } from "./held.ts";
-export { companionsOf } from "./leftovers.ts";
+export { toSqliteSidecarPaths } from "./leftovers.ts";
 export { moveAside } from "./move-aside.ts";
 export { restoreBackup } from "./restore.ts";
 export { logRestored, readRestored } from "./restored.ts";

@@ -12,7 +12,7 @@ export const lockName = "instance.lock";
 export const journalName = `renamed${unfinishedSuffix}`;
 
 /** SQLite keeps these files beside a database that is open. */
-export const companionsOf = (database: string): string[] =>
+export const toSqliteSidecarPaths = (database: string): string[] =>
   ["-wal", "-shm", "-journal"].map((suffix) => `${database}${suffix}`);
 
 /**
@@ -21,7 +21,7 @@ export const companionsOf = (database: string): string[] =>
  */
 export async function removeUnfinished(dataFolder: string, archives: string | null): Promise<void> {
   const names = [databaseName, keyName, changesName, rehearsalName].map((name) => name + unfinishedSuffix);
-  for (const name of [...names, ...companionsOf(databaseName + unfinishedSuffix)])
+  for (const name of [...names, ...toSqliteSidecarPaths(databaseName + unfinishedSuffix)])
     await rm(path.join(dataFolder, name), { force: true });
   const folders = [archivesName, ...heldFolders].map((name) => path.join(dataFolder, name));
   for (const folder of new Set(archives === null ? folders : [...folders, archives]))

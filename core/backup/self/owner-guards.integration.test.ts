@@ -3,9 +3,9 @@ import { writeSetting } from "#core/engine/db/index.ts";
 import { inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures, type RetentionFixture } from "#testing/fixtures/retention-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { knowsLastPart, noteLastPart } from "./last-part.ts";
+import { isLastPartKnown, noteLastPart } from "./last-part.ts";
 import { isOwnSeries, readOwner } from "./owner.ts";
-import { partName } from "./series.ts";
+import { toPartObjectName } from "./series.ts";
 
 const newFixture = prepareRetentionFixtures();
 const ownerOf = (r: RetentionFixture) => readOwner({ ...r, store: r.copies, hasBackups: async () => true });
@@ -42,13 +42,13 @@ it.each([
 
 it.each([
   ["ends with the part that it wrote", true, "a", []],
-  ["has a later part", false, "a", [partName("own", 2, false)]],
-  ["has a later series", false, "a", [partName("other", 0, false)]],
+  ["has a later part", false, "a", [toPartObjectName("own", 2, false)]],
+  ["has a later series", false, "a", [toPartObjectName("other", 0, false)]],
   ["it never wrote to", false, "b", []],
 ])("in a destination that %s, a database knows the last backup: %s", async (_, knows, id, later) => {
   const { db } = await newFixture();
   await noteLastPart(db, "a", { series: "own", parts: [1, 1], isEncrypted: false, sums: null });
-  const names = [partName("own", 0, false), partName("own", 1, false), ...later];
+  const names = [toPartObjectName("own", 0, false), toPartObjectName("own", 1, false), ...later];
   const listed = names.map((name, at) => ({ name, bytes: 1, changedAt: new Date(at) }));
-  expect(await knowsLastPart(db, id, listed)).toBe(knows);
+  expect(await isLastPartKnown(db, id, listed)).toBe(knows);
 });

@@ -5,7 +5,7 @@ import type { DatabaseChoice } from "#core/backup/destinations/names.ts";
 import type { OldDatabase } from "#core/backup/retention/index.ts";
 import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { type Owner, type Series, shortInstallation } from "./series.ts";
+import { type Owner, type Series, shortenInstallationId } from "./series.ts";
 
 const settingKey = "backup.owner";
 /** Stands for this installation under a version whose series had no owner. */
@@ -38,30 +38,35 @@ export async function readOwner(deps: {
   const { prisma } = deps.db;
   const text = await readSetting(prisma, settingKey);
   const findingMs = (await deps.oldDatabase.read())?.atMs ?? null;
-  let known: Stored | null = storedOwner.readOr(text, null);
-  if (known === null || (findingMs !== null && findingMs !== known.findingMs)) {
+  let savedOwner: Stored | null = storedOwner.readOr(text, null);
+  if (savedOwner === null || (findingMs !== null && findingMs !== savedOwner.findingMs)) {
     const first = text === null && (await deps.hasBackups()) ? [earlierVersion] : [];
-    const before = known === null ? first : [...known.before, known.instance];
-    known = { instance: randomBytes(4).toString("hex"), findingMs, before };
-    await writeSetting(prisma, settingKey, JSON.stringify(known));
+    const before = savedOwner === null ? first : [...savedOwner.before, savedOwner.instance];
+    savedOwner = { instance: randomBytes(4).toString("hex"), findingMs, before };
+    await writeSetting(prisma, settingKey, JSON.stringify(savedOwner));
   }
   return {
-    installation: shortInstallation(await deps.store.installation(randomUUID)),
-    instance: known.instance,
-    before: findingMs === null ? known.before : [],
+    installation: shortenInstallationId(await deps.store.installation(randomUUID)),
+    instance: savedOwner.instance,
+    before: findingMs === null ? savedOwner.before : [],
   };
 }
 
 /** Whether this instance can delete a series in a destination. */
 export function isOwnSeries(
   { owner, begunAt }: Pick<Series, "owner" | "begunAt">,
-  own: OwnSeries,
+  ownSeries: OwnSeries,
   destination: { createdAt: Date; databaseChoice: DatabaseChoice | null },
 ): boolean {
   if (owner !== null)
-    return owner.installation === own.installation && [own.instance, ...own.before].includes(owner.instance);
+    return (
+      owner.installation === ownSeries.installation &&
+      [ownSeries.instance, ...ownSeries.before].includes(owner.instance)
+    );
   // Until an administrator has decided, these may have the only instance key outside this host.
   if (destination.databaseChoice === "inherited") return false;
   // The name of a series has whole seconds.
-  return own.before.includes(earlierVersion) && begunAt.getTime() + 1_000 > destination.createdAt.getTime();
+  return (
+    ownSeries.before.includes(earlierVersion) && begunAt.getTime() + 1_000 > destination.createdAt.getTime()
+  );
 }

@@ -47,8 +47,8 @@ export async function packPart({
   clock: Clock;
   signal: AbortSignal;
 }): Promise<Buffer | null> {
-  const endOf = (block: number): number => Math.min(image.bytes, (block + 1) * blockBytes);
-  const read = (block: number): Promise<Buffer> => image.read(block * blockBytes, endOf(block));
+  const getBlockEnd = (block: number): number => Math.min(image.bytes, (block + 1) * blockBytes);
+  const read = (block: number): Promise<Buffer> => image.read(block * blockBytes, getBlockEnd(block));
   const sums = Buffer.alloc(Math.ceil(image.bytes / blockBytes) * sumBytes);
   const changed: number[] = [];
   for (let from = 0; from < image.bytes; from += readBytes) {
@@ -82,8 +82,8 @@ export async function packPart({
     // Never in an unencrypted backup: the key would decrypt everything in the database beside it.
     if (isEncrypted && isKeyFileOf(dataFolder, image.keyMark))
       await tar.addBytes(keyName, await readFile(toKeyFilePath(dataFolder)));
-    const bytes = changed.reduce((sum, block) => sum + endOf(block) - block * blockBytes, 0);
-    await tar.add(before === null ? databaseName : changesName, bytes, each(changed, read));
+    const bytes = changed.reduce((sum, block) => sum + getBlockEnd(block) - block * blockBytes, 0);
+    await tar.add(before === null ? databaseName : changesName, bytes, readBlocks(changed, read));
     await tar.addBytes(signatureName, Buffer.from(sign(tar.sums)));
     await tar.finish();
     return sums;
@@ -93,6 +93,6 @@ export async function packPart({
   }
 }
 
-async function* each(blocks: readonly number[], read: (block: number) => Promise<Buffer>) {
+async function* readBlocks(blocks: readonly number[], read: (block: number) => Promise<Buffer>) {
   for (const block of blocks) yield await read(block);
 }

@@ -23,13 +23,13 @@ import { restoreBackup } from "./restore.ts";
 import {
   aboutName,
   changesName,
-  heldObject,
+  groupIntoSeries,
   newSeries,
   type PartAbout,
-  partName,
-  seriesIn,
   signatureName,
-  signatureOf,
+  signBackupPart,
+  toFileObjectName,
+  toPartObjectName,
 } from "./series.ts";
 import { isComplete } from "./write-series.ts";
 
@@ -75,7 +75,7 @@ function pack(part: number, { about, files, replaced, signedAs, signedBy = key }
   if (signedBy !== null)
     entries.push([
       signatureName,
-      Buffer.from(signatureOf(signedBy, { series: id, part, ...signedAs }, sums)),
+      Buffer.from(signBackupPart(signedBy, { series: id, part, ...signedAs }, sums)),
     ]);
   return repack(entries);
 }
@@ -83,8 +83,8 @@ function pack(part: number, { about, files, replaced, signedAs, signedBy = key }
 async function restore(parts: PartChange[], beside: Record<string, Buffer> = {}) {
   const objects = { ...beside };
   for (const [at, { number = at, ...change }] of parts.entries())
-    objects[partName(id, number, false)] = await pack(number, change);
-  const [series] = seriesIn(Object.keys(objects).map((name) => ({ name, bytes: 1, changedAt: now })));
+    objects[toPartObjectName(id, number, false)] = await pack(number, change);
+  const [series] = groupIntoSeries(Object.keys(objects).map((name) => ({ name, bytes: 1, changedAt: now })));
   if (series === undefined) throw new Error("The destination has no series.");
   const driver = createFolderDriver(folderWith(objects), new AbortController().signal);
   const env = readEnv({ SNAPKEEP_DATA: folderWith({}) });
@@ -132,7 +132,7 @@ it.each([
   ["has the name of the instance key", false, keyName, database],
 ])("a file beside the database that %s is restored: %s", async (...[, isRestored, name, bytes]) => {
   const file = { name, sha256: sha256(database) };
-  const { names } = await restore([{ about: { files: [file] } }], { [heldObject(file, false)]: bytes });
+  const { names } = await restore([{ about: { files: [file] } }], { [toFileObjectName(file, false)]: bytes });
   expect(names).toEqual(isRestored ? [name] : []);
 });
 
@@ -142,7 +142,7 @@ it.each([
   [{ bytes: 9 }, false],
   [{ name: "other" }, false],
 ])("a series whose part is listed with %j is continued: %s", (change, isContinued) => {
-  const listed = { name: partName(id, 0, false), bytes: 10, changedAt: now, ...change };
+  const listed = { name: toPartObjectName(id, 0, false), bytes: 10, changedAt: now, ...change };
   expect(isComplete({ series: id, isEncrypted: false, parts: [10], sums: null }, [listed])).toBe(isContinued);
 });
 
@@ -161,7 +161,7 @@ const wrongSum = { about: { sum: sumOf(other) } };
 const auditFile = { name: "audit/audit-1-2.jsonl.gz", sha256: sha256(database) };
 const withAudit = (bytes: Buffer): BackupChange => ({
   parts: [{ about: { files: [auditFile] } }],
-  objects: { [heldObject(auditFile, false)]: bytes },
+  objects: { [toFileObjectName(auditFile, false)]: bytes },
 });
 const foreign = new Sqlite(database)
   .exec(`INSERT INTO "Setting" VALUES ('installation', '33333333')`)
@@ -176,7 +176,8 @@ const laterId = newSeries(new Date("2030-01-02T00:00:00Z"), {
 async function restoreChosen(backupChange: BackupChange) {
   const { parts = [{}], objects, choice, settings, changedAt, writeFault } = backupChange;
   const packed: Record<string, Buffer> = {};
-  for (const [at, change] of parts.entries()) packed[partName(id, at, false)] = await pack(at, change);
+  for (const [at, change] of parts.entries())
+    packed[toPartObjectName(id, at, false)] = await pack(at, change);
   const config = { kind: "folder", path: folderWith({ ...packed, ...objects }) } as const;
   if (changedAt !== undefined)
     for (const name of Object.keys(packed)) utimesSync(path.join(config.path, name), changedAt, changedAt);
@@ -205,7 +206,11 @@ it.each<[string, string | RegExp, BackupChange]>([
   ["a file is damaged", "jsonl.gz is damaged", withAudit(other)],
   ["a later part is unreadable", "couldn't be read", { parts: [{}, { signedBy: null }] }],
   ["a later part is damaged", "was damaged after", { parts: [{}, wrongSum, wrongSum] }],
-  ["a later series is damaged", "can't be used", { objects: { [partName(laterId, 0, false)]: other } }],
+  [
+    "a later series is damaged",
+    "can't be used",
+    { objects: { [toPartObjectName(laterId, 0, false)]: other } },
+  ],
   ["the key is lost", "Warning: the signature", { settings: { SNAPKEEP_KEY_LOST: "true" } }],
 ])("if %s, a restore from a destination says %s", async (_, words, change) => {
   expect(await restoreChosen(change)).toMatch(words);
@@ -240,7 +245,7 @@ it.each<[string, string, BackupChange]>([
   [
     "a later series needs the recovery kit",
     "--recovery-key",
-    { objects: { [partName(laterId, 0, true)]: other } },
+    { objects: { [toPartObjectName(laterId, 0, true)]: other } },
   ],
   ["the storage fails", "storage_failed", { writeFault: [databaseName, "storage_failed"] }],
   [
@@ -266,7 +271,7 @@ async function restoreAmong(backups: Dated[], choice: Partial<SeriesChoice> = {}
   for (const { inside, files, installation = "11111111" } of backups) {
     const series = newSeries(hour(Number(inside[0])), { installation, instance: "22222222" });
     for (const [part, hours] of inside.entries()) {
-      const file = path.join(folder, partName(series, part, false));
+      const file = path.join(folder, toPartObjectName(series, part, false));
       const content =
         hours === "unreadable"
           ? other

@@ -16,9 +16,9 @@ import {
   partAbout,
   type Series,
   signatureName,
-  signatureOf,
+  signBackupPart,
 } from "./series.ts";
-import { entriesOf } from "./tar-entries.ts";
+import { readTarEntries } from "./tar-entries.ts";
 
 export type Reading = {
   driver: Driver;
@@ -38,14 +38,15 @@ export class NotSigned extends Error {
   override message = "it isn't signed with the key in SNAPKEEP_SECRET";
 }
 
-const sha256Of = (content: Buffer): string => createHash("sha256").update(content).digest("hex");
+const computeSha256 = (content: Buffer): string => createHash("sha256").update(content).digest("hex");
 const parseAbout = (content: Buffer): PartAbout => partAbout.parse(JSON.parse(content.toString("utf8")));
-const filesIn = (source: Readable) => entriesOf(pipeline(source, createGunzip(), () => undefined));
+const readGzippedTar = (source: Readable) =>
+  readTarEntries(pipeline(source, createGunzip(), () => undefined));
 
 /** Reads only the start of a part, so its signature isn't checked. @throws if it is unreadable */
 export async function readAbout(driver: Driver, { name }: Part): Promise<PartAbout | null> {
   const source = await driver.open(name);
-  for await (const entry of source === null ? [] : filesIn(source))
+  for await (const entry of source === null ? [] : readGzippedTar(source))
     return entry.header.name === aboutName ? parseAbout(await buffer(entry)) : null;
   return null;
 }
@@ -68,7 +69,7 @@ export async function applyPart(
   const beside = new Map<string, Buffer>();
   const sums = new Map<string, string>();
   let about: PartAbout | null = null;
-  for await (const entry of filesIn(source)) {
+  for await (const entry of readGzippedTar(source)) {
     const { name } = entry.header;
     if (name === (part === 0 ? databaseName : changesName)) {
       sums.set(name, await newFiles.write(name, entry));
@@ -77,13 +78,13 @@ export async function applyPart(
     if (!small.includes(name)) throw new Error(`it contains ${name}`);
     const content = await buffer(entry);
     beside.set(name, content);
-    if (name !== signatureName) sums.set(name, sha256Of(content));
+    if (name !== signatureName) sums.set(name, computeSha256(content));
     if (name !== aboutName) continue;
     about = parseAbout(content);
     if (until !== null && new Date(about.at) > until) return null;
   }
   if (about === null) throw new Error(`${objectName} doesn't say what it is`);
-  const signature = key === null ? null : signatureOf(key, { series: series.id, part }, sums);
+  const signature = key === null ? null : signBackupPart(key, { series: series.id, part }, sums);
   if (signature !== null && !isSame(Buffer.from(signature), beside.get(signatureName))) throw new NotSigned();
   if (!sums.has(part === 0 ? databaseName : changesName) || (part === 0) !== (about.blocks === null))
     throw new Error(`${objectName} isn't part ${part} of a backup`);
@@ -91,8 +92,8 @@ export async function applyPart(
   return { about, beside };
 }
 
-const isSame = (one: Buffer, other: Buffer | undefined): boolean =>
-  one.length === other?.length && timingSafeEqual(one, other);
+const isSame = (expected: Buffer, other: Buffer | undefined): boolean =>
+  expected.length === other?.length && timingSafeEqual(expected, other);
 
 async function applyChanges(newFiles: NewFiles, about: PartAbout, blocks: readonly number[]): Promise<void> {
   const database = await open(newFiles.temporaryPath(databaseName), "r+");

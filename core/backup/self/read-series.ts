@@ -7,7 +7,7 @@ import { isOutOfSpace } from "#core/kernel/out-of-space.ts";
 import { anchorsName, databaseName, isHeldName, keyName } from "./held.ts";
 import { isSentName } from "./held-files.ts";
 import { applyPart, type Reading, type ReadPart } from "./read-part.ts";
-import { blockBytes, changesName, heldObject, type PartAbout } from "./series.ts";
+import { blockBytes, changesName, type PartAbout, toFileObjectName } from "./series.ts";
 
 type Applied = ReadPart & { count: number; fault: string | null };
 export type ReadDatabase = ReadPart & { installation: string | null; faults: string[] };
@@ -17,12 +17,13 @@ export type ReadDatabase = ReadPart & { installation: string | null; faults: str
  * @returns null if the series begins after the chosen time. @throws if not even its first part is usable.
  */
 export async function readDatabase(reading: Reading): Promise<ReadDatabase | null> {
-  const all = await applyParts(reading, reading.series.parts.length);
-  if (all === null) return null;
-  const { damage, installation } = await examine(reading, all.about);
-  if (damage === null) return { ...all, installation, faults: all.fault === null ? [] : [all.fault] };
+  const appliedParts = await applyParts(reading, reading.series.parts.length);
+  if (appliedParts === null) return null;
+  const { damage, installation } = await examine(reading, appliedParts.about);
+  if (damage === null)
+    return { ...appliedParts, installation, faults: appliedParts.fault === null ? [] : [appliedParts.fault] };
   // Earlier versions went on uploading a damaged database. Damage stays, so the last whole part is found by halving.
-  let [good, bad] = [0, all.count];
+  let [good, bad] = [0, appliedParts.count];
   while (bad - good > 1) {
     const count = Math.floor((good + bad) / 2);
     const some = await applyParts(reading, count);
@@ -30,10 +31,10 @@ export async function readDatabase(reading: Reading): Promise<ReadDatabase | nul
     else bad = count;
   }
   const whole = good === 0 ? null : await applyParts(reading, good);
-  const found = whole === null ? null : await examine(reading, whole.about);
-  if (whole === null || found?.damage !== null) throw new Error(`its database is damaged (${damage})`);
-  const fault = `The database was damaged after ${utc(new Date(whole.about.at))} (${damage}).`;
-  return { ...whole, installation: found.installation, faults: [fault] };
+  const examination = whole === null ? null : await examine(reading, whole.about);
+  if (whole === null || examination?.damage !== null) throw new Error(`its database is damaged (${damage})`);
+  const fault = `The database was damaged after ${formatBackupTime(new Date(whole.about.at))} (${damage}).`;
+  return { ...whole, installation: examination.installation, faults: [fault] };
 }
 
 /** Applies the first parts, up to an unreadable one. */
@@ -49,7 +50,7 @@ async function applyParts(reading: Reading, most: number): Promise<Applied | nul
     } catch (error) {
       if (last === null || isDiskFull(error)) throw error;
       // Earlier parts are complete, and later ones depend on this one.
-      const fault = `Changes after ${utc(new Date(last.about.at))} couldn't be read: ${reasonOf(error)}`;
+      const fault = `Changes after ${formatBackupTime(new Date(last.about.at))} couldn't be read: ${describeRestoreError(error)}`;
       return { ...last, fault };
     }
   }
@@ -80,12 +81,12 @@ export async function readFiles({ driver, series, newFiles }: Reading, { about, 
     names.push(name);
   }
   for (const file of about.files.filter(({ name }) => isHeldName(name) && isSentName(name))) {
-    const source = await driver.open(heldObject(file, series.isEncrypted));
-    const unreadable = (error: unknown): string => {
+    const source = await driver.open(toFileObjectName(file, series.isEncrypted));
+    const ignoreUnlessDiskFull = (error: unknown): string => {
       if (isDiskFull(error)) throw error;
       return "";
     };
-    const sum = source === null ? null : await newFiles.write(file.name, source).catch(unreadable);
+    const sum = source === null ? null : await newFiles.write(file.name, source).catch(ignoreUnlessDiskFull);
     if (sum === file.sha256) names.push(file.name);
     else {
       faults.push(`${file.name} is ${sum === null ? "missing" : "damaged"}.`);
@@ -99,7 +100,8 @@ export async function readFiles({ driver, series, newFiles }: Reading, { about, 
 export const isDiskFull = (error: unknown): boolean =>
   isOutOfSpace(error) || (isAppError(error) && error.code === "storage_full");
 
-export const reasonOf = (error: unknown): string =>
+export const describeRestoreError = (error: unknown): string =>
   isAppError(error) ? error.userMessage : `${error instanceof Error ? error.message : String(error)}.`;
 
-export const utc = (at: Date): string => `${at.toISOString().slice(0, 16).replace("T", " ")} UTC`;
+export const formatBackupTime = (at: Date): string =>
+  `${at.toISOString().slice(0, 16).replace("T", " ")} UTC`;

@@ -1,14 +1,14 @@
 import type { Driver } from "#core/engine/storage/index.ts";
 import { readAbout } from "./read-part.ts";
-import { lastPartOf, type Series } from "./series.ts";
+import { findLastRestorablePart, type Series } from "./series.ts";
 
 /**
  * The series for a restore, newest first. Both kinds of time can be wrong: a name has that of the Snapkeep host's clock,
  * and a copied file that of the copying. Where they disagree about an installation's order, its series are replaced by
  * ones with the time of their contents. They only swap positions with each other.
- * @param byFileTime from `seriesIn`
+ * @param byFileTime from `groupIntoSeries`
  */
-export async function inRestoreOrder(byFileTime: readonly Series[], driver: Driver): Promise<Series[]> {
+export async function sortSeriesForRestore(byFileTime: readonly Series[], driver: Driver): Promise<Series[]> {
   let ordered = [...byFileTime];
   const installations = new Set(byFileTime.flatMap(({ owner }) => owner?.installation ?? []));
   for (const installation of installations.size === 0 ? [null] : installations) {
@@ -32,7 +32,7 @@ const isInOrderOfNames = (newestFirst: readonly Series[]): boolean =>
  * contents, which corrects a clock that was ahead, and keeps a forged time from moving a series forward.
  */
 async function withTimeOfContents(series: Series, driver: Driver): Promise<Series> {
-  const part = lastPartOf(series);
+  const part = findLastRestorablePart(series);
   if (part === undefined) return series;
   const about = await readAbout(driver, part).catch(() => null);
   const insideMs = Date.parse(about?.at ?? "") || Infinity;

@@ -6,8 +6,8 @@ import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { createDataFolder } from "./create-data-folder.ts";
 import { archivesName, databaseName, isHeldName, keyName, sumsName } from "./held.ts";
 import type { ReplacedFiles } from "./move-aside.ts";
-import { restoredKey, restoredNote } from "./restored.ts";
-import { entriesOf } from "./tar-entries.ts";
+import { restoredKey, serializeRestoredNote } from "./restored.ts";
+import { readTarEntries } from "./tar-entries.ts";
 
 export type RestoreReport = {
   dataFolder: string;
@@ -28,19 +28,20 @@ export async function restoreBackup({ env, file, withArchives, onBytes }: Option
       async (newFiles) => {
         const sums = new Map<string, string>();
         let list = "";
-        for await (const entry of entriesIn(file, onBytes)) {
+        for await (const entry of readBackupEntries(file, onBytes)) {
           const { name } = entry.header;
-          if (!isHeldName(name) || entry.header.type !== "file") throw notOurs(file, `it contains ${name}`);
+          if (!isHeldName(name) || entry.header.type !== "file")
+            throw createInvalidBackupError(file, `it contains ${name}`);
           if (name === sumsName) {
             for await (const chunk of entry) list += chunk.toString("latin1");
           } else if (withArchives || !name.startsWith(`${archivesName}/`)) {
             sums.set(name, await newFiles.write(name, entry));
           } else entry.resume();
         }
-        const names = checkedNames(file, list, sums, withArchives);
+        const names = verifyListedFiles(file, list, sums, withArchives);
         for (const name of sums.keys()) if (!names.includes(name)) await newFiles.drop(name);
         // A rehearsal doesn't get production's archive folder, so it uses the copies.
-        const note = restoredNote({ from: path.basename(file), withoutArchives: env.isRehearsal });
+        const note = serializeRestoredNote({ from: path.basename(file), withoutArchives: env.isRehearsal });
         noteInCopy(newFiles.temporaryPath(databaseName), restoredKey, note);
         return { names };
       },
@@ -53,15 +54,15 @@ export async function restoreBackup({ env, file, withArchives, onBytes }: Option
     };
   } catch (error) {
     if (isAppError(error)) throw error;
-    // `entriesIn` explains the system's errors about the backup file, so this one is about the data folder.
+    // `readBackupEntries` explains the system's errors about the backup file, so this one is about the data folder.
     if (error instanceof Error && "syscall" in error)
       throw openFault(path.resolve(env.SNAPKEEP_DATA, databaseName), error);
-    throw notOurs(file, error instanceof Error ? error.message : String(error));
+    throw createInvalidBackupError(file, error instanceof Error ? error.message : String(error));
   }
 }
 
 /** The files in the backup's own list. @throws AppError if one is missing or different. */
-function checkedNames(
+function verifyListedFiles(
   file: string,
   list: string,
   sums: ReadonlyMap<string, string>,
@@ -72,18 +73,18 @@ function checkedNames(
     return sum === undefined || name === undefined ? [] : [{ sum, name }];
   });
   if (!listed.some(({ name }) => name === databaseName))
-    throw notOurs(file, "it is incomplete or has no database");
+    throw createInvalidBackupError(file, "it is incomplete or has no database");
   const wanted = listed.filter(({ name }) => withArchives || !name.startsWith(`${archivesName}/`));
   const wrong = wanted.find(({ name, sum }) => sums.get(name) !== sum);
-  if (wrong !== undefined) throw notOurs(file, `${wrong.name} doesn't match its checksum`);
+  if (wrong !== undefined) throw createInvalidBackupError(file, `${wrong.name} doesn't match its checksum`);
   return wanted.map(({ name }) => name);
 }
 
-async function* entriesIn(file: string, onBytes: (bytes: number) => void) {
+async function* readBackupEntries(file: string, onBytes: (bytes: number) => void) {
   const source = createReadStream(path.resolve(file), { highWaterMark: 1024 * 1024 });
   source.on("data", (chunk) => onBytes(chunk.length));
   try {
-    yield* entriesOf(source);
+    yield* readTarEntries(source);
   } catch (cause) {
     if (!(cause instanceof Error && "syscall" in cause)) throw cause;
     const userMessage = `Can't read ${file}: ${cause.message}.`;
@@ -91,7 +92,7 @@ async function* entriesIn(file: string, onBytes: (bytes: number) => void) {
   }
 }
 
-const notOurs = (file: string, why: string): AppError =>
+const createInvalidBackupError = (file: string, why: string): AppError =>
   new AppError({
     code: "invalid_input",
     userMessage: `${file} is damaged or isn't a Snapkeep backup: ${why}. Nothing was restored.`,

@@ -15,7 +15,8 @@ const note = z.object({
   withoutArchives: z.boolean().default(false),
 });
 const storedNote = defineStoredJson("the note about the restore of its database", note);
-export const restoredNote = (found: z.input<typeof note>): string => JSON.stringify(note.parse(found));
+export const serializeRestoredNote = (restoreDetails: z.input<typeof note>): string =>
+  JSON.stringify(note.parse(restoreDetails));
 
 /** Whether this is the first start after a restore of the database, with its details. */
 export async function readRestored({ prisma }: Database): Promise<z.output<typeof note> | null> {
@@ -25,10 +26,10 @@ export async function readRestored({ prisma }: Database): Promise<z.output<typeo
 
 /** Records the restore in the audit log. The entry before this one is the last from the backup. */
 export async function logRestored(db: Database, audit: AuditService): Promise<void> {
-  const found = await readRestored(db);
-  if (found === null) return;
-  const target = { id: null, label: found.from };
-  const detail = found.at === null ? null : `database as of ${found.at}`;
+  const restoreDetails = await readRestored(db);
+  if (restoreDetails === null) return;
+  const target = { id: null, label: restoreDetails.from };
+  const detail = restoreDetails.at === null ? null : `database as of ${restoreDetails.at}`;
   await db.transaction(async (tx) => {
     await audit.write(
       createSystemSubject({ action: "records.restore", by: "snapkeep", target }),

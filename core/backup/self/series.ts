@@ -43,22 +43,22 @@ export type HeldFile = PartAbout["files"][number];
 
 /** Eight characters each. A copy of a database has the same installation, but is another instance. */
 export type Owner = { installation: string; instance: string };
-export const ownerName = ({ installation, instance }: Owner): string => `${installation}-${instance}`;
-export const shortInstallation = (id: string): string => id.slice(0, 8);
+export const formatSeriesOwner = ({ installation, instance }: Owner): string => `${installation}-${instance}`;
+export const shortenInstallationId = (id: string): string => id.slice(0, 8);
 
 export const newSeries = (at: Date, owner: Owner): string =>
-  `${at.toISOString().slice(0, 19).replaceAll(":", "-")}Z-${randomBytes(4).toString("hex")}-${ownerName(owner)}`;
-const suffixIf = (isEncrypted: boolean): string => (isEncrypted ? encryptedSuffix : "");
-export const partName = (series: string, part: number, isEncrypted: boolean): string =>
-  `${backupPrefix}${series}/${String(part).padStart(6, "0")}.tar.gz${suffixIf(isEncrypted)}`;
-export const heldObject = ({ name, sha256, kit }: HeldFile, isEncrypted: boolean): string =>
-  `${filesPrefix}${name}~${sha256.slice(0, 16)}${kit === undefined ? "" : `-${kit}`}${suffixIf(isEncrypted)}`;
+  `${at.toISOString().slice(0, 19).replaceAll(":", "-")}Z-${randomBytes(4).toString("hex")}-${formatSeriesOwner(owner)}`;
+const getEncryptionSuffix = (isEncrypted: boolean): string => (isEncrypted ? encryptedSuffix : "");
+export const toPartObjectName = (series: string, part: number, isEncrypted: boolean): string =>
+  `${backupPrefix}${series}/${String(part).padStart(6, "0")}.tar.gz${getEncryptionSuffix(isEncrypted)}`;
+export const toFileObjectName = ({ name, sha256, kit }: HeldFile, isEncrypted: boolean): string =>
+  `${filesPrefix}${name}~${sha256.slice(0, 16)}${kit === undefined ? "" : `-${kit}`}${getEncryptionSuffix(isEncrypted)}`;
 
 /**
  * Covers the position of a part, too, so that it isn't valid in another series.
  * @param sums the SHA-256 of the other files of the part, in their order.
  */
-export const signatureOf = (
+export const signBackupPart = (
   box: Pick<SecretBox, "sign">,
   { series, part }: { series: string; part: number },
   sums: ReadonlyMap<string, string>,
@@ -76,37 +76,37 @@ export type Series = {
   begunAt: Date;
   isEncrypted: boolean;
   parts: Part[];
-  /** The time of its `lastPartOf`. null: the first part is missing. */
+  /** The time of its `findLastRestorablePart`. null: the first part is missing. */
   changedAt: Date | null;
 };
 
 /** The last part before a missing one: a restore gets this far. */
-export const lastPartOf = ({ parts }: Series): Part | undefined =>
+export const findLastRestorablePart = ({ parts }: Series): Part | undefined =>
   parts.findLast(({ part }, at) => part === at);
 
 /**
  * The series in a destination, newest first. Uses the destination's own times, because the clock of this host may have
  * been wrong.
  */
-export function seriesIn(listed: readonly Listed[]): Series[] {
-  const found = new Map<string, Series>();
-  for (const one of listed) {
-    const [, id, number, suffix] = partPattern.exec(one.name) ?? [];
+export function groupIntoSeries(listed: readonly Listed[]): Series[] {
+  const seriesByKey = new Map<string, Series>();
+  for (const object of listed) {
+    const [, id, number, suffix] = partPattern.exec(object.name) ?? [];
     if (id === undefined) continue;
     const key = `${id}${suffix ?? ""}`;
-    const series = found.get(key) ?? emptySeries(id, suffix !== undefined);
-    series.parts.push({ ...one, part: Number(number) });
-    found.set(key, series);
+    const series = seriesByKey.get(key) ?? createEmptySeries(id, suffix !== undefined);
+    series.parts.push({ ...object, part: Number(number) });
+    seriesByKey.set(key, series);
   }
-  for (const series of found.values()) {
+  for (const series of seriesByKey.values()) {
     series.parts.sort((a, b) => a.part - b.part);
-    series.changedAt = lastPartOf(series)?.changedAt ?? null;
+    series.changedAt = findLastRestorablePart(series)?.changedAt ?? null;
   }
-  const timeOf = ({ changedAt }: Series): number => changedAt?.getTime() ?? 0;
-  return [...found.values()].sort((a, b) => timeOf(b) - timeOf(a) || (a.id < b.id ? 1 : -1));
+  const toChangedMs = ({ changedAt }: Series): number => changedAt?.getTime() ?? 0;
+  return [...seriesByKey.values()].sort((a, b) => toChangedMs(b) - toChangedMs(a) || (a.id < b.id ? 1 : -1));
 }
 
-function emptySeries(id: string, isEncrypted: boolean): Series {
+function createEmptySeries(id: string, isEncrypted: boolean): Series {
   const [, hour, minute, second, installation, instance] = idPattern.exec(id) ?? [];
   const owner = installation === undefined || instance === undefined ? null : { installation, instance };
   const begunAt = new Date(Date.parse(`${hour}:${minute}:${second}Z`) || 0);
@@ -117,9 +117,9 @@ const newestKept = 3;
 const daysKept = 7;
 
 /** Selects series to delete. The latest few stay, and the latest of each of the last days with a backup. */
-export function outdatedSeries(all: readonly Series[]): Series[] {
-  const dayOf = ({ changedAt }: Series) => changedAt?.toISOString().slice(0, 10);
-  const days = [...new Set(all.flatMap((series) => dayOf(series) ?? []))].slice(0, daysKept);
-  const lastOfDays = new Set(days.map((day) => all.find((series) => dayOf(series) === day)));
-  return all.filter((series, at) => at >= newestKept && !lastOfDays.has(series));
+export function selectOutdatedSeries(allSeries: readonly Series[]): Series[] {
+  const toChangedDay = ({ changedAt }: Series) => changedAt?.toISOString().slice(0, 10);
+  const days = [...new Set(allSeries.flatMap((series) => toChangedDay(series) ?? []))].slice(0, daysKept);
+  const lastOfDays = new Set(days.map((day) => allSeries.find((series) => toChangedDay(series) === day)));
+  return allSeries.filter((series, at) => at >= newestKept && !lastOfDays.has(series));
 }

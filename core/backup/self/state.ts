@@ -1,6 +1,10 @@
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import type { createDrivers, DestinationRecord } from "#core/backup/destinations/index.ts";
-import { backupKeyOf, type DatabaseUse, getsDatabase } from "#core/backup/destinations/names.ts";
+import {
+  type DatabaseUse,
+  isDatabaseRecipient,
+  toBackupSettingKey,
+} from "#core/backup/destinations/names.ts";
 import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
 import { formatDestinationLocation } from "#core/engine/storage/contract.ts";
 import type { Env } from "#core/kernel/env.ts";
@@ -12,40 +16,41 @@ type BackupState = NonNullable<Destination["backup"]>;
 export function createBackupStates(deps: {
   db: Database;
   env: Env;
-  drivers: Pick<ReturnType<typeof createDrivers>, "isEncrypted" | "knownConfigOf">;
+  drivers: Pick<ReturnType<typeof createDrivers>, "isEncrypted" | "tryDecryptConfig">;
 }) {
   const { prisma } = deps.db;
   const hasSecret = deps.env.SNAPKEEP_SECRET !== undefined;
   const faults = new Map<string, { text: string; destination: DestinationRecord }>();
-  const lastAt = (id: string): Promise<string | null> => readSetting(prisma, backupKeyOf(id));
+  const readLastBackupTime = (id: string): Promise<string | null> =>
+    readSetting(prisma, toBackupSettingKey(id));
 
-  function locationOf(destination: DestinationRecord): string | null {
-    const config = deps.drivers.knownConfigOf(destination);
+  function findLocationText(destination: DestinationRecord): string | null {
+    const config = deps.drivers.tryDecryptConfig(destination);
     return config && formatDestinationLocation(config);
   }
   /** Unchanged settings aren't parsed, because they can be unreadable. */
-  const isSameLocation = (one: DestinationRecord, other: DestinationRecord): boolean =>
-    one.sealedConfig === other.sealedConfig || locationOf(one) === locationOf(other);
-  function faultOf(destination: DestinationRecord): string | null {
+  const isSameLocation = (first: DestinationRecord, other: DestinationRecord): boolean =>
+    first.sealedConfig === other.sealedConfig || findLocationText(first) === findLocationText(other);
+  function findCurrentFault(destination: DestinationRecord): string | null {
     const fault = faults.get(destination.id);
     return fault !== undefined && isSameLocation(fault.destination, destination) ? fault.text : null;
   }
 
-  async function stateOf(destination: DestinationRecord): Promise<BackupState> {
+  async function readBackupState(destination: DestinationRecord): Promise<BackupState> {
     const { id } = destination;
-    const needs = needsOf(deps.drivers.isEncrypted(destination), hasSecret);
-    return { lastAt: await lastAt(id), fault: faultOf(destination), needs };
+    const needs = determineRestoreNeeds(deps.drivers.isEncrypted(destination), hasSecret);
+    return { lastAt: await readLastBackupTime(id), fault: findCurrentFault(destination), needs };
   }
-  async function databaseUseOf(destination: DestinationRecord): Promise<DatabaseUse> {
+  async function readDatabaseUse(destination: DestinationRecord): Promise<DatabaseUse> {
     const { id, databaseChoice } = destination;
-    if (!getsDatabase(destination)) return (await lastAt(id)) === null ? "none" : "left";
+    if (!isDatabaseRecipient(destination)) return (await readLastBackupTime(id)) === null ? "none" : "left";
     return databaseChoice === "chosen" || databaseChoice === "inherited" ? databaseChoice : "automatic";
   }
 
   return {
-    lastAt,
-    stateOf,
-    databaseUseOf,
+    readLastBackupTime,
+    readBackupState,
+    readDatabaseUse,
     /** The backup doesn't count if the address was changed while it was written. */
     async noteDone(destination: DestinationRecord, at: Date): Promise<void> {
       const { id } = destination;
@@ -53,7 +58,7 @@ export function createBackupStates(deps: {
       await deps.db.transaction(async (tx) => {
         const current = await tx.destination.findUnique({ where: { id } });
         if (current !== null && isSameLocation(current, destination))
-          await writeSetting(tx, backupKeyOf(id), at.toISOString());
+          await writeSetting(tx, toBackupSettingKey(id), at.toISOString());
       });
     },
     noteFault: (destination: DestinationRecord, text: string): unknown =>
@@ -61,21 +66,29 @@ export function createBackupStates(deps: {
     /** Call it when the destination has no backups any more. */
     async forget(id: string): Promise<void> {
       faults.delete(id);
-      await prisma.setting.deleteMany({ where: { key: backupKeyOf(id) } });
+      await prisma.setting.deleteMany({ where: { key: toBackupSettingKey(id) } });
     },
-    viewOf: async (destination: DestinationRecord): Promise<Pick<Destination, "backup" | "databaseUse">> => ({
-      backup: getsDatabase(destination) ? await stateOf(destination) : null,
-      databaseUse: await databaseUseOf(destination),
+    readBackupStatus: async (
+      destination: DestinationRecord,
+    ): Promise<Pick<Destination, "backup" | "databaseUse">> => ({
+      backup: isDatabaseRecipient(destination) ? await readBackupState(destination) : null,
+      databaseUse: await readDatabaseUse(destination),
     }),
-    async standingOf(destination: DestinationRecord) {
+    async readDatabaseUseSummary(destination: DestinationRecord) {
       const { id, name, databaseChoice } = destination;
       const isRefused = databaseChoice === "refused";
-      return { id, name, isRefused, use: await databaseUseOf(destination), fault: faultOf(destination) };
+      return {
+        id,
+        name,
+        isRefused,
+        use: await readDatabaseUse(destination),
+        fault: findCurrentFault(destination),
+      };
     },
   };
 }
 
-function needsOf(isEncrypted: boolean, hasSecret: boolean): BackupState["needs"] {
+function determineRestoreNeeds(isEncrypted: boolean, hasSecret: boolean): BackupState["needs"] {
   if (isEncrypted) return hasSecret ? "kit and secret" : "kit";
   return hasSecret ? "secret" : "key";
 }

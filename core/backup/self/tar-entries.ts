@@ -5,7 +5,7 @@ import { extract, type Header } from "tar-stream";
 type TarEntry = AsyncIterable<Buffer> & { header: Header; resume(): void };
 
 /** The entries of a tar in order. Leaving the loop also closes the source. */
-export async function* entriesOf(source: Readable): AsyncGenerator<TarEntry> {
+export async function* readTarEntries(source: Readable): AsyncGenerator<TarEntry> {
   const tar = extract();
   source.on("error", (error) => tar.destroy(error));
   source.pipe(tar);

@@ -49,13 +49,13 @@ export async function createTarFile(
   async function add(name: string, bytes: number, source: AsyncIterable<Buffer> | Iterable<Buffer>) {
     const hash = createHash("sha256");
     const header = { name, size: bytes, mode: 0o600, mtime: new Date() };
-    let end: (error?: Error | null) => void = () => undefined;
+    let settleEntry: (error?: Error | null) => void = () => undefined;
     const ended = new Promise<void>((resolve, reject) => {
-      end = (error) => (error ? reject(error) : resolve());
+      settleEntry = (error) => (error ? reject(error) : resolve());
     });
     ended.catch(() => undefined);
-    const all = async () => {
-      const sink = tar.entry(header, (error) => end(error));
+    const writeEntry = async () => {
+      const sink = tar.entry(header, (error) => settleEntry(error));
       for await (const chunk of source) {
         hash.update(chunk);
         if (!sink.write(chunk)) await new Promise<void>((resolve) => sink.once("drain", resolve));
@@ -64,7 +64,7 @@ export async function createTarFile(
       await ended;
     };
     // A failed write destroys the tar, whose own error would hide the cause.
-    const withCause = all().catch((error: unknown) => (isBroken ? failed : Promise.reject(error)));
+    const withCause = writeEntry().catch((error: unknown) => (isBroken ? failed : Promise.reject(error)));
     await Promise.race([withCause, failed]);
     sums.set(name, hash.digest("hex"));
   }

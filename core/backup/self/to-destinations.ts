@@ -1,7 +1,7 @@
 import { rm } from "node:fs/promises";
 import path from "node:path";
 import type { CopyStore, createDrivers, DestinationRecord } from "#core/backup/destinations/index.ts";
-import { destinationPatienceMs, getsDatabase } from "#core/backup/destinations/names.ts";
+import { destinationPatienceMs, isDatabaseRecipient } from "#core/backup/destinations/names.ts";
 import type { OldDatabase } from "#core/backup/retention/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import { waitAtMost } from "#core/kernel/ends-within.ts";
@@ -40,9 +40,10 @@ export function createDestinationBackups(deps: Deps) {
   const folder = path.join(deps.dataFolder, "backups");
   const lanes = createOneJobPerKey();
   const turns = createJobQueue(1);
-  const alone = <T>(work: () => Promise<T>) => turns.run({ system: "database", signal: rounds.signal }, work);
+  const runExclusively = <T>(work: () => Promise<T>) =>
+    turns.run({ system: "database", signal: rounds.signal }, work);
   const inDestination = createInDestination(
-    { ...deps, images: { read: (work, signal) => alone(() => deps.images.read(work, signal)) } },
+    { ...deps, images: { read: (work, signal) => runExclusively(() => deps.images.read(work, signal)) } },
     folder,
   );
   const lastTries = new Map<string, { terms: string; atMs: number }>();
@@ -53,22 +54,26 @@ export function createDestinationBackups(deps: Deps) {
   async function isDue(destination: DestinationRecord): Promise<boolean> {
     const { id, enabled, heldFor, databaseChoice } = destination;
     if (!enabled || heldFor !== null) return false;
-    const mustClear = databaseChoice === "refused" && (await states.databaseUseOf(destination)) === "left";
-    if (!getsDatabase(destination) && !mustClear) return false;
+    const mustClear = databaseChoice === "refused" && (await states.readDatabaseUse(destination)) === "left";
+    if (!isDatabaseRecipient(destination) && !mustClear) return false;
     const last = lastTries.get(id);
-    return last?.terms !== inDestination.termsOf(destination) || clock.monotonicMs() - last.atMs >= everyMs;
+    return (
+      last?.terms !== inDestination.toSeriesTerms(destination) || clock.monotonicMs() - last.atMs >= everyMs
+    );
   }
 
   async function hasBackups(): Promise<boolean> {
-    const times = await Promise.all((await store.destinations()).map(({ id }) => states.lastAt(id)));
+    const times = await Promise.all(
+      (await store.destinations()).map(({ id }) => states.readLastBackupTime(id)),
+    );
     return times.some((at) => at !== null);
   }
 
   /** @returns whether the location could be used. */
   async function visit(destination: DestinationRecord): Promise<boolean> {
-    const owner = await alone(() => readOwner({ ...deps, hasBackups }));
+    const owner = await runExclusively(() => readOwner({ ...deps, hasBackups }));
     const driver = await drivers.open(destination, rounds.signal);
-    const gets = getsDatabase(destination);
+    const gets = isDatabaseRecipient(destination);
     const work = gets ? inDestination.backUp : inDestination.clear;
     if (!(await work({ destination, driver, owner }).finally(() => driver.close()))) return false;
     await (gets ? states.noteDone(destination, new Date(clock.nowMs())) : states.forget(destination.id));
@@ -76,10 +81,12 @@ export function createDestinationBackups(deps: Deps) {
   }
 
   /** The age of the last backup when Snapkeep last had the chance to write one. null: it had none since its start. */
-  async function ageOf({ id, updatedAt }: DestinationRecord): Promise<number | null> {
+  async function readBackupAgeMs({ id, updatedAt }: DestinationRecord): Promise<number | null> {
     const isStuck = clock.monotonicMs() - (beganMs.get(id) ?? Number.POSITIVE_INFINITY) > visitMs;
     const atMs = isStuck ? clock.nowMs() : endedAtMs.get(id);
-    return atMs === undefined ? null : atMs - new Date((await states.lastAt(id)) ?? updatedAt).getTime();
+    return atMs === undefined
+      ? null
+      : atMs - new Date((await states.readLastBackupTime(id)) ?? updatedAt).getTime();
   }
 
   async function visitIfDue(destination: DestinationRecord, terms: string): Promise<void> {
@@ -106,7 +113,7 @@ export function createDestinationBackups(deps: Deps) {
   async function visitAll(): Promise<void> {
     for (const destination of await store.destinations()) {
       if (rounds.signal.aborted || lanes.isBusy(destination.id)) continue;
-      const terms = inDestination.termsOf(destination);
+      const terms = inDestination.toSeriesTerms(destination);
       const visited = lanes.startUnlessBusy(destination.id, () => visitIfDue(destination, terms));
       // Usually one at a time, because each backup in progress has a file on this host.
       await waitAtMost(visited, destinationPatienceMs);
@@ -127,23 +134,24 @@ export function createDestinationBackups(deps: Deps) {
     runRound: () => visitAll().then(lanes.idle),
     /** Makes the next check back up again immediately; only for tests. */
     soon: () => lastTries.clear(),
-    viewOf: states.viewOf,
+    readBackupStatus: states.readBackupStatus,
     /** For alerts: the destinations of the database, and the state of their backups. */
     async states() {
-      const all = (await store.destinations()).filter(
-        (one) => one.enabled && one.heldFor === null && getsDatabase(one),
+      const activeDestinations = (await store.destinations()).filter(
+        (destination) =>
+          destination.enabled && destination.heldFor === null && isDatabaseRecipient(destination),
       );
       return Promise.all(
-        all.map(async (one) => ({
-          id: one.id,
-          name: one.name,
-          ageMs: await ageOf(one),
-          ...(await states.stateOf(one)),
+        activeDestinations.map(async (destination) => ({
+          id: destination.id,
+          name: destination.name,
+          ageMs: await readBackupAgeMs(destination),
+          ...(await states.readBackupState(destination)),
         })),
       );
     },
     /** For alerts: whether each destination gets the database. */
-    uses: async () => Promise.all((await store.destinations()).map(states.standingOf)),
+    uses: async () => Promise.all((await store.destinations()).map(states.readDatabaseUseSummary)),
     start(): void {
       cleared = rm(folder, { recursive: true, force: true }).catch((error: unknown) =>
         log.warn({ err: error }, "unfinished backups could not be removed"),
@@ -161,7 +169,7 @@ export function createDestinationBackups(deps: Deps) {
 export const noBackups: ReturnType<typeof createDestinationBackups> = {
   runRound: async () => undefined,
   soon: () => undefined,
-  viewOf: async () => ({ backup: null, databaseUse: "none" }),
+  readBackupStatus: async () => ({ backup: null, databaseUse: "none" }),
   states: async () => [],
   uses: async () => [],
   start: () => undefined,

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { Listed } from "#core/engine/storage/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { isOwnSeries } from "./owner.ts";
-import { unwantedObjects, type Wanted } from "./unwanted.ts";
+import { selectUnwantedObjects, type Wanted } from "./unwanted.ts";
 
 const nowMs = Date.parse("2027-03-01T12:00:00Z");
 const sum = "0123456789abcdef";
@@ -96,7 +96,7 @@ it.each<[string, Listed, Listed[], Partial<Wanted>, "goes" | "stays"]>([
     isOwn: (one) => isOwnSeries(one, own, destination),
     ...more,
   };
-  expect(unwantedObjects([...beside, subject], wanted).includes(subject.name) ? "goes" : "stays").toBe(
+  expect(selectUnwantedObjects([...beside, subject], wanted).includes(subject.name) ? "goes" : "stays").toBe(
     expected,
   );
 });

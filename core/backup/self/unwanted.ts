@@ -2,7 +2,7 @@ import { backupPrefix } from "#core/backup/deletion/index.ts";
 import { encryptedSuffix, type Listed } from "#core/engine/storage/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { hasValues, isAuditName, isSentName } from "./held-files.ts";
-import { filesPrefix, type HeldFile, outdatedSeries, type Series, seriesIn } from "./series.ts";
+import { filesPrefix, groupIntoSeries, type HeldFile, type Series, selectOutdatedSeries } from "./series.ts";
 
 /** Files that were deleted here may be needed to restore an older series. */
 const heldMs = 30 * dayMs;
@@ -22,14 +22,14 @@ export type Wanted = {
 };
 
 /** The objects of database backups to delete from a destination. */
-export function unwantedObjects(listed: readonly Listed[], wanted: Wanted): string[] {
+export function selectUnwantedObjects(listed: readonly Listed[], wanted: Wanted): string[] {
   const { gets, current, isOwn } = wanted;
   // Unencrypted backups go only after an encrypted one has replaced them.
   const isBanned = (isEncrypted: boolean): boolean =>
     gets === "nothing" || (gets === "encrypted" && !isEncrypted && current !== null);
-  const allSeries = seriesIn(listed);
+  const allSeries = groupIntoSeries(listed);
   const ownSeries = allSeries.filter(isOwn);
-  const outdated = outdatedSeries(ownSeries);
+  const outdated = selectOutdatedSeries(ownSeries);
   const seriesToDelete = ownSeries.filter(
     (series) => series.id !== current && (isBanned(series.isEncrypted) || outdated.includes(series)),
   );

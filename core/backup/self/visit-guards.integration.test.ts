@@ -9,7 +9,7 @@ import { testChainKey } from "#testing/data/audit-log.ts";
 import { content, type DestinationChange, daysAgo } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { readOwner } from "./owner.ts";
-import { filesPrefix, newSeries, partName } from "./series.ts";
+import { filesPrefix, newSeries, toPartObjectName } from "./series.ts";
 import { createBackupStates } from "./state.ts";
 import { createDestinationBackups } from "./to-destinations.ts";
 
@@ -42,7 +42,7 @@ async function afterRound({ destination = {}, ownership, isMoved, around }: Visi
   await fixture.addDestinations({ a: destination });
   const driver = await fixture.open("a");
   const owner = await readOwner({ ...fixture, store, hasBackups: async () => false });
-  const earlierPart = partName(newSeries(yesterday, owner), 0, false);
+  const earlierPart = toPartObjectName(newSeries(yesterday, owner), 0, false);
   for (const name of [earlierPart, unwantedFile])
     await driver.put(name, Readable.from([content]), { bytes: content.length, lock: "none" });
 
@@ -52,7 +52,12 @@ async function afterRound({ destination = {}, ownership, isMoved, around }: Visi
     if (isMoved) await db.prisma.destination.update({ where: { id: "a" }, data: { sealedConfig: "/moved" } });
     return opened;
   }
-  const drivers = { open, isEncrypted: () => false, kitOf: () => null, knownConfigOf };
+  const drivers = {
+    open,
+    isEncrypted: () => false,
+    computeRecoveryKitId: () => null,
+    tryDecryptConfig: knownConfigOf,
+  };
   const backupStates = createBackupStates({ db, env, drivers });
   await backupStates.noteDone(await fixture.destination("a"), yesterday);
   await createDestinationBackups({
@@ -75,7 +80,7 @@ async function afterRound({ destination = {}, ownership, isMoved, around }: Visi
 
   const isGone = (name: string) => !existsSync(path.join(folder, "copies", "a", name));
   return {
-    isDone: (await backupStates.lastAt("a")) !== yesterday.toISOString(),
+    isDone: (await backupStates.readLastBackupTime("a")) !== yesterday.toISOString(),
     isFileDeleted: isGone(unwantedFile),
     isBackupDeleted: isGone(earlierPart),
   };

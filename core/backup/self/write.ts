@@ -22,8 +22,8 @@ import {
   databaseName,
   heldFolders,
   keyName,
+  listCompleteFiles,
   sumsName,
-  wholeFilesOf,
 } from "./held.ts";
 import { createTarFile, type TarFile } from "./tar-file.ts";
 
@@ -80,14 +80,14 @@ export async function writeBackup(options: BackupOptions): Promise<BackupReport>
   let tar: TarFile | null = null;
   try {
     tar = await createTarFile(partial, options.onBytes);
-    const held = await fill(tar, { ...options, dataFolder, copy });
+    const contents = await fill(tar, { ...options, dataFolder, copy });
     await tar.finish();
     const incomplete = `${options.file}.incomplete`;
-    const written = held.missing > 0 && existsSync(file) ? incomplete : options.file;
+    const written = contents.missing > 0 && existsSync(file) ? incomplete : options.file;
     await rename(partial, written);
-    if (held.missing === 0 && options.withArchives) await rm(incomplete, { force: true });
+    if (contents.missing === 0 && options.withArchives) await rm(incomplete, { force: true });
     await syncFolder(path.dirname(file));
-    return { ...held, file: written, bytes: (await stat(written)).size };
+    return { ...contents, file: written, bytes: (await stat(written)).size };
   } catch (error) {
     await tar?.abort();
     await rm(partial, { force: true });
@@ -133,9 +133,9 @@ async function fill(tar: TarFile, { env, dataFolder, copy, withArchives }: Filli
   const hasKey = keyMark === null ? existsSync(toKeyFilePath(dataFolder)) : isKeyFileOf(dataFolder, keyMark);
   if (hasKey) await tar.addBytes(keyName, await readFile(toKeyFilePath(dataFolder)));
   for (const folder of heldFolders) {
-    for (const name of await wholeFilesOf(path.join(dataFolder, folder))) {
-      const held = `${folder}/${name}`;
-      if (held !== anchorsName) await tar.addFile(held, path.join(dataFolder, held));
+    for (const name of await listCompleteFiles(path.join(dataFolder, folder))) {
+      const entryName = `${folder}/${name}`;
+      if (entryName !== anchorsName) await tar.addFile(entryName, path.join(dataFolder, entryName));
     }
   }
   await addAnchors(tar, dataFolder, lastEntry);
@@ -148,22 +148,25 @@ async function fill(tar: TarFile, { env, dataFolder, copy, withArchives }: Filli
 const isArchive = (name: string): boolean => name.endsWith(".snap");
 
 function createArchiveRounds(tar: TarFile, folder: string) {
-  const heldAs = (name: string) => `${archivesName}/${name}`;
+  const toArchiveEntryName = (name: string) => `${archivesName}/${name}`;
   return {
     /** Adds files that aren't in the tar yet, and repeats this for new ones. */
     async addAll(): Promise<void> {
       for (;;) {
-        const news = (await wholeFilesOf(folder)).filter((name) => !tar.sums.has(heldAs(name)));
+        const news = (await listCompleteFiles(folder)).filter(
+          (name) => !tar.sums.has(toArchiveEntryName(name)),
+        );
         let added = 0;
-        for (const name of news) added += (await tar.addFile(heldAs(name), path.join(folder, name))) ? 1 : 0;
+        for (const name of news)
+          added += (await tar.addFile(toArchiveEntryName(name), path.join(folder, name))) ? 1 : 0;
         if (added === 0) return;
       }
     },
     missing: (stored: ReadonlySet<string>): string[] =>
-      [...stored].filter((id) => !tar.sums.has(heldAs(`${id}.snap`))),
+      [...stored].filter((id) => !tar.sums.has(toArchiveEntryName(`${id}.snap`))),
     /** Keeps archives without a row, because they may be the only copies, but not those deleted during the backup. */
     async forgetDeleted(stored: ReadonlySet<string>): Promise<void> {
-      const left = new Set((await wholeFilesOf(folder)).map(heldAs));
+      const left = new Set((await listCompleteFiles(folder)).map(toArchiveEntryName));
       for (const name of tar.sums.keys())
         if (!left.has(name) && !stored.has(path.posix.parse(name).name)) tar.sums.delete(name);
     },

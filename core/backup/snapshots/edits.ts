@@ -6,7 +6,7 @@ import { AppError } from "#core/kernel/errors.ts";
 import type { MountCheck } from "./checking/mount-check.ts";
 import { keptStates } from "./contract.ts";
 import type { RecordChanges } from "./history/rows.ts";
-import { pinnedUntil, type SnapshotRecord, type SnapshotStore } from "./store.ts";
+import { type SnapshotRecord, type SnapshotStore, toPinEndColumns } from "./store.ts";
 import type { EarlyCounts } from "./taking/early-counts.ts";
 
 type DrillColumns = Required<
@@ -34,7 +34,7 @@ export function createEdits(deps: {
       const isUpdated = await store.updateIf(
         id,
         ["taking", "uploading", ...keptStates],
-        { pinned, ...pinnedUntil(until, clock) },
+        { pinned, ...toPinEndColumns(until, clock) },
         tx,
       );
       if (!isUpdated) throw new AppError({ code: "conflict", userMessage: "There is no archive to pin." });

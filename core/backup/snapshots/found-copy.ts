@@ -5,16 +5,16 @@
 // An archive that `snapkeep import` has returned from the archive folder to its datacenter is suggested in the same way.
 // For retention, it stays an upload, because that folder also has the files that users have uploaded.
 
-export const returnedRequestLine = (id: string): string => `file ${id}.snap (archive folder)`;
+export const formatArchiveFolderRequestLine = (id: string): string => `file ${id}.snap (archive folder)`;
 
 export const isFoundCopy = ({ id, requestLine }: { id: string; requestLine: string | null }): boolean =>
-  requestLine?.includes(`Z-${id}.snap`) === true || requestLine === returnedRequestLine(id);
+  requestLine?.includes(`Z-${id}.snap`) === true || requestLine === formatArchiveFolderRequestLine(id);
 
 const hasOwnNameSql = (row: string): string =>
   `"${row}"."requestLine" LIKE '%Z-' || "${row}"."id" || '.snap%'`;
 
 export const isFoundCopySql = `(${hasOwnNameSql("Snapshot")}
-  OR "Snapshot"."requestLine" = '${returnedRequestLine(`' || "Snapshot"."id" || '`)}')`;
+  OR "Snapshot"."requestLine" = '${formatArchiveFolderRequestLine(`' || "Snapshot"."id" || '`)}')`;
 
 /** Whether this row of the snapshots is a file that Snapkeep didn't take. */
 export const isUploadSql = (row: string): string =>

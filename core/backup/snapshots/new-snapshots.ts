@@ -19,7 +19,7 @@ import {
 import type { MountCheck } from "./checking/mount-check.ts";
 import { keptStates, type SnapshotSource, type SnapshotState, type takeInput } from "./contract.ts";
 import { createDelivery, type Delivery } from "./downloading/delivery.ts";
-import { pinnedUntil, type SnapshotStore } from "./store.ts";
+import { type SnapshotStore, toPinEndColumns } from "./store.ts";
 import type { Outcomes } from "./storing/outcomes.ts";
 import type { OnOutline } from "./storing/store-archive.ts";
 import {
@@ -79,7 +79,7 @@ export function createNewSnapshots(deps: {
    * Someone waits for every snapshot that Snapkeep doesn't take on its own. It gets an outline, and its index later.
    * @returns undefined: the index is written while the archive is verified
    */
-  function outlineReceiver(
+  function createOutlineReceiver(
     id: string,
     { source, onOutline }: { source: SnapshotSource; onOutline?: OnOutline },
   ): OnOutline | undefined {
@@ -109,7 +109,7 @@ export function createNewSnapshots(deps: {
       const cluster = await clusters.get(input.clusterId);
       const id = newSnapshotId();
       const { temporary } = by;
-      const onOutline = outlineReceiver(id, by);
+      const onOutline = createOutlineReceiver(id, by);
       const nowMs = temporary?.takenAtMs ?? clock.nowMs();
       const previous = await store.previous(input.clusterId, input.datacenter, new Date(nowMs), tx);
       const bytesExpected = previous?.archiveBytes ?? null;
@@ -126,7 +126,7 @@ export function createNewSnapshots(deps: {
           maxStaleMs: input.mode === "stale" ? input.maxStaleMs : null,
           note: input.note,
           pinned: input.pin,
-          ...pinnedUntil(by.pinnedMs === undefined ? null : new Date(nowMs + by.pinnedMs), clock),
+          ...toPinEndColumns(by.pinnedMs === undefined ? null : new Date(nowMs + by.pinnedMs), clock),
           byUserId: by.userId,
           byName: by.name,
           requestId: by.requestId,

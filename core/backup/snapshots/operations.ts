@@ -16,7 +16,7 @@ import {
   trendsInput,
 } from "./contract.ts";
 import type { SnapshotService } from "./service.ts";
-import { datacenterTarget, snapshotTarget } from "./targets.ts";
+import { loadDatacenterTarget, loadSnapshotTarget } from "./targets.ts";
 import { createTransferOperations } from "./transfer-operations.ts";
 
 /** The source by caller. Snapkeep itself takes scheduled snapshots. */
@@ -30,7 +30,7 @@ export function createSnapshotOperations(deps: {
   tickets: TicketService;
 }) {
   const { snapshots, clusters } = deps;
-  const targetOf = (id: string) => snapshotTarget(snapshots, id);
+  const loadAuditTarget = (id: string) => loadSnapshotTarget(snapshots, id);
 
   return {
     "snapshots.list": defineOperation({
@@ -51,7 +51,7 @@ export function createSnapshotOperations(deps: {
       audit: "none",
       auditAction: "snapshot.get",
       seenWith: "snapshot.read",
-      target: (_, input) => targetOf(input.id),
+      target: (_, input) => loadAuditTarget(input.id),
       run: ({ reach }, input) => snapshots.get(input.id, reach),
     }),
     "snapshots.status": defineOperation({
@@ -86,7 +86,7 @@ export function createSnapshotOperations(deps: {
       audit: "long-act",
       auditAction: "snapshot.take",
       seenWith: "cluster.read",
-      target: (_, input) => datacenterTarget(clusters, input),
+      target: (_, input) => loadDatacenterTarget(clusters, input),
       run: async (context, input) => {
         const by = { ...toStartedBy(context), source: sourceOf[context.caller.kind] };
         return beginAfterCommit(context, await snapshots.prepareTake(input, by, context.tx));
@@ -101,7 +101,7 @@ export function createSnapshotOperations(deps: {
       signIn: "recent",
       auditAction: "snapshot.take",
       seenWith: "cluster.read",
-      target: (_, input) => datacenterTarget(clusters, input),
+      target: (_, input) => loadDatacenterTarget(clusters, input),
       run: async (context, input) => {
         const by = { ...toStartedBy(context), source: sourceOf[context.caller.kind] };
         await snapshots.assertMaySave(input, by);
@@ -120,7 +120,7 @@ export function createSnapshotOperations(deps: {
       audit: "act",
       auditAction: "snapshot.cancel",
       seenWith: "snapshot.read",
-      target: (_, input) => targetOf(input.id),
+      target: (_, input) => loadAuditTarget(input.id),
       run: async (context, input) => {
         await snapshots.cancel(input.id, context.caller.name);
         return { id: input.id };
@@ -135,7 +135,7 @@ export function createSnapshotOperations(deps: {
       auditAction: "snapshot.pin",
       seenWith: "snapshot.read",
       auditFields: ["pinned", "until"],
-      target: (_, input) => targetOf(input.id),
+      target: (_, input) => loadAuditTarget(input.id),
       detail: (input) => (input.pinned ? "pinned" : "unpinned"),
       run: async (context, input) => {
         const { pinned, pinnedUntil } = await snapshots.get(input.id);
@@ -159,7 +159,7 @@ export function createSnapshotOperations(deps: {
       auditAction: "snapshot.note",
       seenWith: "snapshot.read",
       auditFields: ["note"],
-      target: (_, input) => targetOf(input.id),
+      target: (_, input) => loadAuditTarget(input.id),
       run: async (context, input) => {
         const { note } = await snapshots.get(input.id);
         await snapshots.setNote(input.id, input.note, context.tx);
@@ -176,7 +176,7 @@ export function createSnapshotOperations(deps: {
       auditAction: "snapshot.delete",
       auditFields: ["takenAt", "fileName"],
       seenWith: "snapshot.read",
-      target: (_, input) => targetOf(input.id),
+      target: (_, input) => loadAuditTarget(input.id),
       // The log's search reads the detail, but not the changes.
       judge: ({ fileName }) => ({ outcome: "ok", ...(fileName !== null && { detail: fileName }) }),
       run: async (context, { id }) => {

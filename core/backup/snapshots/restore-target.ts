@@ -10,12 +10,12 @@ type Aim = { snapshotId: string; clusterId: string; datacenter: string };
  * datacenters, because the secrets of one are written into the other.
  */
 export function createRestoreTarget(
-  deps: { clusters: Pick<ClusterService, "get">; snapshots: Pick<SnapshotService, "scopeOf"> },
+  deps: { clusters: Pick<ClusterService, "get">; snapshots: Pick<SnapshotService, "readScope"> },
   labelOf: (aim: { snapshotId: string; datacenter: string; clusterName: string }) => string,
 ) {
   return async ({ caller }: ActContext, { snapshotId, clusterId, datacenter }: Aim) => {
     const { name: clusterName } = await deps.clusters.get(clusterId);
-    const from = await deps.snapshots.scopeOf(snapshotId);
+    const from = await deps.snapshots.readScope(snapshotId);
     const into = { clusterId, datacenter };
     // The error names the first of the two that the caller has no access to, as for unknown ones.
     const seesCluster = caller.kind === "system" || evaluateAccess(caller, "cluster.read", [into]).allowed;

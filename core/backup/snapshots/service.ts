@@ -96,7 +96,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     earlyCounts,
   });
 
-  const progressOf = (id: string) => jobs.get(id)?.progress.now() ?? null;
+  const getLiveProgress = (id: string) => jobs.get(id)?.progress.now() ?? null;
 
   async function row(id: string): Promise<SnapshotRecord> {
     const snapshot = await store.find(id);
@@ -104,9 +104,16 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     return snapshot;
   }
 
-  const detailOf = async (snapshot: SnapshotRecord, reach: Reach = null): Promise<SnapshotDetail> => ({
-    ...toSnapshotDetail(snapshot, progressOf(snapshot.id), await store.copiesOf(snapshot, reach)),
-    ...remoteArchives.progressOf(snapshot.id),
+  const loadSnapshotDetail = async (
+    snapshot: SnapshotRecord,
+    reach: Reach = null,
+  ): Promise<SnapshotDetail> => ({
+    ...toSnapshotDetail(
+      snapshot,
+      getLiveProgress(snapshot.id),
+      await store.listDuplicateIds(snapshot, reach),
+    ),
+    ...remoteArchives.getLiveProgress(snapshot.id),
   });
 
   const opening = createOpening({ archives, store, mountCheck, integrity, row, log });
@@ -117,7 +124,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
   }
 
   return {
-    ...createHistory({ ...deps, store, diskSpace, row, progressOf, detailOf }),
+    ...createHistory({ ...deps, store, diskSpace, row, getLiveProgress, loadSnapshotDetail }),
     ...newSnapshots,
     ...opening,
     ...createEdits({ ...deps, store, mountCheck, row, earlyCounts }),
@@ -172,7 +179,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     /** Resolves when the current operation of this process on the snapshot has ended. */
     async ended(id: string): Promise<SnapshotDetail> {
       await jobs.get(id)?.done;
-      return detailOf(await row(id));
+      return loadSnapshotDetail(await row(id));
     },
 
     /** The number of archives here that aren't in the history. */

@@ -48,7 +48,7 @@ it.each<[string, string[], SnapshotChange]>([
   const { db, store, addSnapshots } = await fixtureWith({});
   await addSnapshots({ twin: change });
   const row = await db.prisma.snapshot.findUniqueOrThrow({ where: { id: "s" } });
-  expect(await store.copiesOf(row, [dc1])).toEqual(ids);
+  expect(await store.listDuplicateIds(row, [dc1])).toEqual(ids);
 });
 
 it.each<[string, string[], SnapshotChange]>([
@@ -60,9 +60,9 @@ it.each<[string, string[], SnapshotChange]>([
   ["is of another datacenter", [], { datacenter: "dc2" }],
 ])("a snapshot that %s counts as good for %j", async (_, uses, change) => {
   const { store } = await fixtureWith({ mode: "file", ...change });
-  expect((await store.goodOf("c", "dc1", 1)).length > 0).toBe(uses.includes("history"));
+  expect((await store.listGoodSnapshots("c", "dc1", 1)).length > 0).toBe(uses.includes("history"));
   expect((await store.newestVerified("c", "dc1", now)) !== null).toBe(uses.includes("drill"));
-  expect((await store.newestFileAt(dc1)) !== null).toBe(uses.includes("import"));
+  expect((await store.findLatestUploadTime(dc1)) !== null).toBe(uses.includes("import"));
 });
 
 it.each<[string, Date | null, { snapshot?: SnapshotChange; copy?: CopyChange; present?: string[] }]>([

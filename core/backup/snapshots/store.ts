@@ -11,7 +11,7 @@ import { createIndexStore } from "./queries/index-store.ts";
 import { createIntegrityStore } from "./queries/integrity-store.ts";
 import { createPageStore } from "./queries/page-store.ts";
 import { createRetentionStore } from "./queries/retention-store.ts";
-import { hasArchive, newestFirst, notReplacedSql } from "./queries/row-filters.ts";
+import { buildNotReplacedSql, hasArchive, newestFirst } from "./queries/row-filters.ts";
 import { createSummaryStore } from "./queries/summary-store.ts";
 import { createTrendStore } from "./queries/trend-store.ts";
 
@@ -42,7 +42,7 @@ export function createSnapshotStore(db: Database) {
       }),
     findByRequest: (requestId: string) =>
       prisma.snapshot.findFirst({ where: { requestId }, orderBy: newestFirst }),
-    scopeOf: (id: string) =>
+    readScope: (id: string) =>
       prisma.snapshot.findUnique({ where: { id }, select: { clusterId: true, datacenter: true } }),
     update: (id: string, data: Prisma.SnapshotUncheckedUpdateInput, tx: Tx = prisma) =>
       tx.snapshot.update({ where: { id }, data }),
@@ -63,7 +63,7 @@ export function createSnapshotStore(db: Database) {
     remove: (id: string, tx: Tx = prisma) => tx.snapshot.deleteMany({ where: { id } }),
     removeFailed: (id: string, tx: Tx) => tx.snapshot.deleteMany({ where: { id, state: "failed" } }),
     /** Other snapshots with the same archive. */
-    async copiesOf({ id, archiveSha256 }: SnapshotRecord, reach: Reach): Promise<string[]> {
+    async listDuplicateIds({ id, archiveSha256 }: SnapshotRecord, reach: Reach): Promise<string[]> {
       if (archiveSha256 === null) return [];
       const where = { archiveSha256, ...hasArchive, NOT: { id }, AND: [toReachFilter(reach)] };
       const rows = await prisma.snapshot.findMany({
@@ -98,7 +98,7 @@ export function createSnapshotStore(db: Database) {
 
     unfinished: () =>
       prisma.snapshot.findMany({ where: { state: { in: ["taking", "uploading", "deleting"] } } }),
-    runningIn: (clusterId: string, datacenter: string) =>
+    countRunning: (clusterId: string, datacenter: string) =>
       prisma.snapshot.count({ where: { clusterId, datacenter, ...inProgress } }),
 
     lastKept: (clusterId: string, datacenter: string) =>
@@ -162,7 +162,7 @@ export function createSnapshotStore(db: Database) {
     },
     runningAnywhere: () => prisma.snapshot.count({ where: inProgress }),
 
-    goodOf: (clusterId: string, datacenter: string, limit: number) =>
+    listGoodSnapshots: (clusterId: string, datacenter: string, limit: number) =>
       prisma.snapshot.findMany({
         where: { clusterId, datacenter, state: { in: ["verified", "stale"] } },
         orderBy: newestFirst,
@@ -173,7 +173,7 @@ export function createSnapshotStore(db: Database) {
     async newestVerified(clusterId: string, datacenter: string, now: Date) {
       const [snapshot = null] = await prisma.$queryRawUnsafe<{ id: string }[]>(
         `SELECT "id" FROM "Snapshot" WHERE "clusterId" = ? AND "datacenter" = ? AND "state" = 'verified'
-          AND "takenAt" <= ? AND ${notReplacedSql('"id"')} ORDER BY "takenAt" DESC, "id" DESC LIMIT 1`,
+          AND "takenAt" <= ? AND ${buildNotReplacedSql('"id"')} ORDER BY "takenAt" DESC, "id" DESC LIMIT 1`,
         clusterId,
         datacenter,
         now,
@@ -187,7 +187,7 @@ export function createSnapshotStore(db: Database) {
  * The columns for the end of a pin: by the wall clock, and by Snapkeep's running time. A pin only ends when both have
  * passed, so setting the clock ahead doesn't unpin a snapshot.
  */
-export function pinnedUntil(until: Date | null, clock: SeenClock) {
+export function toPinEndColumns(until: Date | null, clock: SeenClock) {
   const leftMs = until === null ? null : until.getTime() - clock.nowMs();
   return {
     pinnedUntil: until,
@@ -196,7 +196,7 @@ export function pinnedUntil(until: Date | null, clock: SeenClock) {
 }
 
 /** All datacenters with a row. */
-export const snapshotDatacenters = (db: Database): Promise<Datacenter[]> =>
+export const listSnapshotDatacenters = (db: Database): Promise<Datacenter[]> =>
   createSnapshotStore(db).datacenters(null);
 
 function withServer({ id, address }: Servers[number]): { metaJson: { contains: string } } {

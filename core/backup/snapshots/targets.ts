@@ -2,26 +2,26 @@ import type { Scope } from "#core/kernel/scope.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 
 /** A snapshot in the audit log: `dc1, s-7f3k…`. */
-export const snapshotLabel = (datacenter: string | null, id: string): string =>
+export const formatSnapshotAuditLabel = (datacenter: string | null, id: string): string =>
   `${datacenter ?? "archive"}, ${id}`;
 
 export const toSnapshotTarget = ({ id, clusterId, datacenter }: Scope & { id: string }) => ({
   kind: "snapshot",
   id,
-  label: snapshotLabel(datacenter, id),
+  label: formatSnapshotAuditLabel(datacenter, id),
   scopes: [{ clusterId, datacenter }],
 });
 
 /** The target of an operation on a snapshot. */
-export async function snapshotTarget(snapshots: { scopeOf(id: string): Promise<Scope> }, id: string) {
-  return toSnapshotTarget({ id, ...(await snapshots.scopeOf(id)) });
+export async function loadSnapshotTarget(snapshots: { readScope(id: string): Promise<Scope> }, id: string) {
+  return toSnapshotTarget({ id, ...(await snapshots.readScope(id)) });
 }
 
 /**
  * The target of an operation on a datacenter: `dc1 in prod-us`. For an unknown cluster, the error is that it doesn't
  * exist.
  */
-export async function datacenterTarget(
+export async function loadDatacenterTarget(
   clusters: Pick<ClusterService, "get">,
   { clusterId, datacenter }: { clusterId: string; datacenter: string | null },
 ) {

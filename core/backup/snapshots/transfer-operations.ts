@@ -5,7 +5,7 @@ import type { TicketService } from "#core/platform/access/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { archiveFacts, beginUploadInput, snapshotRef, ticket, uploadTicket } from "./contract.ts";
 import type { SnapshotService } from "./service.ts";
-import { snapshotTarget } from "./targets.ts";
+import { loadSnapshotTarget } from "./targets.ts";
 import type { UploadContext } from "./uploading/upload.ts";
 
 /** The operations that move an archive to or from the Snapkeep host. */
@@ -15,7 +15,7 @@ export function createTransferOperations(deps: {
   tickets: TicketService;
 }) {
   const { snapshots, clusters, tickets } = deps;
-  const targetOf = (id: string) => snapshotTarget(snapshots, id);
+  const loadAuditTarget = (id: string) => loadSnapshotTarget(snapshots, id);
 
   return {
     "snapshots.archive": defineOperation({
@@ -30,7 +30,7 @@ export function createTransferOperations(deps: {
       audit: "none",
       auditAction: "snapshot.archive",
       seenWith: "snapshot.read",
-      target: (_, input) => targetOf(input.id),
+      target: (_, input) => loadAuditTarget(input.id),
       run: async (_, input) => {
         const { bytes, sha256, fileName } = await snapshots.openArchive(input.id);
         return { bytes, sha256, fileName };
@@ -49,7 +49,7 @@ export function createTransferOperations(deps: {
       audit: "long-act",
       auditAction: "snapshot.fetch",
       seenWith: "snapshot.read",
-      target: (_, input) => targetOf(input.id),
+      target: (_, input) => loadAuditTarget(input.id),
       run: async (context, input) => {
         await snapshots.get(input.id);
         // The download can take long. The snapshot's row shows its progress and errors.
@@ -71,7 +71,7 @@ export function createTransferOperations(deps: {
       signIn: "recent",
       auditAction: "snapshot.download",
       seenWith: "snapshot.read",
-      target: (_, input) => targetOf(input.id),
+      target: (_, input) => loadAuditTarget(input.id),
       run: async (context, input) => {
         await snapshots.openArchive(input.id);
         const issued = await tickets.issue(

@@ -1,4 +1,4 @@
-import { heldWords } from "#core/backup/destinations/names.ts";
+import { describeHoldReason } from "#core/backup/destinations/names.ts";
 import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { destination } from "../commands/records.ts";
@@ -29,7 +29,7 @@ async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
           ? enabled
             ? "in use"
             : "disabled"
-          : `${heldWords(hold.reason).toLowerCase()}: ${hold.text}`,
+          : `${describeHoldReason(hold.reason).toLowerCase()}: ${hold.text}`,
       ]);
       await writeTable((text) => io.out.write(text), ["Name", "Location", "Copies", "State"], rows);
     }

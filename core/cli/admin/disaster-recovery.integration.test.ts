@@ -4,7 +4,7 @@ import { writeFile } from "node:fs/promises";
 import path from "node:path";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { objectNameOf } from "#core/backup/destinations/copying/object-name.ts";
+import { buildCopyObjectName } from "#core/backup/destinations/copying/object-name.ts";
 import { compareIdentity } from "#core/engine/archive/identity/index.ts";
 import { encrypt } from "#core/engine/storage/age.ts";
 import { bundledProgram } from "#testing/bundled-programs.ts";
@@ -92,7 +92,7 @@ async function livedOnce(): Promise<Left> {
   const copies = newFolder();
   const recipients = [await identityToRecipient(recoveryKey)];
   for (const row of rows.toReversed()) {
-    const file = path.join(copies, `${objectNameOf(row)}.age`);
+    const file = path.join(copies, `${buildCopyObjectName(row)}.age`);
     mkdirSync(path.dirname(file), { recursive: true });
     await writeFile(file, encrypt(piecesOf(readFileSync(snapkeep.archivePath(row.id))), recipients));
     utimesSync(file, new Date(row.takenAt), new Date(row.takenAt));

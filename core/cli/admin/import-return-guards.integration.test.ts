@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
-import { sharedHolds } from "#core/backup/retention/holds.ts";
+import { loadSharedHoldFinder } from "#core/backup/retention/holds.ts";
 import { createOldDatabase } from "#core/backup/retention/old-database.ts";
 import { createRetentionStore } from "#core/backup/retention/store.ts";
 import { isFoundCopy } from "#core/backup/snapshots/index.ts";
@@ -130,7 +130,8 @@ it("a returned archive displaces nothing, and is held until it is released", asy
   const { db, clock, row, store } = await importNewer({});
   expect(row).toMatchObject({ clusterName: "prod", tokenAccessorId: "accessor" });
   expect((await store.lastGood([dc1], new Date())).get(toScopeKey(dc1))?.id).toBe("older");
-  const kept = (await store.keptOf(dc1)).find((snapshot) => snapshot.id === id) ?? expect.unreachable();
+  const kept =
+    (await store.listKeptSnapshots(dc1)).find((snapshot) => snapshot.id === id) ?? expect.unreachable();
   expect(kept.isUpload).toBe(true);
 
   const oldDatabase = createOldDatabase({
@@ -139,7 +140,7 @@ it("a returned archive displaces nothing, and is held until it is released", asy
     log: createLogger("silent"),
   });
   const holds = async () =>
-    (await sharedHolds(dc1, null, { oldDatabase, lossHolds: async () => () => null }))(kept);
+    (await loadSharedHoldFinder(dc1, null, { oldDatabase, lossHolds: async () => () => null }))(kept);
   expect(await holds()).toEqual(["old database"]);
   await oldDatabase.release(db.prisma);
   expect(await holds()).toEqual([]);

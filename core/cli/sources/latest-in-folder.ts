@@ -1,4 +1,4 @@
-import { folderNameOf } from "#core/backup/destinations/index.ts";
+import { toSafeFolderName } from "#core/backup/destinations/index.ts";
 import { inspectArchive } from "#core/engine/archive/index.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
@@ -77,7 +77,7 @@ function selectOneDatacenter(
   search: FolderSearch,
 ): FolderArchive[] {
   const fits = (name: string | null, flagValue: string | undefined) =>
-    flagValue === undefined || name === folderNameOf(flagValue.trim());
+    flagValue === undefined || name === toSafeFolderName(flagValue.trim());
   const matches = archives.filter(
     ({ cluster, datacenter }) => fits(cluster, search.cluster) && fits(datacenter, search.datacenter),
   );

@@ -21,7 +21,7 @@ export function createFolderCheck(deps: IndexAccess & { store: ChangeStore }) {
     const emptyFolders = new Set(seesAll && datacenters.length > 0 ? folders : []);
     const vaultFolders = new Set<string>();
     for (const datacenter of datacenters) {
-      const [latest] = await store.goodOf(datacenter, 1);
+      const [latest] = await store.listGoodSnapshots(datacenter, 1);
       const index = latest === undefined ? null : await openSnapshotIndex(deps, latest);
       if (index === null) {
         emptyFolders.clear();

@@ -11,7 +11,7 @@ const snapshotsMax = 2_000;
 /** Snapshots after which keys were removed. */
 const removalsMax = 200;
 
-export type Good = Awaited<ReturnType<ChangeStore["goodOf"]>>[number];
+export type Good = Awaited<ReturnType<ChangeStore["listGoodSnapshots"]>>[number];
 type EarlierSnapshots = {
   latest: Good;
   /** null: its index can't be read. */
@@ -41,7 +41,7 @@ export function createEarlierSnapshots(deps: IndexAccess & { store: ChangeStore 
 
   return async (filter: ChangeFilter & Datacenter): Promise<EarlierSnapshots | null> => {
     const removals = await store.removals(filter, removalsMax);
-    const good = await store.goodOf(filter, removals.length === 0 ? 1 : snapshotsMax);
+    const good = await store.listGoodSnapshots(filter, removals.length === 0 ? 1 : snapshotsMax);
     const latest = good[0];
     if (latest === undefined) return null;
     const keyPathsBySnapshot = new Map<Good, KeyPath[]>();

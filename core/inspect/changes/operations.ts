@@ -1,4 +1,4 @@
-import { type SnapshotService, snapshotTarget } from "#core/backup/snapshots/index.ts";
+import { loadSnapshotTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
 import {
   changeAnswer,
@@ -19,7 +19,7 @@ const reading = { permission: "snapshot.read", audit: "none", auditAction: "snap
 
 export function createChangeOperations(deps: {
   changes: ChangeService;
-  snapshots: Pick<SnapshotService, "scopeOf">;
+  snapshots: Pick<SnapshotService, "readScope">;
 }) {
   const { changes, snapshots } = deps;
   return {
@@ -29,7 +29,7 @@ export function createChangeOperations(deps: {
       output: changeAnswer,
       ...reading,
       seenWith: "snapshot.read",
-      target: (_, { id }) => snapshotTarget(snapshots, id),
+      target: (_, { id }) => loadSnapshotTarget(snapshots, id),
       run: async (_, { id }) => ({ change: await changes.get(id) }),
     }),
     "changes.list": defineOperation({

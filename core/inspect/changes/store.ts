@@ -181,7 +181,11 @@ export function createChangeStore({ prisma, dialect }: Database) {
       return new Set(snapshots.map(({ id }) => id));
     },
     /** The good snapshots of a datacenter, newest first. */
-    goodOf: ({ clusterId, datacenter }: Datacenter, limit: number, cursor: TimeCursor | null = null) =>
+    listGoodSnapshots: (
+      { clusterId, datacenter }: Datacenter,
+      limit: number,
+      cursor: TimeCursor | null = null,
+    ) =>
       prisma.snapshot.findMany({
         where: { AND: [{ clusterId, datacenter, ...good }, toCursorFilter("takenAt", cursor)] },
         orderBy: newestFirst,

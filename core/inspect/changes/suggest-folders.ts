@@ -29,7 +29,7 @@ export function createFolderSuggestions(deps: IndexAccess & { store: ChangeStore
     const suggestionsByFolder = new Map<string, Suggestion>();
     for (const datacenter of await store.datacenters(reach, datacentersMax, clusterId)) {
       const filter = { ...datacenter, reach, since };
-      const [latest] = await store.goodOf(datacenter, 1);
+      const [latest] = await store.listGoodSnapshots(datacenter, 1);
       const index = latest === undefined ? null : await openSnapshotIndex(deps, latest);
       if (index === null) continue;
       const removals = (await store.removals(filter, 200)).map((row) => toPaths(row.removedFromJson));

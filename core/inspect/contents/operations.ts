@@ -1,5 +1,5 @@
 import { ticket } from "#core/backup/snapshots/contract.ts";
-import { type SnapshotService, snapshotTarget } from "#core/backup/snapshots/index.ts";
+import { loadSnapshotTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
 import { type ActContext, defineOperation } from "#core/engine/db/index.ts";
 import { requireTicketOwnerId } from "#core/kernel/operation.ts";
 import type { TicketService } from "#core/platform/access/index.ts";
@@ -39,7 +39,7 @@ export function createContentsOperations(deps: {
   tickets: TicketService;
 }) {
   const { contents, snapshots, tickets } = deps;
-  const loadAuditTarget = (id: string) => snapshotTarget(snapshots, id);
+  const loadAuditTarget = (id: string) => loadSnapshotTarget(snapshots, id);
   const loadTargetFromInput = (_: ActContext, { id }: { id: string }) => loadAuditTarget(id);
   const seenWith = "snapshot.read" as const;
   const reading = {
@@ -110,7 +110,7 @@ export function createContentsOperations(deps: {
       permission: "snapshot.read",
       ...reading,
       run: async ({ caller }, input) => {
-        const masked = input.masked || !canReadValues(caller, [await snapshots.scopeOf(input.id)]);
+        const masked = input.masked || !canReadValues(caller, [await snapshots.readScope(input.id)]);
         return contents.records({ ...input, masked });
       },
     }),

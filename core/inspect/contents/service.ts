@@ -144,7 +144,7 @@ export function createContentsService(deps: {
 
     /** The history of a key or folder in all good snapshots of a datacenter. */
     async history({ clusterId, datacenter, name }: z.output<typeof historyInput>): Promise<KeyHistory> {
-      const goodSnapshots = await snapshots.goodOf(clusterId, datacenter, historySnapshotsMax + 1);
+      const goodSnapshots = await snapshots.listGoodSnapshots(clusterId, datacenter, historySnapshotsMax + 1);
       return readKeyHistory(
         name,
         goodSnapshots.map(({ archive, takenAt }) => ({

@@ -52,7 +52,7 @@ export function createDeliveries(deps: {
   const stopping = new AbortController();
   const getNow = () => new Date(clock.nowMs());
 
-  const configOf = ({ id, sealedConfig }: ChannelRecord): ChannelConfig =>
+  const readChannelConfig = ({ id, sealedConfig }: ChannelRecord): ChannelConfig =>
     deps.managed.withRenewed(id, storedConfig.read(box.decrypt(sealedConfig, configContext(id))));
 
   async function sendOne(delivery: DeliveryRecord): Promise<void> {
@@ -72,7 +72,7 @@ export function createDeliveries(deps: {
       messageJson: JSON.stringify({ ...message, mayHaveArrived: true }),
     });
     try {
-      const text = await send(configOf(channel), message, targets, {
+      const text = await send(readChannelConfig(channel), message, targets, {
         arrived: (alert) => arrived.push(alert),
         signal: stopping.signal,
       });
@@ -171,7 +171,7 @@ export function createDeliveries(deps: {
     );
 
   return {
-    configOf,
+    readChannelConfig,
     write,
 
     /** Starts sending all messages that are due, independently for each channel. */

@@ -1,5 +1,5 @@
 import type { DestinationRecord } from "#core/backup/destinations/index.ts";
-import { getsDatabase } from "#core/backup/destinations/names.ts";
+import { isDatabaseRecipient } from "#core/backup/destinations/names.ts";
 import type { ConditionContext, OpenAlert, Outcome, OutcomeRule } from "./condition.ts";
 
 export const releaseActions = ["retention.release", "retention.release_kept"];
@@ -78,7 +78,7 @@ export const judgeBackupsOutcome: OutcomeRule = async (alert, context) => {
     return { why: `${who ?? "A settings change"} removed the last destination.` };
   }
   if (destination === undefined) return endedBy("removed the destination");
-  if (!destination.enabled || !getsDatabase(destination))
+  if (!destination.enabled || !isDatabaseRecipient(destination))
     return endedBy("stopped the backups to the destination");
   return resolveIf(
     backups.some(({ id, lastAt, fault }) => id === destination.id && lastAt !== null && fault === null),
@@ -88,7 +88,7 @@ export const judgeBackupsOutcome: OutcomeRule = async (alert, context) => {
 export const judgeExposureOutcome: OutcomeRule = async (alert, context) => {
   const { topic, destination, endedBy } = await loadAlertSubject(alert, context);
   if (destination === undefined) return endedBy("removed the destination. Its files can still be read");
-  return topic === "database" && getsDatabase(destination)
+  return topic === "database" && isDatabaseRecipient(destination)
     ? endedBy("decided that it gets the database")
     : "works";
 };

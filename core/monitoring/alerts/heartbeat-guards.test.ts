@@ -46,7 +46,7 @@ it.each<[string, number, object[], { channel?: Partial<ChannelRecord>; deps?: Pa
   pings = 0;
   const url = `http://127.0.0.1:${(monitor.address() as AddressInfo).port}/`;
   const heartbeats = createHeartbeats({
-    deliveries: { configOf: () => ({ kind: "heartbeat", url }) },
+    deliveries: { readChannelConfig: () => ({ kind: "heartbeat", url }) },
     targets: createTargetPolicy(true),
     clock: { nowMs: () => nowMs, monotonicMs: () => 0 },
     isRehearsal: false,

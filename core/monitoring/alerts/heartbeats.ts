@@ -23,7 +23,7 @@ export type Heartbeats = ReturnType<typeof createHeartbeats>;
  */
 export function createHeartbeats(deps: {
   store: AlertStore;
-  deliveries: Pick<Deliveries, "configOf">;
+  deliveries: Pick<Deliveries, "readChannelConfig">;
   clusters: Pick<ClusterService, "client">;
   targets: TargetPolicy;
   isRehearsal: boolean;
@@ -52,7 +52,7 @@ export function createHeartbeats(deps: {
     if (datacenters.length === 0)
       throw createConflictError("Ping not sent: This channel doesn't monitor any datacenter.");
     const why = describeHeartbeatFault(datacenters, labelOf, clock.nowMs());
-    const config = deliveries.configOf(channel);
+    const config = deliveries.readChannelConfig(channel);
     if (config.kind === "consul") {
       // The service's two checks distinguish a dead Snapkeep from one without good snapshots.
       const clusterIds = new Set(datacenters.map(({ clusterId }) => clusterId));

@@ -22,7 +22,7 @@ export function createSnapshotSummaries(deps: {
   const { store, deliveries, link, clock } = deps;
   const isWanted = (channel: ChannelRecord): boolean => {
     if (!channel.enabled || channel.kind !== "webhook") return false;
-    const config = deliveries.configOf(channel);
+    const config = deliveries.readChannelConfig(channel);
     return config.kind === "webhook" && config.summaries === "on";
   };
   return async (change: SnapshotChange): Promise<void> => {

@@ -100,13 +100,13 @@ export type SystemStatus = { datacenters: DatacenterStatus[]; own: SnapkeepStatu
 export function createStatusReader(deps: {
   clusters: Pick<ClusterService, "client" | "list">;
   health: Pick<HealthMonitor, "datacenters">;
-  snapshots: Pick<SnapshotService, "lastProven" | "latest" | "newestFileAt" | "unlisted">;
+  snapshots: Pick<SnapshotService, "lastProven" | "latest" | "findLatestUploadTime" | "unlisted">;
   copies: Pick<
     CopyStore,
     "destinations" | "late" | "newestFault" | "onlyThere" | "unaccepted" | "unencrypted" | "unlocked"
   >;
   drivers: Pick<Drivers, "noResponseText">;
-  listingTimes: Pick<ReturnType<typeof createListingTimes>, "faultOf">;
+  listingTimes: Pick<ReturnType<typeof createListingTimes>, "describeListingFailure">;
   clock: Clock;
 }) {
   const { clusters, health, snapshots, copies, clock } = deps;
@@ -153,7 +153,7 @@ export function createStatusReader(deps: {
     const pendingStatuses = (await copies.destinations()).map(async (destination) => {
       const { id, name, enabled, heldFor } = destination;
       const isInUse = enabled && heldFor === null && deps.drivers.noResponseText(destination) === null;
-      const fault = isInUse ? deps.listingTimes.faultOf(destination) : null;
+      const fault = isInUse ? deps.listingTimes.describeListingFailure(destination) : null;
       const unchecked = !enabled && heldFor !== null ? (await copies.onlyThere(id)).length : 0;
       const unencrypted = await copies.unencrypted(id);
       return { id, name, unaccepted: await copies.unaccepted(id), fault, unchecked, unencrypted };
@@ -220,7 +220,7 @@ export function createStatusReader(deps: {
         objectiveMinutes,
         removal,
         lastGood: good,
-        importedAt: good === null ? (await snapshots.newestFileAt(dc))?.toISOString() : undefined,
+        importedAt: good === null ? (await snapshots.findLatestUploadTime(dc))?.toISOString() : undefined,
         ahead: latest.ahead.get(key) ?? null,
         lastAttempt: latest.attempts.get(key) ?? null,
         sizes: latest.sizes.get(key) ?? [],

@@ -11,9 +11,9 @@ import type { Outages } from "./outages/service.ts";
 import { joinSentences } from "./phrase.ts";
 
 type Deps = {
-  snapshots: Pick<SnapshotService, "scopeOf">;
+  snapshots: Pick<SnapshotService, "readScope">;
   losses: Pick<Losses, "of">;
-  outages: Pick<Outages, "heldIn">;
+  outages: Pick<Outages, "listKeptSnapshotIds">;
   /** Why a critical loss refuses the deletion of a snapshot, or null. */
   whyLossNeeds: (snapshotId: string) => Promise<string | null>;
 };
@@ -27,7 +27,7 @@ export function createNeededSnapshots({ snapshots, losses, outages, whyLossNeeds
   async function readReasons(dc: Datacenter): Promise<(snapshotId: string) => string> {
     // Snapshots outlive their cluster.
     const openLosses = (await losses.of(dc).catch(nullIfNotFound))?.losses ?? [];
-    const offeredIds = await outages.heldIn(dc);
+    const offeredIds = await outages.listKeptSnapshotIds(dc);
     return (snapshotId) => {
       const heldLosses = openLosses.filter((loss) => pickOfferedSnapshot(loss)?.snapshotId === snapshotId);
       return joinSentences(
@@ -43,7 +43,7 @@ export function createNeededSnapshots({ snapshots, losses, outages, whyLossNeeds
     const reasonsByDatacenter = new Map<string, (snapshotId: string) => string>();
     const rows: NeededSnapshots["rows"] = [];
     for (const snapshotId of new Set(snapshotIds)) {
-      const { clusterId, datacenter } = (await snapshots.scopeOf(snapshotId).catch(nullIfNotFound)) ?? {};
+      const { clusterId, datacenter } = (await snapshots.readScope(snapshotId).catch(nullIfNotFound)) ?? {};
       if (clusterId == null || datacenter == null) continue;
       const dc = { clusterId, datacenter };
       if (!isPartlyInReach(reach, dc)) continue;

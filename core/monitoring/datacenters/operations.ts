@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { datacenterTarget } from "#core/backup/snapshots/index.ts";
+import { loadDatacenterTarget } from "#core/backup/snapshots/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
@@ -56,7 +56,7 @@ function createPageOperations({ datacenters, outages, clusters }: Deps) {
     ...reading,
     seenWith: "snapshot.read",
     auditAction: "datacenter.read",
-    target: (_: unknown, dc: Datacenter) => datacenterTarget(clusters, dc),
+    target: (_: unknown, dc: Datacenter) => loadDatacenterTarget(clusters, dc),
   } as const;
   return {
     "datacenters.get": defineOperation({

@@ -1,5 +1,5 @@
 import type { KeepRules } from "#core/backup/retention/contract.ts";
-import { objectiveOf } from "#core/backup/schedules/index.ts";
+import { computeRpoMinutes } from "#core/backup/schedules/index.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
 import { describeCron } from "#core/kernel/cron.ts";
 import { type Datacenter as Known, toScopeKey } from "#core/kernel/scope.ts";
@@ -104,7 +104,7 @@ async function readSettings(store: EvidenceStore, end: Date) {
       candidates.find((rule) => rule.clusterId === tally.clusterId && rule.datacenter === null);
     const [schedule, rules] = [findApplicableRule(schedules), findApplicableRule(retentions)];
     return {
-      objectiveMinutes: cluster === undefined ? null : objectiveOf(cluster, schedule ?? null, end),
+      objectiveMinutes: cluster === undefined ? null : computeRpoMinutes(cluster, schedule ?? null, end),
       schedule:
         schedule === undefined
           ? null

@@ -1,4 +1,4 @@
-import { keptWords } from "#core/backup/retention/names.ts";
+import { describeKeepRules } from "#core/backup/retention/names.ts";
 import { describeCron } from "#core/kernel/cron.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Permission } from "#core/kernel/permission.ts";
@@ -121,7 +121,7 @@ function judgeRetentionSafeguard({ retention }: Protection): FactContent {
       short: "Off",
       action: toSchedules("Turn on retention…", "retention"),
     };
-  const ruleTexts = keptWords(retention);
+  const ruleTexts = describeKeepRules(retention);
   return {
     title: "Retention is on",
     short: ruleTexts.at(-1) ?? "On",

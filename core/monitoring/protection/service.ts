@@ -16,7 +16,7 @@ export function createProtectionService(deps: {
   store: ProtectionStore;
   readSettings: () => Promise<Settings>;
   copies: Pick<CopyStore, "destinations">;
-  drivers: Pick<Drivers, "knownConfigOf">;
+  drivers: Pick<Drivers, "tryDecryptConfig">;
   archivesFolder: string;
   clock: Clock;
 }) {
@@ -27,7 +27,7 @@ export function createProtectionService(deps: {
   async function readCopies(wanted: readonly { status: Status; protection: Protection | null }[], now: Date) {
     const destinations = await copies.destinations();
     const lost = await Promise.all(
-      destinations.map((destination) => lostWith(destination.kind, drivers.knownConfigOf(destination))),
+      destinations.map((destination) => lostWith(destination.kind, drivers.tryDecryptConfig(destination))),
     );
     const offHost = destinations.filter((_, at) => lost[at] === null);
     const names = new Map(

@@ -2,9 +2,9 @@ import {
   createCopyStore,
   type DestinationRecord,
   type Drivers,
-  keepingOf,
+  toCopyRetention,
 } from "#core/backup/destinations/index.ts";
-import { getsDatabase } from "#core/backup/destinations/names.ts";
+import { isDatabaseRecipient } from "#core/backup/destinations/names.ts";
 import { createRetentionStore } from "#core/backup/retention/index.ts";
 import { ruleNames } from "#core/backup/retention/names.ts";
 import { createScheduleStore } from "#core/backup/schedules/index.ts";
@@ -38,7 +38,7 @@ export function createSettingsReader(deps: {
   db: Database;
   box: SecretBox;
   clusters: Pick<ClusterService, "list">;
-  drivers: Pick<Drivers, "kitOf" | "knownConfigOf">;
+  drivers: Pick<Drivers, "computeRecoveryKitId" | "tryDecryptConfig">;
 }): () => Promise<Settings> {
   const { db, box, clusters, drivers } = deps;
   const [schedules, retention] = [createScheduleStore(db), createRetentionStore(db)];
@@ -53,10 +53,10 @@ export function createSettingsReader(deps: {
       ...toRowVersion(row),
     })),
     destinations: (await copies.destinations()).map((row) => ({
-      ...toDestination(row, drivers.knownConfigOf(row)),
-      recoveryKit: drivers.kitOf(row),
+      ...toDestination(row, drivers.tryDecryptConfig(row)),
+      recoveryKit: drivers.computeRecoveryKitId(row),
       // Snapkeep doesn't back up PostgreSQL.
-      getsDatabase: db.dialect.database === "sqlite" && getsDatabase(row),
+      getsDatabase: db.dialect.database === "sqlite" && isDatabaseRecipient(row),
     })),
     channels: (await alerts.channels()).map((row) => toChannel(row, tryDecryptChannelConfig(box, row))),
   });
@@ -88,7 +88,7 @@ const toDestination = (
 ): Omit<DestinationSettings, "getsDatabase" | "recoveryKit"> => ({
   ...pick(row, "name", "clusterId", "datacenter", "enabled", "giveUpDays", "checkDays"),
   ...toRowVersion(row),
-  ...keepingOf(row),
+  ...toCopyRetention(row),
   location: config && formatDestinationLocation(config),
   lock: toObjectLock(config),
 });

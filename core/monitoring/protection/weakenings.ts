@@ -1,6 +1,6 @@
 import type { Rules } from "#core/backup/retention/index.ts";
 import { ruleNames } from "#core/backup/retention/names.ts";
-import { objectiveOf } from "#core/backup/schedules/index.ts";
+import { computeRpoMinutes } from "#core/backup/schedules/index.ts";
 import { measureYearlyRuns } from "#core/kernel/cron.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { pluralize } from "#core/kernel/words.ts";
@@ -113,8 +113,8 @@ function findClusterWeakenings(before: ClusterSettings, after: ClusterSettings):
 }
 
 function findRpoWeakenings(before: Protection, after: Protection, now: Date): Texts {
-  const old = objectiveOf(before.cluster, before.schedule, now);
-  const next = objectiveOf(after.cluster, after.schedule, now);
+  const old = computeRpoMinutes(before.cluster, before.schedule, now);
+  const next = computeRpoMinutes(after.cluster, after.schedule, now);
   return [next > old && `${rewordedTexts.raiseRpo} ${formatMinutes(old)} to ${formatMinutes(next)}`];
 }
 

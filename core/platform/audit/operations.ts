@@ -37,7 +37,7 @@ export type AuditExportContext = z.output<typeof exportInput>;
 export type AuditOperationDeps = {
   audit: AuditService;
   /** The snapshot as a target, with its datacenters. Throws `not_found`. */
-  scopeOf: (snapshotId: string) => Promise<OperationTarget>;
+  loadSnapshotTarget: (snapshotId: string) => Promise<OperationTarget>;
   rollbacks: Rollbacks;
   issueTicket: (
     ticket: {
@@ -87,7 +87,7 @@ export function createAuditOperations(deps: AuditOperationDeps) {
   return { ...createReadOperations(deps), ...createMaintenanceOperations(deps) };
 }
 
-function createReadOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
+function createReadOperations({ audit, loadSnapshotTarget, rollbacks }: AuditOperationDeps) {
   return {
     "audit.list": defineOperation({
       api: ["GET /audit", "List audit log entries, newest first"],
@@ -139,7 +139,7 @@ function createReadOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps)
           actionFilters: buildActionFilters(actions),
           tokenCreators: [...new Set((await audit.tokens()).flatMap(({ creator }) => creator ?? []))],
           clusters: await audit.clusters(),
-          beginsAt: await audit.beginsAt(),
+          beginsAt: await audit.readFirstEntryTime(),
         };
       },
     }),
@@ -166,7 +166,7 @@ function createReadOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps)
       auditAction: "audit.custody",
       seenWith: "snapshot.read",
       target: (_, { id }) =>
-        scopeOf(id).catch((error: unknown) => loadDeletedSnapshotTarget(audit, id, error)),
+        loadSnapshotTarget(id).catch((error: unknown) => loadDeletedSnapshotTarget(audit, id, error)),
       run: async ({ reach }, { id }) => {
         const { events, more } = await readSnapshotActivity(audit, rollbacks, id);
         const approvalOf = await audit.approvals.ofEntries(

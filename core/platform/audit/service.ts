@@ -129,7 +129,7 @@ export function createAuditService(deps: AuditDeps) {
     setWriterLookup: filing.setWriterLookup,
     correlated: reads.correlated,
     findSnapshotDeletion: reads.findSnapshotDeletion,
-    beginsAt: reads.beginsAt,
+    readFirstEntryTime: reads.readFirstEntryTime,
     anchors,
     feeds,
 

@@ -1,8 +1,8 @@
 import {
-  datacenterTarget,
+  formatSnapshotAuditLabel,
+  loadDatacenterTarget,
+  loadSnapshotTarget,
   type SnapshotService,
-  snapshotLabel,
-  snapshotTarget,
 } from "#core/backup/snapshots/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
 import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
@@ -31,7 +31,7 @@ export function createDrillOperations(deps: {
   const reading = { permission: "snapshot.read" as const, audit: "none" as const };
   const targetOf = async (id: string) => {
     const { snapshotId, clusterId, datacenter } = await drills.get(id);
-    const label = snapshotLabel(datacenter, snapshotId);
+    const label = formatSnapshotAuditLabel(datacenter, snapshotId);
     return { kind: "drill", id, label, snapshotId, scopes: [{ clusterId, datacenter }] };
   };
   return {
@@ -73,7 +73,7 @@ export function createDrillOperations(deps: {
       auditAction: "snapshot.drill",
       seenWith: "snapshot.read",
       target: async (_, { snapshotId }) => ({
-        ...(await snapshotTarget(deps.snapshots, snapshotId)),
+        ...(await loadSnapshotTarget(deps.snapshots, snapshotId)),
         id: null,
         snapshotId,
       }),
@@ -121,7 +121,7 @@ function createScheduleOperations({ drills, clusters }: { drills: DrillService; 
       auditAction: "drill.schedule",
       auditFields,
       seenWith: "cluster.read",
-      target: (_, input) => datacenterTarget(clusters, input),
+      target: (_, input) => loadDatacenterTarget(clusters, input),
       run: async (context, input) => {
         const { before, after } = await drills.saveSchedule(input, context.caller.name, context.tx);
         context.changed(before, after);

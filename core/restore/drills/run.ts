@@ -1,5 +1,5 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { snapshotLabel } from "#core/backup/snapshots/index.ts";
+import { formatSnapshotAuditLabel } from "#core/backup/snapshots/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
@@ -186,7 +186,7 @@ export async function endInterrupted(
 
 function subjectOfInterrupted(row: DrillRecord): AuditSubject {
   const { id, clusterId, datacenter, snapshotId, correlationId } = row;
-  const label = snapshotLabel(datacenter, snapshotId);
+  const label = formatSnapshotAuditLabel(datacenter, snapshotId);
   const target = { id, label, snapshotId, scopes: [{ clusterId, datacenter }] };
   return createSystemSubject({ action: "snapshot.drill", by: "restart", target, correlationId });
 }

@@ -61,7 +61,7 @@ export function createDrillService(deps: DrillDeps) {
   async function toScheduleView(record: ScheduleRecord): Promise<DrillSchedule> {
     const { id, clusterId, datacenter, cron, timeZone, enabled, byName } = record;
     const name = (await clusters.list()).find((cluster) => cluster.id === clusterId)?.name;
-    const lastRecord = await store.lastOf(id);
+    const lastRecord = await store.findLatestBySchedule(id);
     const next = enabled ? findNextRunTime(record, new Date(clock.nowMs())) : null;
     return {
       id,

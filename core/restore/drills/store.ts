@@ -24,7 +24,8 @@ export function createDrillStore(db: Database) {
       tx.drill.update({ where: { id }, data }),
     running: (tx: Tx = prisma) => tx.drill.findMany({ where: { state: "running" } }),
     isTaken: async (slot: string, tx: Tx = prisma) => (await tx.drill.count({ where: { slot } })) > 0,
-    lastOf: (scheduleId: string) => prisma.drill.findFirst({ where: { scheduleId }, orderBy: newestFirst }),
+    findLatestBySchedule: (scheduleId: string) =>
+      prisma.drill.findFirst({ where: { scheduleId }, orderBy: newestFirst }),
     /** The latest finished drill of a datacenter; cancelled ones have no result. */
     newestEnded: async ({ clusterId, datacenter }: Datacenter) =>
       prisma.drill.findFirst({

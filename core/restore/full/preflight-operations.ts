@@ -1,5 +1,5 @@
 import { snapshotRef } from "#core/backup/snapshots/contract.ts";
-import { createRestoreTarget, snapshotTarget } from "#core/backup/snapshots/index.ts";
+import { createRestoreTarget, loadSnapshotTarget } from "#core/backup/snapshots/index.ts";
 import { type ActContext, defineOperation } from "#core/engine/db/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
@@ -20,7 +20,7 @@ export function createPreflightOperations(
   const preflightTarget = async (_: ActContext, { id }: { id: string }) => {
     const row = await preflights.row(id);
     const { snapshotId, clusterId, datacenter } = row;
-    const from = await snapshots.scopeOf(snapshotId);
+    const from = await snapshots.readScope(snapshotId);
     const scopes = [{ clusterId, datacenter }, from];
     return { kind: "preflight", id, label: labelOf(row), snapshotId, scopes };
   };
@@ -38,7 +38,7 @@ export function createPreflightOperations(
       audit: "none",
       auditAction: "snapshot.get",
       seenWith: "snapshot.read",
-      target: (_, { id }) => snapshotTarget(snapshots, id),
+      target: (_, { id }) => loadSnapshotTarget(snapshots, id),
       run: async ({ reach }, { id }) => {
         const snapshot = await snapshots.get(id);
         return originWithin(await findOrigin(deps, snapshot, snapshot), reach);

@@ -51,7 +51,7 @@ export function createPartialRestoreOperations(deps: {
     return `To see values, you need the ${formatNeededRoles("snapshot.values")} role for the source and the target.`;
   }
   const choose = async (input: PlanInput) => {
-    const datacenters = [input, await snapshots.scopeOf(input.snapshotId)];
+    const datacenters = [input, await snapshots.readScope(input.snapshotId)];
     return toChoice(input.selections, await readLosses(input, datacenters, deps.findLoss));
   };
   const readAccess = {

@@ -155,7 +155,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
     async findRequestedPlan(id: string): Promise<RequestedPlan | null> {
       const plan = await store.find(id);
       if (plan?.state !== "planned") return null;
-      const source = await snapshots.scopeOf(plan.snapshotId).catch(nullIfNotFound);
+      const source = await snapshots.readScope(plan.snapshotId).catch(nullIfNotFound);
       const target = { clusterId: plan.clusterId, datacenter: plan.datacenter };
       return {
         scopes: source === null ? [target] : [target, source],

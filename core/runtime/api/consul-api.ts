@@ -1,5 +1,5 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { snapshotLabel } from "#core/backup/snapshots/index.ts";
+import { formatSnapshotAuditLabel } from "#core/backup/snapshots/index.ts";
 import { readAgentSelf, readDatacenters } from "#core/engine/consul/index.ts";
 import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
@@ -141,7 +141,7 @@ export function createConsulApi(deps: {
         action: "snapshot.download",
         caller,
         request,
-        target: { id, label: snapshotLabel(dc.datacenter, id), scopes: [dc] },
+        target: { id, label: formatSnapshotAuditLabel(dc.datacenter, id), scopes: [dc] },
         reason: null,
         correlationId: newCorrelationId(),
       };

@@ -1,4 +1,4 @@
-import { snapshotLabel } from "#core/backup/snapshots/index.ts";
+import { formatSnapshotAuditLabel } from "#core/backup/snapshots/index.ts";
 import { exportFolderInput } from "#core/inspect/contents/contract.ts";
 import { type ContentsService, formatFolderLabel } from "#core/inspect/contents/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
@@ -77,13 +77,13 @@ export function createExportStreams(
       const ticket = await redeem("folder-export", text, caller, request);
       const { id, path, reason } = storedFolder.read(ticket.contextJson);
       const scopes = await scopesOf("folder-export", id);
-      const target = { id, label: snapshotLabel(scopes[0]?.datacenter ?? null, id), scopes };
+      const target = { id, label: formatSnapshotAuditLabel(scopes[0]?.datacenter ?? null, id), scopes };
       const auditSubject = {
         ...subject("secret.reveal", caller, request, target, ticket.correlationId),
         reason,
       };
       const { folder, keys, pieces } = await recordingRefusal(auditSubject, async () => {
-        assertStillAllowed(caller, "secret.reveal", [await snapshots.scopeOf(id)]);
+        assertStillAllowed(caller, "secret.reveal", [await snapshots.readScope(id)]);
         return contents.exportFolder(id, path);
       });
       const what = `${formatFolderLabel(folder)} with ${pluralize(keys, "key")}`;

@@ -48,7 +48,7 @@ export function createRedeeming(deps: RedeemingDeps) {
   async function scopesOf(kind: TicketKind, id: string | null): Promise<Scope[]> {
     if (id === null || kind === "audit-export") return [];
     try {
-      if (kind !== "export") return [await snapshots.scopeOf(id)];
+      if (kind !== "export") return [await snapshots.readScope(id)];
       const { a, b } = comparisons.get(id);
       return [a, b];
     } catch {

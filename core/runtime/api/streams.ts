@@ -1,5 +1,9 @@
 import type { Readable } from "node:stream";
-import { lengthDiffers, snapshotLabel, uploadContext } from "#core/backup/snapshots/index.ts";
+import {
+  createUploadLengthError,
+  formatSnapshotAuditLabel,
+  uploadContext,
+} from "#core/backup/snapshots/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { RequestContext, TicketOwner } from "#core/kernel/operation.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
@@ -34,14 +38,14 @@ export function createStreams(deps: RedeemingDeps & { contents: ContentsService 
           ticket.correlationId,
         );
       const open = async () => {
-        assertStillAllowed(caller, "snapshot.download", [await snapshots.scopeOf(ticket.objectId)]);
+        assertStillAllowed(caller, "snapshot.download", [await snapshots.readScope(ticket.objectId)]);
         return snapshots.openArchive(ticket.objectId);
       };
       const archive = await open().catch(async (error: unknown) => {
         if (use !== "look") await writeRefusal(subjectWith(ticket.objectId), error);
         throw error;
       });
-      const auditSubject = subjectWith(snapshotLabel(archive.datacenter, ticket.objectId));
+      const auditSubject = subjectWith(formatSnapshotAuditLabel(archive.datacenter, ticket.objectId));
       const before = ticket.isResumed ? "resumed: " : "";
       return {
         archive,
@@ -86,7 +90,7 @@ export function createStreams(deps: RedeemingDeps & { contents: ContentsService 
       await recordingRefusal(auditSubject, () => {
         assertStillAllowed(caller, "snapshot.upload", [context]);
         if (declaredBytes !== null && declaredBytes !== context.bytes)
-          throw lengthDiffers(context.bytes, declaredBytes);
+          throw createUploadLengthError(context.bytes, declaredBytes);
       });
       await snapshots.receiveUpload(
         {

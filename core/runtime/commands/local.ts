@@ -6,8 +6,8 @@ import {
   createImporter,
   type Imported,
   type ImportOptions,
-  snapshotDatacenters,
-  snapshotTarget,
+  listSnapshotDatacenters,
+  loadSnapshotTarget,
 } from "#core/backup/snapshots/index.ts";
 import { createSeenTime, lockInstance, openFault } from "#core/engine/db/index.ts";
 import { createLocalStore } from "#core/engine/storage/local/index.ts";
@@ -101,11 +101,11 @@ export async function openLocal({
   const { contents, findEarlierSnapshots, snapshots, stores } = services;
   const lossDeps = { store: stores.lossRows, clusters: records.clusters, findEarlierSnapshots, clock };
   if (mayMigrate) await upgradeLosses(lossDeps);
-  const losses = createLossReports({ ...lossDeps, datacenters: () => snapshotDatacenters(db) });
+  const losses = createLossReports({ ...lossDeps, datacenters: () => listSnapshotDatacenters(db) });
   const operations = named({
     ...createAuditOperations({
       audit: records.audit,
-      scopeOf: (id) => snapshotTarget(snapshots, id),
+      loadSnapshotTarget: (id) => loadSnapshotTarget(snapshots, id),
       rollbacks: stores.restores,
       issueTicket: records.access.tickets.issue,
     }),
@@ -147,7 +147,7 @@ export async function openLocal({
     /** @throws AppError if nothing is known of a datacenter, because an empty result would look like a quiet one. */
     async assertDatacenter(name: string | undefined, clusterId?: string): Promise<void> {
       if (name === undefined) return;
-      const all = [...(await records.evidence.datacenters()), ...(await snapshotDatacenters(db))];
+      const all = [...(await records.evidence.datacenters()), ...(await listSnapshotDatacenters(db))];
       const known = new Set(
         all.filter((one) => one.clusterId === (clusterId ?? one.clusterId)).map((one) => one.datacenter),
       );

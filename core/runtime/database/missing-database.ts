@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { anchorsName, companionsOf, databaseName, moveAside } from "#core/backup/self/index.ts";
+import { anchorsName, databaseName, moveAside, toSqliteSidecarPaths } from "#core/backup/self/index.ts";
 import { postgresqlMarkName } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
@@ -31,7 +31,7 @@ export function whyNoNewDatabase(env: Env): string | null {
 /** SQLite deletes the write-ahead log beside a new database, although it has the old one's latest changes. */
 export async function moveOldLogAside(env: Env, log: Logger): Promise<void> {
   if (has(env, databaseName)) return;
-  const files = companionsOf(databaseName).map((name) => ({ name, file: pathOf(env, name) }));
+  const files = toSqliteSidecarPaths(databaseName).map((name) => ({ name, file: pathOf(env, name) }));
   for (const { folder, names } of await moveAside(path.resolve(env.SNAPKEEP_DATA), files))
     log.warn({ folder, names }, "files of the previous database were moved");
 }

@@ -23,7 +23,7 @@ export async function isOnlyMoved({
     const destination = await stores.copies.findDestination(id);
     if (!destination?.enabled || !ownership.isFresh(destination) || !listingTimes.hasSucceeded(destination))
       return false;
-    const { backup, databaseUse } = await backups.viewOf(destination);
+    const { backup, databaseUse } = await backups.readBackupStatus(destination);
     if (databaseUse === "none") continue;
     hasBackups = Date.parse(backup?.lastAt ?? "") > found.atMs;
     if (!hasBackups) return false;

@@ -81,7 +81,7 @@ it.each<[string, boolean, Partial<typeof proof>, Partial<typeof proof>?]>([
     ownership: { isFresh: (one: { id: string }) => seenOf(one).isFresh },
     listingTimes: { hasSucceeded: (one: { id: string }) => seenOf(one).isListed },
     backups: {
-      async viewOf(one: { id: string }) {
+      async readBackupStatus(one: { id: string }) {
         if (isDoubted) await fixture.oldDatabase.doubtMove(one.id);
         const { databaseUse, backupAt } = seenOf(one);
         return { databaseUse, backup: { lastAt: backupAt.toISOString() } };

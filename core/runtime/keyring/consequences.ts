@@ -1,7 +1,7 @@
 import { readdirSync } from "node:fs";
 import path from "node:path";
 import { readKeys } from "#core/backup/destinations/index.ts";
-import { backupKeyOf, getsDatabase } from "#core/backup/destinations/names.ts";
+import { isDatabaseRecipient, toBackupSettingKey } from "#core/backup/destinations/names.ts";
 import { databaseName } from "#core/backup/self/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import { computeKeyMark, listOldKeyFiles, markInFile, toKeyFilePath } from "#core/engine/db/index.ts";
@@ -59,7 +59,7 @@ async function clustersIn({ prisma }: Database) {
 
 async function destinationsIn({ prisma }: Database, box: Keyring) {
   const contexts = encryptedColumns.Destination;
-  const backedUp = await prisma.setting.findMany({ where: { key: { startsWith: backupKeyOf("") } } });
+  const backedUp = await prisma.setting.findMany({ where: { key: { startsWith: toBackupSettingKey("") } } });
   return (await prisma.destination.findMany({ orderBy: { name: "asc" } })).map((row) => {
     const text = openIfFits(box, row.sealedConfig, contexts.sealedConfig(row.id));
     const keys =
@@ -69,7 +69,7 @@ async function destinationsIn({ prisma }: Database, box: Keyring) {
     return {
       name: row.name,
       location: config === null ? null : formatDestinationLocation(config),
-      hasBackups: getsDatabase(row) || backedUp.some(({ key }) => key === backupKeyOf(row.id)),
+      hasBackups: isDatabaseRecipient(row) || backedUp.some(({ key }) => key === toBackupSettingKey(row.id)),
       hasAccessKey: hasSecret(Object.fromEntries(fields)),
       isEncrypted: keys !== null && readKeys(keys).used.length > 0,
     };

@@ -1,4 +1,4 @@
-import { createOwnership, homeOf } from "#core/backup/destinations/index.ts";
+import { createOwnership, fingerprintDataFolder } from "#core/backup/destinations/index.ts";
 import { createDestinationBackups, noBackups } from "#core/backup/self/index.ts";
 import type { Base, TestIntervals } from "../base.ts";
 import type { DestinationServices } from "./destinations.ts";
@@ -17,7 +17,7 @@ export function wireDatabaseBackups(
     ...deps,
     store: stores.copies,
     onSurprise: listingTimes.doubt,
-    home: homeOf(dataFolder),
+    home: fingerprintDataFolder(dataFolder),
   });
   const backups =
     images === null

@@ -98,7 +98,7 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version, w
     access,
     tokens,
     listNotNeededSafeguards: createProtectionStore(db).listNotNeededSafeguards,
-    readInstallTime: audit.beginsAt,
+    readInstallTime: audit.readFirstEntryTime,
     verify: audit.verify,
     version,
     clock,

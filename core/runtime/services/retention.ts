@@ -12,7 +12,7 @@ export function wireRetention(deps: SnapshotServices) {
   const retention = createRetentionService({
     ...deps,
     store: stores.retention,
-    fullIn: async (datacenters) => {
+    loadFullSnapshotFinder: async (datacenters) => {
       const full = await usualCounts.latestFull(datacenters, new Date(deps.clock.nowMs()));
       return (dc) => full.get(toScopeKey(dc)) ?? { latest: null, withoutLoss: null };
     },

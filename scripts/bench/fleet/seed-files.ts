@@ -1,6 +1,6 @@
 import { copyFileSync, linkSync, mkdirSync } from "node:fs";
 import path from "node:path";
-import { objectNameOf } from "#core/backup/destinations/copying/object-name.ts";
+import { buildCopyObjectName } from "#core/backup/destinations/copying/object-name.ts";
 import type { Rows, Slot } from "./seed-rows.ts";
 
 /** Makes files with the content of a real one, as hard links. A file can only have some ten thousand of them. */
@@ -36,7 +36,10 @@ export function addFiles(
       for (const { id, atMs } of copied) {
         const takenAt = new Date(atMs).toISOString();
         link(
-          path.join(folder, objectNameOf({ id: `${id}${suffix}`, clusterName, datacenter: "dc1", takenAt })),
+          path.join(
+            folder,
+            buildCopyObjectName({ id: `${id}${suffix}`, clusterName, datacenter: "dc1", takenAt }),
+          ),
         );
       }
     }

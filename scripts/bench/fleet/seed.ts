@@ -2,7 +2,7 @@
 // Arguments: `history DAYS` or `tenfold`. Prints what the database contains afterwards, as JSON.
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { plan } from "#core/backup/retention/index.ts";
+import { planRetention } from "#core/backup/retention/index.ts";
 import { noRules, usualRules } from "#core/backup/retention/names.ts";
 import { openDatabase, openPostgresql } from "#core/engine/db/index.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
@@ -44,7 +44,7 @@ function keptOf(slots: readonly Slot[]): Slot[] {
     pinned: false,
     isProven: false,
   }));
-  const reasons = plan(candidates, { ...noRules, ...usualRules }, nowMs - hourMs);
+  const reasons = planRetention(candidates, { ...noRules, ...usualRules }, nowMs - hourMs);
   return slots.filter(({ id }) => reasons.get(id)?.length !== 0);
 }
 

@@ -7,7 +7,7 @@ import type { Column } from "#app/_ui/table/column.ts";
 import { formatBytes, formatNumber, unknownText } from "#app/_ui/text/format.ts";
 import { Time, useNow } from "#app/_ui/text/time.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
-import { heldWords } from "#core/backup/destinations/names.ts";
+import { describeHoldReason } from "#core/backup/destinations/names.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { lostWithWords } from "../_lib/copy-words.ts";
@@ -82,7 +82,7 @@ function DestinationName({ destination: { name, kind, location, lostWith, enable
     <Name icon={<Icon aria-hidden />} location={location?.address ?? unknownText} service={location?.service}>
       <b className="med">{name}</b>
       {!enabled && <b className="c-warn med"> Disabled</b>}
-      {hold !== null && <b className="c-warn med"> {heldWords(hold.reason)}</b>}
+      {hold !== null && <b className="c-warn med"> {describeHoldReason(hold.reason)}</b>}
       {lostWith !== null && <small className="c-late">{lostWithWords[lostWith]}</small>}
     </Name>
   );

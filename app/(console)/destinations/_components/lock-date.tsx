@@ -3,7 +3,7 @@ import { useQuery } from "@tanstack/react-query";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
-import { firstLock } from "#core/backup/destinations/names.ts";
+import { computeInitialLockEnd } from "#core/backup/destinations/names.ts";
 import type { KeepRules, RetentionList } from "#core/backup/retention/contract.ts";
 import { retentionsQuery } from "../../schedules/index.ts";
 
@@ -25,7 +25,9 @@ export function LockDate({ rules, dc }: Props) {
     return (
       <p className="c-warn">Retention is off for {without.join(", ")}, so the lock would have no end date.</p>
     );
-  const dates = its.map(({ leastDays }) => firstLock(now, { from: now, leastDays: leastDays ?? 0 }));
+  const dates = its.map(({ leastDays }) =>
+    computeInitialLockEnd(now, { from: now, leastDays: leastDays ?? 0 }),
+  );
   if (dates.length === 0) return null;
   const first = times.day(Math.min(...dates));
   const last = times.day(Math.max(...dates));

@@ -1,5 +1,5 @@
 import type { Retention } from "#core/backup/retention/contract.ts";
-import { keptWords, type RuleName } from "#core/backup/retention/names.ts";
+import { describeKeepRules, type RuleName } from "#core/backup/retention/names.ts";
 import { pluralize } from "#core/kernel/words.ts";
 
 type Summary = {
@@ -13,7 +13,7 @@ type Summary = {
 /** Retention rules in one short line, and in full. */
 export function summarizeRetention(rules: Pick<Retention, RuleName | "leastDays">): Summary {
   const byAge = rules.leastDays > 0 ? [`all for ${pluralize(rules.leastDays, "day")}`] : [];
-  const parts = [...byAge, ...keptWords(rules)];
+  const parts = [...byAge, ...describeKeepRules(rules)];
   return {
     longestRule: `Keeps ${parts.at(-1) ?? "the latest"}`,
     otherRules: parts.length > 1 ? `+${pluralize(parts.length - 1, "rule")}` : null,

@@ -38,7 +38,7 @@ export type CopierDeps = ListingDeps &
     audit: Pick<AuditService, "findSnapshotDeletion">;
     snapshots: SnapshotService;
     contents: Pick<ContentsService, "openWhole">;
-    retention: Pick<RetentionService, "judge" | "rulesAt">;
+    retention: Pick<RetentionService, "judge" | "findEffectiveRules">;
     hasSeveralHosts: boolean;
     clock: SeenClock;
   };
@@ -58,8 +58,8 @@ export function createCopier(deps: CopierDeps) {
   const repair = createRepair({ ...deps, fromCopies });
   const lanes = createOneJobPerKey();
   let lastRound: Promise<void> = Promise.resolve();
-  const now = (): Date => new Date(clock.nowMs());
-  const warnOf =
+  const getNow = (): Date => new Date(clock.nowMs());
+  const createFailureLogger =
     ({ name }: DestinationRecord) =>
     (error: unknown): void => {
       const failure = toAppError(error);
@@ -72,7 +72,7 @@ export function createCopier(deps: CopierDeps) {
     };
   snapshots.setCopyReader(fromCopies);
 
-  async function work(destination: DestinationRecord): Promise<void> {
+  async function processDestination(destination: DestinationRecord): Promise<void> {
     // No copy can show a failure at this point, so the destination has to.
     const driver = await queueCopies(deps, destination)
       .then(() => drivers.open(destination, stopping.signal))
@@ -83,7 +83,7 @@ export function createCopier(deps: CopierDeps) {
       const wasUnreachable = destination.failingSince !== null && !ownership.isRight(destination);
       const canWrite = await isUsable(destination, driver);
       // After a long outage, the next attempt of a copy can be half a day away.
-      if (wasUnreachable && canWrite) await store.retry(destination.id, now());
+      if (wasUnreachable && canWrite) await store.retry(destination.id, getNow());
       const copy = async () => canWrite && copyWaiting(destination, driver);
       if (!ownership.isRight(destination)) return;
       await listing.run(destination, driver, () => queueCopies(deps, destination).then(copy));
@@ -92,7 +92,7 @@ export function createCopier(deps: CopierDeps) {
       const isStillUsable = canWrite && !stopping.signal.aborted && (await isUsable(destination, driver));
       if (stopping.signal.aborted || !ownership.isRight(destination)) return;
       const before = new Date(clock.nowMs() - destination.checkDays * dayMs);
-      const unread = await store.longestUnread(destination.id, before, now());
+      const unread = await store.longestUnread(destination.id, before, getNow());
       if (unread !== null) await checks.check(destination, driver, unread);
       await localArchives.restoreLocalArchives(destination.id, driver.signal);
       if (!isStillUsable) return;
@@ -109,14 +109,14 @@ export function createCopier(deps: CopierDeps) {
   async function copyWaiting(destination: DestinationRecord, driver: Driver): Promise<void> {
     await retention.planCopies(destination);
     while (!stopping.signal.aborted) {
-      const next = await store.nextWaiting(destination.id, now());
+      const next = await store.nextWaiting(destination.id, getNow());
       if (next === null || !(await writer.copyOne(destination, driver, next))) return;
     }
   }
 
   /** If the location can't be used, the next copy shows the reason. */
   async function isUsable(destination: DestinationRecord, driver: Driver): Promise<boolean> {
-    const next = await store.nextWaiting(destination.id, now());
+    const next = await store.nextWaiting(destination.id, getNow());
     // A disk can be unmounted at any time, and checking it is fast.
     const atOnce = destination.kind === "folder" || next !== null;
     try {
@@ -125,7 +125,7 @@ export function createCopier(deps: CopierDeps) {
       return text === null;
     } catch (error) {
       const failure = await noteUnreachable(destination, toAppError(error));
-      if (next === null) warnOf(destination)(failure);
+      if (next === null) createFailureLogger(destination)(failure);
       else await writer.noteFailure(destination, driver, next, failure);
       return false;
     }
@@ -135,7 +135,7 @@ export function createCopier(deps: CopierDeps) {
   async function noteUnreachable(destination: DestinationRecord, failure: AppError): Promise<AppError> {
     const { id, heldFor, failingSince } = destination;
     if (stopping.signal.aborted || heldFor !== null) return failure;
-    if (failingSince === null) await store.noteFailing(id, now());
+    if (failingSince === null) await store.noteFailing(id, getNow());
     else if (!ownership.isRight(destination) && clock.nowMs() - failingSince.getTime() > dayMs)
       await store.hold(destination, "unreachable", failure.userMessage, failingSince);
     return failure;
@@ -153,7 +153,7 @@ export function createCopier(deps: CopierDeps) {
   }
 
   /** A copy can take hours. */
-  async function lookMeanwhile(destination: DestinationRecord): Promise<void> {
+  async function checkBusyDestination(destination: DestinationRecord): Promise<void> {
     // Another instance that claims the location only waits for minutes.
     if (!ownership.isFresh(destination))
       await withDriver(destination, (driver) => ownership.whyHeld(destination, driver, { atOnce: false }));
@@ -164,7 +164,7 @@ export function createCopier(deps: CopierDeps) {
   async function startAll(): Promise<void> {
     const left = await store.left();
     for (const { id } of left)
-      await store.update(id, { leftAt: now(), leftSeenAt: new Date(clock.seenMs()) });
+      await store.update(id, { leftAt: getNow(), leftSeenAt: new Date(clock.seenMs()) });
     if (left.length > 0) retention.lookSoon();
     await store.replaceBad();
     const damaged = await store.repairable();
@@ -176,11 +176,11 @@ export function createCopier(deps: CopierDeps) {
     for (const destination of await store.destinations()) {
       // A crash or a failed write can leave a copy in progress that nothing works on.
       if (!lanes.isBusy(destination.id)) await store.resumeInterrupted(destination.id);
-      if (!destination.enabled) await store.holdIfUnread(destination, now());
+      if (!destination.enabled) await store.holdIfUnread(destination, getNow());
       if (!destination.enabled || stopping.signal.aborted) continue;
-      const warn = warnOf(destination);
-      if (lanes.isBusy(destination.id)) lookMeanwhile(destination).catch(warn);
-      void lanes.startUnlessBusy(destination.id, () => work(destination).catch(warn));
+      const warn = createFailureLogger(destination);
+      if (lanes.isBusy(destination.id)) checkBusyDestination(destination).catch(warn);
+      void lanes.startUnlessBusy(destination.id, () => processDestination(destination).catch(warn));
     }
   }
 

@@ -2,28 +2,28 @@ import { createHash } from "node:crypto";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 
 /** The ID of a copy with one of Snapkeep's names. SQL builds it, too. */
-export const copyIdOf = (destinationId: string, snapshotId: string): string =>
+export const toCopyId = (destinationId: string, snapshotId: string): string =>
   `${destinationId}/${snapshotId}`;
 
 /** The ID of the row of any other file in a destination. */
-export const fileIdOf = (destinationId: string, name: string): string =>
+export const toFoundFileId = (destinationId: string, name: string): string =>
   `${destinationId}/${createHash("sha256").update(name).digest("hex").slice(0, 20)}`;
 
 /** The row of a copy that has yet to be written or read. */
-export function copyRow(destinationId: string, found: SnapshotDetail, objectName: string) {
+export function copyRow(destinationId: string, snapshot: SnapshotDetail, objectName: string) {
   return {
-    id: copyIdOf(destinationId, found.id),
+    id: toCopyId(destinationId, snapshot.id),
     destinationId,
-    snapshotId: found.id,
-    clusterId: found.clusterId,
-    clusterName: found.clusterName,
-    datacenter: found.datacenter,
-    takenAt: new Date(found.takenAt),
+    snapshotId: snapshot.id,
+    clusterId: snapshot.clusterId,
+    clusterName: snapshot.clusterName,
+    datacenter: snapshot.datacenter,
+    takenAt: new Date(snapshot.takenAt),
     objectName,
-    bytes: BigInt(found.archiveBytes ?? 0),
-    sha256: found.archiveSha256 ?? "",
+    bytes: BigInt(snapshot.archiveBytes ?? 0),
+    sha256: snapshot.archiveSha256 ?? "",
     state: "waiting" as const,
-    isStale: found.state === "stale",
-    isScripted: found.source === "api",
+    isStale: snapshot.state === "stale",
+    isScripted: snapshot.source === "api",
   };
 }

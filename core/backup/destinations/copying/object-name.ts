@@ -1,16 +1,16 @@
 /** A cluster or datacenter as a folder's name. */
-export const folderNameOf = (name: string): string =>
+export const toSafeFolderName = (name: string): string =>
   name.replace(/[^A-Za-z0-9._-]/g, "_").replace(/^\.+/, "_");
 
 /** A readable name, for users who only have the bucket left: `prod/dc1/2026-12-19T18-40-18Z-s-….snap`. */
-export function objectNameOf(found: {
+export function buildCopyObjectName(snapshot: {
   id: string;
   clusterName: string;
   datacenter: string | null;
   takenAt: string;
 }): string {
-  const time = found.takenAt.slice(0, 19).replaceAll(":", "-");
-  return `${folderNameOf(found.clusterName)}/${folderNameOf(found.datacenter ?? "archive")}/${time}Z-${found.id}.snap`;
+  const time = snapshot.takenAt.slice(0, 19).replaceAll(":", "-");
+  return `${toSafeFolderName(snapshot.clusterName)}/${toSafeFolderName(snapshot.datacenter ?? "archive")}/${time}Z-${snapshot.id}.snap`;
 }
 
 /** An upload without a cluster has an empty first part, which a file system drops. */

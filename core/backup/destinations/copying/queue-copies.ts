@@ -4,7 +4,7 @@ import { covers } from "#core/kernel/permission.ts";
 import type { Drivers } from "../drivers.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
 import { copyRow } from "./copy-row.ts";
-import { objectNameOf } from "./object-name.ts";
+import { buildCopyObjectName } from "./object-name.ts";
 
 export type QueueDeps = {
   store: Pick<CopyStore, "create" | "missing">;
@@ -14,7 +14,7 @@ export type QueueDeps = {
 
 /** Adds a waiting copy for each of the latest snapshots that a destination should have. */
 export async function queueCopies(deps: QueueDeps, destination: DestinationRecord): Promise<void> {
-  await queue(deps, destination, await deps.store.missing(destination));
+  await createWaitingCopies(deps, destination, await deps.store.missing(destination));
 }
 
 type LatestDeps = QueueDeps & {
@@ -23,16 +23,16 @@ type LatestDeps = QueueDeps & {
 };
 
 /** Adds a waiting copy for the latest good snapshot of each datacenter, if it is older than the destination. */
-export async function queueLatest(deps: LatestDeps, destination: DestinationRecord): Promise<void> {
+export async function queueLatestCopies(deps: LatestDeps, destination: DestinationRecord): Promise<void> {
   const latestIds: string[] = [];
   for (const { clusterId, datacenter } of await deps.snapshots.datacenters()) {
     const id = await deps.snapshots.newestVerified(clusterId, datacenter);
     if (id !== null && covers(destination, { clusterId, datacenter })) latestIds.push(id);
   }
-  await queue(deps, destination, await deps.store.olderAmong(destination, latestIds));
+  await createWaitingCopies(deps, destination, await deps.store.olderAmong(destination, latestIds));
 }
 
-async function queue(
+async function createWaitingCopies(
   { store, drivers, snapshots }: QueueDeps,
   destination: DestinationRecord,
   wanted: readonly { id: string }[],
@@ -41,7 +41,7 @@ async function queue(
   const suffix = drivers.isEncrypted(destination) ? encryptedSuffix : "";
   for (const { id } of wanted) {
     const snapshot = await snapshots.get(id);
-    rows.push(copyRow(destination.id, snapshot, `${objectNameOf(snapshot)}${suffix}`));
+    rows.push(copyRow(destination.id, snapshot, `${buildCopyObjectName(snapshot)}${suffix}`));
   }
   if (rows.length > 0) await store.create(rows);
 }

@@ -35,10 +35,10 @@ export async function assertReadsBack(
   copy: Written,
   stored: Stored,
 ): Promise<void> {
-  const found: CopyCondition = await readCopy(driver, { ...copy, version: stored.version });
-  if (found === "good") return;
+  const condition: CopyCondition = await readCopy(driver, { ...copy, version: stored.version });
+  if (condition === "good") return;
   const userMessage =
-    found === "gone" || found === "hidden"
+    condition === "gone" || condition === "hidden"
       ? "The file was missing right after it was written."
       : "The copy doesn't match the archive.";
   throw new AppError({ code: "storage_failed", userMessage });

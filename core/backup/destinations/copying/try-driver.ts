@@ -51,7 +51,7 @@ async function assertListed(driver: Driver, objectName: string, listingMs: numbe
   const ended = new AbortController();
   const { signal } = ended;
   const isListed = await Promise.race([
-    untilListed(driver, objectName, signal),
+    waitUntilListed(driver, objectName, signal),
     sleep(listingMs, false, { signal }),
   ]).finally(() => ended.abort());
   if (isListed) return;
@@ -61,7 +61,7 @@ async function assertListed(driver: Driver, objectName: string, listingMs: numbe
   });
 }
 
-async function untilListed(driver: Driver, objectName: string, signal: AbortSignal): Promise<true> {
+async function waitUntilListed(driver: Driver, objectName: string, signal: AbortSignal): Promise<true> {
   for (;;) {
     for await (const { name } of driver.list(objectName)) if (name === objectName) return true;
     await sleep(pauseMs, undefined, { signal });

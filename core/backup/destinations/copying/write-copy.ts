@@ -13,7 +13,7 @@ import type { FromOtherCopies } from "../local-archives/from-copies.ts";
 import type { Ownership } from "../ownership/ownership.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
 import type { Checks } from "../verification/checks.ts";
-import { hiddenVersionOf } from "../verification/hidden-version.ts";
+import { findHiddenVersion } from "../verification/hidden-version.ts";
 import { copyTo, removeReplacedObjects } from "./transfer.ts";
 
 /** The last delay repeats, so an unreachable destination is tried twice a day for as long as it takes. */
@@ -48,14 +48,14 @@ export function createCopyWriter(
   deps: CopyWriterDeps & { checks: Checks; locks: Locks; fromCopies: FromOtherCopies },
 ) {
   const { store, drivers, ownership, deletion, snapshots, checks, locks, clock, log } = deps;
-  const now = (): Date => new Date(clock.nowMs());
+  const getNow = (): Date => new Date(clock.nowMs());
   /** The name of the destination that each snapshot is being copied to. */
   const destinationBySnapshot = new Map<string, string>();
   snapshots.addChangeGuard(async (id) => {
     const name = destinationBySnapshot.get(id);
     return name === undefined ? null : `It is currently being copied to ${name}. Try again in a moment.`;
   });
-  const snapshotOf = ({ snapshotId }: CopyRecord) =>
+  const findSnapshot = ({ snapshotId }: CopyRecord) =>
     snapshots.get(snapshotId).catch((error: unknown) => {
       if (isAppError(error) && error.code === "not_found") return null;
       throw error;
@@ -70,7 +70,7 @@ export function createCopyWriter(
     const { userMessage: text, said } = failure;
     const waiting = { state: "waiting", text, said } as const;
     // The transfer was cancelled, which doesn't count as a failure of the destination.
-    if (driver.signal.aborted) return void (await store.update(copy.id, { ...waiting, nextTryAt: now() }));
+    if (driver.signal.aborted) return void (await store.update(copy.id, { ...waiting, nextTryAt: getNow() }));
     log.warn(
       { snapshotId: copy.snapshotId, destination: name, reason: formatFullMessage(failure) },
       "copy failed",
@@ -78,7 +78,7 @@ export function createCopyWriter(
     const waitMs = retryDelaysMs[Math.min(copy.attempts, retryDelaysMs.length - 1)] ?? dayMs;
     const nextTryAt = new Date(clock.nowMs() + waitMs);
     await store.update(copy.id, { ...waiting, attempts: copy.attempts + 1, nextTryAt });
-    await store.noteFailing(id, now());
+    await store.noteFailing(id, getNow());
   }
 
   /**
@@ -101,7 +101,7 @@ export function createCopyWriter(
     const current =
       recorded.condition === "gone" && copy.version !== null ? await readVersion(null) : recorded;
     if (current.condition !== "gone" || copy.isFound) return current;
-    const hidden = await hiddenVersionOf(driver, copy.objectName);
+    const hidden = await findHiddenVersion(driver, copy.objectName);
     return hidden === null ? current : readVersion(hidden);
   }
 
@@ -111,7 +111,7 @@ export function createCopyWriter(
     driver: Driver,
     copy: CopyRecord,
   ): Promise<VerifiedCopy | null> {
-    const snapshot = await snapshotOf(copy);
+    const snapshot = await findSnapshot(copy);
     // The file of another program or installation is only read.
     const canWrite = snapshot !== null && snapshot.state !== "corrupt" && !copy.isFound;
     const isLocal = canWrite && !isRemoteOnly(snapshot);
@@ -123,7 +123,7 @@ export function createCopyWriter(
     const { condition, version } = await readExisting(driver, copy);
     if (condition === "good") {
       const lock = await locks.read(driver, { ...copy, version });
-      return { version, lockedUntil: null, copiedAt: copy.copiedAt ?? now(), ...lock };
+      return { version, lockedUntil: null, copiedAt: copy.copiedAt ?? getNow(), ...lock };
     }
     if (condition === "hidden") {
       // Saved first, so that downloads can use the hidden version even if the write fails.
@@ -150,7 +150,7 @@ export function createCopyWriter(
     await from(put);
     await removeReplacedObjects(deletion, driver, copy, stored);
     const lock = stored.lockedUntil === null ? {} : await locks.read(driver, { ...copy, ...stored });
-    return { ...stored, ...lock, objectName: copy.objectName, copiedAt: now() };
+    return { ...stored, ...lock, objectName: copy.objectName, copiedAt: getNow() };
   }
 
   return {
@@ -180,7 +180,7 @@ export function createCopyWriter(
           attempts: 0,
           nextTryAt: null,
           ...verified,
-          checkedAt: now(),
+          checkedAt: getNow(),
           text: null,
         });
         await store.noteStored(destination.id);

@@ -5,14 +5,14 @@ import type { Drivers } from "../drivers.ts";
 import type { CoverageState, LostWith } from "../names.ts";
 import type { DatacenterRow, Gap, GapRow, StoredTime } from "../queries/coverage-store.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
-import { faultText, isOnHold } from "../views.ts";
-import { hostLoss } from "./host-loss.ts";
+import { describeCopyFault, isOnHold } from "../views.ts";
+import { assessHostLoss } from "./host-loss.ts";
 
 type Copies = Coverage["datacenters"][number]["copies"][number];
 type Somewhere = { clusterId: string | null; datacenter: string | null };
 
-const isAt = (one: Somewhere, other: Somewhere): boolean =>
-  one.clusterId === other.clusterId && one.datacenter === other.datacenter;
+const isAt = (scope: Somewhere, other: Somewhere): boolean =>
+  scope.clusterId === other.clusterId && scope.datacenter === other.datacenter;
 const isFor = (destination: DestinationRecord, { clusterId, datacenter }: Somewhere): boolean =>
   destination.enabled &&
   (destination.clusterId === null || destination.clusterId === clusterId) &&
@@ -24,7 +24,7 @@ const toIso = (stored: StoredTime | null): string | null =>
   stored === null ? null : new Date(stored).toISOString();
 
 /** Compares a datacenter's copies in a destination with its snapshots. @param missing null: none is missing. */
-export function coverageState(latestAt: StoredTime | null, missing: GapRow | null): CoverageState {
+export function computeCoverageState(latestAt: StoredTime | null, missing: GapRow | null): CoverageState {
   if (missing === null) return latestAt === null ? "none" : "good";
   if (Number(missing.bad ?? 0) === 0 && Number(missing.tried ?? 0) === 0) return "copying";
   if (latestAt !== null) return "late";
@@ -43,42 +43,44 @@ export function createCoverage(deps: {
   /** @param isInFull include the destinations' own words. */
   return async (reach: Reach, isInFull: boolean): Promise<AnsweredCoverage> => {
     const now = new Date(clock.nowMs());
-    const all = await store.destinations();
+    const records = await store.destinations();
     const destinations = await Promise.all(
-      all.map(async (record) => ({ record, lostWith: await lostWith(record) })),
+      records.map(async (record) => ({ record, lostWith: await lostWith(record) })),
     );
-    const offHost = destinations.filter((one) => one.lostWith === null && !isOnHold(one.record));
+    const offHost = destinations.filter(
+      (destination) => destination.lostWith === null && !isOnHold(destination.record),
+    );
     const offHostIds = offHost.map(({ record }) => record.id);
     const seen = (await store.datacenters(offHostIds, now)).filter((dc) => isPartlyInReach(reach, dc));
     const latest = await store.latest(now);
 
-    const latestIn = (dc: Somewhere, id: string): StoredTime | null =>
-      latest.find((one) => one.destinationId === id && isAt(one, dc))?.latestAt ?? null;
+    const findLatestCopyTime = (dc: Somewhere, id: string): StoredTime | null =>
+      latest.find((row) => row.destinationId === id && isAt(row, dc))?.latestAt ?? null;
     const gaps: Gap[] = seen.flatMap(({ clusterId, datacenter, latestAt }) =>
-      all.flatMap((record) => {
-        const its = latestIn({ clusterId, datacenter }, record.id);
-        const isWhole = latestAt === null || (its !== null && its >= latestAt);
-        return isWhole || !isShown(record, { clusterId, datacenter }, its)
+      records.flatMap((record) => {
+        const latestCopyTime = findLatestCopyTime({ clusterId, datacenter }, record.id);
+        const isWhole = latestAt === null || (latestCopyTime !== null && latestCopyTime >= latestAt);
+        return isWhole || !isShown(record, { clusterId, datacenter }, latestCopyTime)
           ? []
-          : [{ clusterId, datacenter, destinationId: record.id, latestAt: its }];
+          : [{ clusterId, datacenter, destinationId: record.id, latestAt: latestCopyTime }];
       }),
     );
     const missing = await store.gaps(gaps);
 
-    const copiesOf = (dc: DatacenterRow): Copies[] =>
-      all.flatMap((record) => {
-        const latestAt = latestIn(dc, record.id);
+    const summarizeCopies = (dc: DatacenterRow): Copies[] =>
+      records.flatMap((record) => {
+        const latestAt = findLatestCopyTime(dc, record.id);
         if (!isShown(record, dc, latestAt)) return [];
         const at = gaps.findIndex((gap) => gap.destinationId === record.id && isAt(gap, dc));
-        const gap = missing.find((one) => Number(one.position) === at) ?? null;
-        const state = isOnHold(record) ? "held" : coverageState(latestAt, gap);
+        const gap = missing.find((row) => Number(row.position) === at) ?? null;
+        const state = isOnHold(record) ? "held" : computeCoverageState(latestAt, gap);
         const behind = Number(gap?.behind ?? 0n);
         return [{ destinationId: record.id, state, latestAt: toIso(latestAt), behind }];
       });
-    const latestOffHost = (dc: DatacenterRow): StoredTime | null =>
+    const findLatestOffHostTime = (dc: DatacenterRow): StoredTime | null =>
       offHostIds.reduce<StoredTime | null>((last, id) => {
-        const its = latestIn(dc, id);
-        return its !== null && (last === null || its > last) ? its : last;
+        const latestCopyTime = findLatestCopyTime(dc, id);
+        return latestCopyTime !== null && (last === null || latestCopyTime > last) ? latestCopyTime : last;
       }, null);
 
     const datacenters = seen.map((dc) => ({
@@ -88,15 +90,15 @@ export function createCoverage(deps: {
       snapshots: Number(dc.snapshots),
       onlyHere: Number(dc.onlyHere),
       latestAt: toIso(dc.latestAt),
-      latestAwayAt: toIso(latestOffHost(dc)),
-      copies: copiesOf(dc),
+      latestAwayAt: toIso(findLatestOffHostTime(dc)),
+      copies: summarizeCopies(dc),
     }));
-    const inUse = new Set(datacenters.flatMap(({ copies }) => copies.map((one) => one.destinationId)));
+    const inUse = new Set(datacenters.flatMap(({ copies }) => copies.map((copy) => copy.destinationId)));
     /** The name of another cluster's destination can reveal that cluster. */
     const isSeen = ({ id, clusterId, datacenter }: DestinationRecord): boolean =>
       clusterId === null || inUse.has(id) || isPartlyInReach(reach, { clusterId, datacenter });
 
-    const found: Coverage = {
+    const coverage: Coverage = {
       destinations: destinations
         .filter(({ record }) => isSeen(record))
         .map(({ record, lostWith }) => ({
@@ -107,18 +109,20 @@ export function createCoverage(deps: {
         })),
       datacenters,
       troubles: (await store.troubles())
-        .filter((one) => isPartlyInReach(reach, one))
+        .filter((trouble) => isPartlyInReach(reach, trouble))
         // The destination's own message already explains why they fail.
-        .filter(({ destinationId }) => !all.some((record) => record.id === destinationId && isOnHold(record)))
+        .filter(
+          ({ destinationId }) => !records.some((record) => record.id === destinationId && isOnHold(record)),
+        )
         .map(({ clusterId: _, said, copies, bytes, takenAt, nextTryAt, text, ...rest }) => ({
           ...rest,
           copies: Number(copies),
           bytes: Number(bytes),
           takenAt: new Date(takenAt).toISOString(),
           nextTryAt: toIso(nextTryAt),
-          text: faultText({ text, said }, isInFull),
+          text: describeCopyFault({ text, said }, isInFull),
         })),
     };
-    return { ...found, answer: hostLoss(found, clock.nowMs()) };
+    return { ...coverage, answer: assessHostLoss(coverage, clock.nowMs()) };
   };
 }

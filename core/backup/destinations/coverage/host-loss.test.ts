@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Coverage } from "../contract.ts";
-import { hostLoss } from "./host-loss.ts";
+import { assessHostLoss } from "./host-loss.ts";
 
 const now = Date.parse("2026-07-23T03:14:00Z");
 const latestAt = "2026-07-23T02:32:00.000Z";
@@ -17,7 +17,7 @@ const dc = (datacenter: string, change: Partial<Coverage["datacenters"][number]>
 });
 const bucket = { id: "e-s3", name: "s3-backups", lostWith: null, isSealed: false };
 const answer = (change: Partial<Coverage>) =>
-  hostLoss({ destinations: [bucket], datacenters: [], troubles: [], ...change }, now);
+  assessHostLoss({ destinations: [bucket], datacenters: [], troubles: [], ...change }, now);
 const lost = { latestAwayAt: null, onlyHere: 30 };
 const inBucket = (state: "none" | "copying" | "late") => [
   { destinationId: "e-s3", state, latestAt: null, behind: 1 },

@@ -9,51 +9,51 @@ const namedMost = 3;
 
 const hasCopyOffHost = ({ latestAwayAt }: Datacenter): boolean => latestAwayAt !== null;
 
-function namesIn(all: readonly Datacenter[]) {
-  const nameOf = createDatacenterLabeler(all);
+function createNameFormatters(datacenters: readonly Datacenter[]) {
+  const nameOf = createDatacenterLabeler(datacenters);
   const datacenterName = ({ datacenter, ...cluster }: Datacenter): string =>
     datacenter === null ? "Uploaded archives" : nameOf({ ...cluster, datacenter });
-  const namesOf = (some: readonly Datacenter[]): string =>
+  const formatNames = (some: readonly Datacenter[]): string =>
     some.length > namedMost ? pluralize(some.length, "datacenter") : formatAndList(some.map(datacenterName));
   // "Uploaded archives" is a plural, too.
   const haveOrHas = (some: readonly Datacenter[]): string =>
-    `${namesOf(some)} ${some.length === 1 && some[0]?.datacenter !== null ? "has" : "have"}`;
-  return { datacenterName, namesOf, haveOrHas };
+    `${formatNames(some)} ${some.length === 1 && some[0]?.datacenter !== null ? "has" : "have"}`;
+  return { datacenterName, formatNames, haveOrHas };
 }
 
 /** Whether everything could be restored after the loss of this host, and the best fix if not. */
-export function hostLoss(coverage: Coverage, now: number): HostLoss {
+export function assessHostLoss(coverage: Coverage, now: number): HostLoss {
   const { datacenters, destinations } = coverage;
-  const { datacenterName, namesOf, haveOrHas } = namesIn(datacenters);
+  const { datacenterName, formatNames, haveOrHas } = createNameFormatters(datacenters);
   const offHost = destinations.filter(({ lostWith }) => lostWith === null);
-  const lost = datacenters.filter((one) => !hasCopyOffHost(one));
+  const lost = datacenters.filter((dc) => !hasCopyOffHost(dc));
   const safe = datacenters.filter(hasCopyOffHost);
-  const late = safe.filter((one) => isLate(one, offHost));
+  const late = safe.filter((dc) => isLate(dc, offHost));
   const [first] = lost;
   if (datacenters.length === 0)
     return { tone: "idle", title: "No snapshots yet", detail: "There is nothing to copy.", help: null };
   if (first !== undefined) {
-    const snapshots = lost.reduce((sum, one) => sum + one.snapshots, 0);
+    const snapshots = lost.reduce((sum, dc) => sum + dc.snapshots, 0);
     const exist = `${pluralize(snapshots, "snapshot")} ${snapshots === 1 ? "exists" : "exist"}`;
     const rest = safe.length === 0 ? "" : ` ${haveOrHas(safe)} an off-host copy.`;
     return {
       tone: "warn",
       title: `${haveOrHas(lost)} no off-host copy`,
       detail: `${exist} only on the Snapkeep host.${rest}`,
-      help: helpFor(first, coverage),
+      help: suggestFix(first, coverage),
     };
   }
   if (late.length > 0) {
     const points = late
       .slice(0, namedMost)
-      .map((one) => `${datacenterName(one)} to ${formatUtcShort(one.latestAwayAt, now)} UTC`);
+      .map((dc) => `${datacenterName(dc)} to ${formatUtcShort(dc.latestAwayAt, now)} UTC`);
     const more =
       late.length > namedMost
         ? ` Off-host copies are also behind for ${pluralize(late.length - namedMost, "more datacenter")}.`
         : "";
     return {
       tone: "warn",
-      title: `The latest snapshots of ${namesOf(late)} have no off-host copy`,
+      title: `The latest snapshots of ${formatNames(late)} have no off-host copy`,
       detail: `If the Snapkeep host is lost, you can restore ${formatAndList(points)}.${more}`,
       help: null,
     };
@@ -80,15 +80,15 @@ function isLate(
   );
 }
 
-function helpFor({ copies }: Datacenter, { destinations, troubles }: Coverage): HostLoss["help"] {
+function suggestFix({ copies }: Datacenter, { destinations, troubles }: Coverage): HostLoss["help"] {
   const offHost = destinations.filter(({ lostWith }) => lostWith === null);
-  const its = copies.find(({ destinationId }) => offHost.some(({ id }) => id === destinationId));
-  if (its === undefined) {
+  const offHostCopies = copies.find(({ destinationId }) => offHost.some(({ id }) => id === destinationId));
+  if (offHostCopies === undefined) {
     const [other] = offHost;
     return other === undefined ? null : { act: "edit", destinationId: other.id };
   }
-  const { destinationId, state } = its;
+  const { destinationId, state } = offHostCopies;
   if (state === "copying" || state === "held") return null;
-  const wasTried = troubles.some((one) => one.destinationId === destinationId);
+  const wasTried = troubles.some((trouble) => trouble.destinationId === destinationId);
   return { act: wasTried ? "retry" : "older", destinationId };
 }

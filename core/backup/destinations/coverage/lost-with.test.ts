@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { mountOf } from "./lost-with.ts";
+import { findMountInTable } from "./lost-with.ts";
 
 const table = `22 1 8:1 / / rw,relatime shared:1 - ext4 /dev/sda1 rw
 30 22 8:17 / /mnt/second\\040disk rw,relatime shared:5 - xfs /dev/sdb1 rw
@@ -8,15 +8,15 @@ const table = `22 1 8:1 / / rw,relatime shared:1 - ext4 /dev/sda1 rw
 `;
 
 it("finds the file system that a folder is on", () => {
-  expect(mountOf("/var/lib/snapkeep", table)).toMatchObject({ device: "8:1", type: "ext4" });
-  expect(mountOf("/mnt/second disk/copies", table)).toMatchObject({ device: "8:17", type: "xfs" });
-  expect(mountOf("/mnt/nasty", table)).toMatchObject({ device: "8:1" });
+  expect(findMountInTable("/var/lib/snapkeep", table)).toMatchObject({ device: "8:1", type: "ext4" });
+  expect(findMountInTable("/mnt/second disk/copies", table)).toMatchObject({ device: "8:17", type: "xfs" });
+  expect(findMountInTable("/mnt/nasty", table)).toMatchObject({ device: "8:1" });
 });
 
 it("uses the later of two mounts at the same path", () => {
-  expect(mountOf("/mnt/nas", table)).toMatchObject({ device: "0:60", type: "cifs" });
+  expect(findMountInTable("/mnt/nas", table)).toMatchObject({ device: "0:60", type: "cifs" });
 });
 
 it("finds no file system if the mount table is empty", () => {
-  expect(mountOf("/var", "")).toBeNull();
+  expect(findMountInTable("/var", "")).toBeNull();
 });

@@ -20,8 +20,8 @@ const onServers = new Set(
 type Mount = { point: string; device: string; type: string };
 
 /** The file system that a folder is on, by Linux's table of mounts (proc_pid_mountinfo(5)). */
-export function mountOf(folder: string, table: string): Mount | null {
-  let found: Mount | null = null;
+export function findMountInTable(folder: string, table: string): Mount | null {
+  let deepestMount: Mount | null = null;
   for (const line of table.split("\n")) {
     const [, device, written, type] = /^\d+ \d+ (\S+) \S+ (\S+) .* - (\S+) /.exec(line) ?? [];
     if (device === undefined || written === undefined || type === undefined) continue;
@@ -30,29 +30,32 @@ export function mountOf(folder: string, table: string): Mount | null {
     );
     const isAbove = point === "/" || folder === point || folder.startsWith(`${point}/`);
     // The later of two mounts at the same path hides the other.
-    if (isAbove && point.length >= (found?.point.length ?? 0)) found = { point, device, type };
+    if (isAbove && point.length >= (deepestMount?.point.length ?? 0)) deepestMount = { point, device, type };
   }
-  return found;
+  return deepestMount;
 }
 
 /** Finds the file system of a folder. Only Linux shows it. */
 export function createMountFinder() {
-  const asked = new Map<string, Promise<string>>();
+  const pendingLookups = new Map<string, Promise<string>>();
 
   /** Follows links. Pages ask often, so they share one request per folder. */
-  function real(folder: string): Promise<string> {
+  function resolveRealPath(folder: string): Promise<string> {
     const typed = path.resolve(folder);
     const asking =
-      asked.get(typed) ??
+      pendingLookups.get(typed) ??
       resolveRealFolder(typed)
         .catch(() => typed)
-        .finally(() => asked.delete(typed));
-    asked.set(typed, asking);
+        .finally(() => pendingLookups.delete(typed));
+    pendingLookups.set(typed, asking);
     return Promise.race([asking, sleep(patienceMs, typed, { ref: false })]);
   }
 
   return async (folder: string): Promise<Mount | null> =>
-    mountOf(await real(folder), await readFile("/proc/self/mountinfo", "utf8").catch(() => ""));
+    findMountInTable(
+      await resolveRealPath(folder),
+      await readFile("/proc/self/mountinfo", "utf8").catch(() => ""),
+    );
 }
 
 /** Finds out whether copies would be lost together with the archives. An unknown disk counts as a part of this host. */

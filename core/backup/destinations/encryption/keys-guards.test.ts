@@ -4,8 +4,8 @@ import {
   beginKeys,
   confirmKeys,
   type DestinationKeys,
-  driverKeysOf,
   lostKeys,
+  toDriverKeys,
   withNewIdentity,
 } from "./keys.ts";
 
@@ -18,12 +18,12 @@ it.each<[string, RegExp, () => Promise<unknown>]>([
   ["new keys with an earlier kit", /not the key/, () => confirmKeys(second.keys, first.recoveryIdentity)],
   ["new keys with an empty text", /not the key/, () => confirmKeys(second.keys, "")],
   ["keys without a kit", /kit first/, () => confirmKeys(inUse, first.recoveryIdentity)],
-  ["lost keys, which must not turn encryption off,", /is lost/, () => driverKeysOf(lostKeys)],
-  ["lost keys after a rotation", /is lost/, () => withNewIdentity(lostKeys).then(driverKeysOf)],
+  ["lost keys, which must not turn encryption off,", /is lost/, () => toDriverKeys(lostKeys)],
+  ["lost keys after a rotation", /is lost/, () => withNewIdentity(lostKeys).then(toDriverKeys)],
   [
     "lost keys beside unconfirmed ones",
     /is lost/,
-    () => beginKeys(lostKeys).then(({ keys }) => driverKeysOf(keys)),
+    () => beginKeys(lostKeys).then(({ keys }) => toDriverKeys(keys)),
   ],
 ])("using %s gets %s", async (_, outcome, use) => {
   expect(await refusal(use())).toMatch(outcome);
@@ -33,7 +33,7 @@ it.each<[string, () => Promise<DestinationKeys>]>([
   ["a new kit", () => confirmKeys(second.keys, second.recoveryIdentity)],
   ["a rotation", () => withNewIdentity(inUse)],
 ])("after %s, the key of earlier copies is still there", async (_, change) => {
-  expect((await driverKeysOf(await change()))?.identities).toEqual([
+  expect((await toDriverKeys(await change()))?.identities).toEqual([
     expect.any(String),
     inUse.used[0]?.identity,
   ]);

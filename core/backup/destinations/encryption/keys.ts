@@ -80,7 +80,7 @@ export async function withNewIdentity({ used, begun, areLost }: DestinationKeys)
 }
 
 /** null if copies aren't encrypted. @throws AppError if the keys are lost. */
-export async function driverKeysOf({ used, areLost }: DestinationKeys): Promise<DriverKeys | null> {
+export async function toDriverKeys({ used, areLost }: DestinationKeys): Promise<DriverKeys | null> {
   if (areLost) throw createConflictError(lostKeysText);
   const [current] = used;
   if (current === undefined) return null;

@@ -1,5 +1,5 @@
 import type { Deletion } from "#core/backup/deletion/index.ts";
-import { type SharedHoldDeps, sharedHolds } from "#core/backup/retention/index.ts";
+import { loadSharedHoldFinder, type SharedHoldDeps } from "#core/backup/retention/index.ts";
 import { graceMs } from "#core/backup/retention/names.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { type Driver, isNoResponse } from "#core/engine/storage/index.ts";
@@ -11,9 +11,9 @@ import type { Scope } from "#core/kernel/scope.ts";
 import type { Drivers } from "../drivers.ts";
 import type { HeldCopy } from "../queries/held-sql.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
-import { copiesToDelete, copiesToMake } from "./copy-rules.ts";
+import { planMissingCopies, selectCopiesToDelete } from "./copy-rules.ts";
 import type { Locks } from "./locks.ts";
-import { hasUnreadableRules, keepingOf, ownRules } from "./own-rules.ts";
+import { hasUnreadableRules, parseDestinationRules, toCopyRetention } from "./own-rules.ts";
 
 const checkEveryMs = 600_000;
 const againMs = 3_600_000;
@@ -57,7 +57,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
       const seenAfter = new Date((await deps.oldDatabase.read())?.seenMs ?? 0);
       await store.encryptAll(id, { now, seenAfter });
     }
-    const rules = ownRules(destination);
+    const rules = parseDestinationRules(destination);
     if (rules === null || !(isDue(destination) || (await store.nextWaiting(id, now)))) return;
     for await (const { copies, ...datacenter } of store.held(id, clock)) {
       const holdOf = await deps.lossHolds(datacenter);
@@ -66,9 +66,9 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
           ? copy
           : { ...copy, isNeeded: true },
       );
-      const { spared, wanted } = copiesToMake(withHolds, rules, clock.nowMs());
-      await store.setStates(idsOf(spared), "waiting", "expired");
-      await store.setStates(idsOf(wanted), "expired", "waiting");
+      const { spared, wanted } = planMissingCopies(withHolds, rules, clock.nowMs());
+      await store.setStates(toIds(spared), "waiting", "expired");
+      await store.setStates(toIds(wanted), "expired", "waiting");
     }
   }
 
@@ -81,7 +81,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
     upToDate.add(id);
     for (const copy of await store.halfDeleted(id, new Date(nowMs))) {
       // The condition for the deletion may no longer be true after a restart.
-      if (await claim(copy)) await deleteClaimed(driver, copy);
+      if (await claimForDeletion(copy)) await deleteClaimed(driver, copy);
       else await store.update(copy.id, { state: "waiting", nextTryAt: null });
     }
     await store.removeExpired(id);
@@ -89,7 +89,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
     const isNew = updatedAt.getTime() === createdAt.getTime();
     if (isNew || clock.seenMs() - (seenAt ?? updatedAt).getTime() >= graceMs) {
       const seenBefore = new Date(clock.seenMs() - outliveDays * dayMs);
-      await removeAll(driver, idsOf(await store.outlived(destination, seenBefore, new Date(nowMs))));
+      await removeAll(driver, toIds(await store.outlived(destination, seenBefore, new Date(nowMs))));
       await sweep(destination, driver);
     }
     await locks.extend(destination, driver);
@@ -98,18 +98,22 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
   /** Deletes the copies whose time is over, one datacenter after the other, and the oldest first. */
   async function sweep(destination: DestinationRecord, driver: Driver): Promise<void> {
     const failed = new Set<string>();
-    for await (const { copies: all, ...datacenter } of store.held(destination.id, clock)) {
+    for await (const { copies: initialCopies, ...datacenter } of store.held(destination.id, clock)) {
       const tried = new Set<string>();
-      for (let copies = all; ; copies = await store.heldIn(destination.id, datacenter, clock)) {
-        const going = copiesToDelete(copies, keepingOf(destination), clock.nowMs()).filter(
+      for (
+        let copies = initialCopies;
+        ;
+        copies = await store.listRetainedCopies(destination.id, datacenter, clock)
+      ) {
+        const going = selectCopiesToDelete(copies, toCopyRetention(destination), clock.nowMs()).filter(
           (copy) => isFree(copy) && !tried.has(copy.id),
         );
         if (going.length === 0) break;
-        const holdsOf = await holdsIn(datacenter);
+        const holdsOf = await loadHoldFinder(datacenter);
         const free = going.filter(
           (copy) => holdsOf({ ...copy, id: copy.snapshotId, receivedAt: copy.startedAt }).length === 0,
         );
-        const next = idsOf(free.sort((a, b) => a.takenAt - b.takenAt).slice(0, atOnce));
+        const next = toIds(free.sort((a, b) => a.takenAt - b.takenAt).slice(0, atOnce));
         if (!(await removeAll(driver, next, failed))) return;
         if (free.length <= atOnce) break;
         for (const id of next) tried.add(id);
@@ -117,14 +121,14 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
     }
   }
 
-  async function holdsIn({ clusterId, datacenter }: Scope) {
+  async function loadHoldFinder({ clusterId, datacenter }: Scope) {
     const isTaken = clusterId !== null && datacenter !== null;
     const attempt = isTaken ? await snapshots.newestAttempt({ clusterId, datacenter }) : null;
-    return sharedHolds({ clusterId, datacenter }, attempt, deps);
+    return loadSharedHoldFinder({ clusterId, datacenter }, attempt, deps);
   }
 
   /** Every deletion passes here, and a hold can begin at any time. @returns whether the copy can be deleted. */
-  async function claim(copy: CopyRecord): Promise<boolean> {
+  async function claimForDeletion(copy: CopyRecord): Promise<boolean> {
     const takenAt = copy.takenAt.getTime();
     const dated = {
       id: copy.snapshotId,
@@ -132,7 +136,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
       receivedAt: copy.startedAt?.getTime() ?? takenAt,
       seenAt: copy.seenAt?.getTime() ?? takenAt,
     };
-    return (await holdsIn(copy))(dated).length === 0 && deletion.claimCopy(copy, readOther);
+    return (await loadHoldFinder(copy))(dated).length === 0 && deletion.claimCopy(copy, readOther);
   }
 
   /** @returns whether the destination worked most of the time. */
@@ -144,7 +148,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
     for (const id of ids) {
       if (driver.signal.aborted || failed.size >= failuresMost) return false;
       const copy = await store.find(id);
-      if (copy === null || !(await claim(copy))) continue;
+      if (copy === null || !(await claimForDeletion(copy))) continue;
       if (!(await deleteClaimed(driver, copy))) failed.add(id);
     }
     return true;
@@ -156,7 +160,8 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
       await deletion.removeCopy(driver, copy);
     } catch (error) {
       // After a stop or without a response, it is unknown whether the copy was deleted. It is deleted again later.
-      if (!driver.signal.aborted && !isNoResponse(error)) await stay(driver, copy, toAppError(error));
+      if (!driver.signal.aborted && !isNoResponse(error))
+        await postponeDeletion(driver, copy, toAppError(error));
       return false;
     }
     if (leftAt === null) await store.noteGone(id);
@@ -166,7 +171,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
   }
 
   /** The deletion is repeated after the foreign lock ends, or in one hour, after the copy was verified again. */
-  async function stay(driver: Driver, copy: CopyRecord, why: AppError): Promise<void> {
+  async function postponeDeletion(driver: Driver, copy: CopyRecord, why: AppError): Promise<void> {
     const { id, state } = copy;
     const lock = await locks.read(driver, copy).catch(() => null);
     const isLocked = (lock?.lockedUntil?.getTime() ?? 0) > clock.nowMs();
@@ -186,4 +191,4 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
   };
 }
 
-const idsOf = (copies: readonly { id: string }[]): string[] => copies.map(({ id }) => id);
+const toIds = (copies: readonly { id: string }[]): string[] => copies.map(({ id }) => id);

@@ -4,7 +4,12 @@ import { noRules } from "#core/backup/retention/names.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { copyOf as goodCopy } from "#testing/data/held-copy.ts";
 import type { HeldCopy } from "../queries/held-sql.ts";
-import { copiesToDelete, copiesToMake, guaranteedUntil, withClocks } from "./copy-rules.ts";
+import {
+  computeGuaranteedKeepTimes,
+  planMissingCopies,
+  selectCopiesToDelete,
+  withClocks,
+} from "./copy-rules.ts";
 
 type Change = Partial<HeldCopy>;
 const now = Date.parse("2026-12-19T12:30Z");
@@ -32,7 +37,7 @@ it.each<[string, HeldCopy[], string[]]>([
   ["it is below the minimum age by the clock that dated it", pair({ nowByItsClock: now - 3 * dayMs }), []],
   ["the clock was set back between the two", pair({}, { clockSetBacks: 1 }), []],
 ])("a destination's own rules delete the right copies if %s", (_, copies, going) => {
-  expect(ids(copiesToDelete(copies, { rules, outliveDays: 30 }, now))).toEqual(going);
+  expect(ids(selectCopiesToDelete(copies, { rules, outliveDays: 30 }, now))).toEqual(going);
 });
 
 const left = { leftAt: now - 2 * dayMs };
@@ -43,7 +48,7 @@ it.each<[string, HeldCopy[], string[]]>([
   ["the snapshots of all were deleted", pair(left, left), ["old"]],
   ["the later one is stale", pair(left, { isStale: true }), []],
 ])("a destination without rules deletes the right copies if %s", (_, copies, going) => {
-  expect(ids(copiesToDelete(copies, { rules: null, outliveDays: 2 }, now))).toEqual(going);
+  expect(ids(selectCopiesToDelete(copies, { rules: null, outliveDays: 2 }, now))).toEqual(going);
 });
 
 it.each<[string, HeldCopy[], Partial<Rules>, string[], string[]]>([
@@ -56,7 +61,7 @@ it.each<[string, HeldCopy[], Partial<Rules>, string[], string[]]>([
   ["no rule wants the deleted one", pair(expired), {}, [], []],
   ["a rule wants the deleted one", pair(expired), { last: 2 }, [], ["old"]],
 ])("the right copies are skipped and created again if %s", (_, copies, more, spared, wanted) => {
-  const made = copiesToMake(copies, { ...rules, ...more }, now);
+  const made = planMissingCopies(copies, { ...rules, ...more }, now);
   expect([ids(made.spared), ids(made.wanted)]).toEqual([spared, wanted]);
 });
 
@@ -68,7 +73,7 @@ it.each<[string, Change, number]>([
 ])(
   "a copy is only guaranteed to stay if no later one can replace it: the later one %s",
   (_, later, until) => {
-    expect(guaranteedUntil(pair({}, later), rules, now).get("old")).toBe(until);
+    expect(computeGuaranteedKeepTimes(pair({}, later), rules, now).get("old")).toBe(until);
   },
 );
 

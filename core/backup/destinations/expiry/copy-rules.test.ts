@@ -1,13 +1,19 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type Candidate, plan, type Rules } from "#core/backup/retention/index.ts";
+import { type Candidate, planRetention, type Rules } from "#core/backup/retention/index.ts";
 import { noRules } from "#core/backup/retention/names.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { copyOf } from "#testing/data/held-copy.ts";
-import { firstLock, leastLockMs } from "../names.ts";
+import { computeInitialLockEnd, leastLockMs } from "../names.ts";
 import type { HeldCopy } from "../queries/held-sql.ts";
-import { copiesToDelete, copiesToMake, guaranteedUntil, type Keeping, withClocks } from "./copy-rules.ts";
-import { longerLock } from "./locks.ts";
+import {
+  computeGuaranteedKeepTimes,
+  type Keeping,
+  planMissingCopies,
+  selectCopiesToDelete,
+  withClocks,
+} from "./copy-rules.ts";
+import { computeExtendedLockEnd } from "./locks.ts";
 
 const now = Date.parse("2026-12-19T12:30:00Z");
 const ids = (copies: readonly HeldCopy[]) => copies.map(({ id }) => id);
@@ -16,9 +22,9 @@ const [old, newer, newest] = [copyOf(now - 3 * dayMs), copyOf(now - 2 * hourMs),
 
 describe("copies in a destination with its own retention rules", () => {
   const going = (copies: HeldCopy[], rules: Partial<Rules>) =>
-    ids(copiesToDelete(copies, { rules: { ...noRules, ...rules }, outliveDays: 30 }, now));
+    ids(selectCopiesToDelete(copies, { rules: { ...noRules, ...rules }, outliveDays: 30 }, now));
   const made = (copies: HeldCopy[], rules: Partial<Rules>) => {
-    const { spared, wanted } = copiesToMake(copies, { ...noRules, ...rules }, now);
+    const { spared, wanted } = planMissingCopies(copies, { ...noRules, ...rules }, now);
     return { spared: ids(spared), wanted: ids(wanted) };
   };
 
@@ -51,8 +57,8 @@ describe("copies in a destination with its own retention rules", () => {
 it("copies without their own rules are deleted some days after their snapshots, and the latest good one stays", () => {
   const keeping: Keeping = { rules: null, outliveDays: 2 };
   const left = (copy: HeldCopy, days: number) => ({ ...copy, leftAt: now - days * dayMs });
-  expect(ids(copiesToDelete([left(old, 2), left(newer, 1), newest], keeping, now))).toEqual([old.id]);
-  expect(ids(copiesToDelete([left(newer, 9), left(newest, 9)], keeping, now))).toEqual([newer.id]);
+  expect(ids(selectCopiesToDelete([left(old, 2), left(newer, 1), newest], keeping, now))).toEqual([old.id]);
+  expect(ids(selectCopiesToDelete([left(newer, 9), left(newest, 9)], keeping, now))).toEqual([newer.id]);
 });
 
 it("changing the clock deletes no copy, and doesn't shorten the time that a copy outlives its snapshot", () => {
@@ -60,12 +66,12 @@ it("changing the clock deletes no copy, and doesn't shorten the time that a copy
   const all = [1, 2, 3].map((days) => copyOf(now - days * dayMs));
   for (const days of [-400, -4, 4, 400]) {
     const wallMs = now + days * dayMs;
-    expect(ids(copiesToDelete(withClocks(all, { wallMs, seenMs: now }), rules, wallMs))).toEqual([]);
+    expect(ids(selectCopiesToDelete(withClocks(all, { wallMs, seenMs: now }), rules, wallMs))).toEqual([]);
     const left = { ...old, leftAt: now - dayMs, leftSeenAt: now - dayMs };
     const outliving: Keeping = { rules: null, outliveDays: 2 };
     const goesAfter = (passedMs: number) => {
       const clocks = { wallMs: wallMs + passedMs, seenMs: now + passedMs };
-      return ids(copiesToDelete(withClocks([left, newest], clocks), outliving, clocks.wallMs));
+      return ids(selectCopiesToDelete(withClocks([left, newest], clocks), outliving, clocks.wallMs));
     };
     expect(goesAfter(0)).toEqual([]);
     expect(goesAfter(dayMs)).toEqual([left.id]);
@@ -103,25 +109,25 @@ it("every copy in the plan exists, and no lock lasts longer than the plan by mor
         taken.push({ ...one, state: "verified", pinned: false });
         copies.push(one);
         if (isRemoteOnly) continue;
-        const { spared, wanted } = copiesToMake(copies, rules, atMs);
+        const { spared, wanted } = planMissingCopies(copies, rules, atMs);
         expect(wanted).toEqual([]);
         copies = copies.map((copy) => {
           if (copy.state !== "waiting") return copy;
           if (spared.includes(copy)) return { ...copy, state: "expired" };
-          const lockedUntil = firstLock(atMs, { from: atMs, leastDays: rules.leastDays });
+          const lockedUntil = computeInitialLockEnd(atMs, { from: atMs, leastDays: rules.leastDays });
           return { ...copy, state: "good", receivedAt: atMs, lockedUntil };
         });
-        const going = copiesToDelete(copies, { rules, outliveDays: 0 }, atMs);
-        const certain = guaranteedUntil(copies, rules, atMs);
+        const going = selectCopiesToDelete(copies, { rules, outliveDays: 0 }, atMs);
+        const certain = computeGuaranteedKeepTimes(copies, rules, atMs);
         for (const { lockedUntil, receivedAt } of going)
           expect(lockedUntil ?? 0).toBeLessThanOrEqual(Math.max(atMs, receivedAt + leastLockMs));
         copies = copies.map((copy) => {
           if (going.includes(copy) && (copy.lockedUntil ?? 0) <= atMs) return { ...copy, state: "expired" };
-          const until = longerLock(certain.get(copy.id) ?? 0, copy.lockedUntil, atMs);
+          const until = computeExtendedLockEnd(certain.get(copy.id) ?? 0, copy.lockedUntil, atMs);
           return until === null ? copy : { ...copy, lockedUntil: until };
         });
         const good = new Set(ids(copies.filter(({ state }) => state === "good")));
-        const kept = [...plan(taken, rules, atMs)].filter(([, reasons]) => reasons.length > 0);
+        const kept = [...planRetention(taken, rules, atMs)].filter(([, reasons]) => reasons.length > 0);
         expect(kept.filter(([id]) => !good.has(id))).toEqual([]);
         expect(good.has(one.id)).toBe(true);
       }

@@ -1,8 +1,8 @@
 import {
   type Candidate,
-  certainUntil,
+  findGuaranteedKeepTime,
   type Now,
-  plan,
+  planRetention,
   type Rules,
   withOwnClocks,
 } from "#core/backup/retention/index.ts";
@@ -14,14 +14,14 @@ import type { HeldCopy } from "../queries/held-sql.ts";
 export type Keeping = { rules: Rules | null; outliveDays: number };
 
 /** Selects the expired copies of a datacenter. A copy that doesn't exist yet doesn't replace any. */
-export function copiesToDelete(
+export function selectCopiesToDelete(
   copies: readonly HeldCopy[],
   { rules, outliveDays }: Keeping,
   now: number,
 ): HeldCopy[] {
   const there = copies.filter(({ state }) => state === "good");
   // Without rules, the plan still keeps the latest good copy and those that are needed.
-  const reasons = reasonsFor(there, rules ?? noRules, now);
+  const reasons = createKeepReasonLookup(there, rules ?? noRules, now);
   const hasOutlived = ({ leftAt }: HeldCopy) => leftAt !== null && leftAt + outliveDays * dayMs <= now;
   const going = there.filter((copy) => reasons(copy).length === 0 && (rules !== null || hasOutlived(copy)));
   // A bad copy that won't be written again displaces none, but stays as long as a good one would. It may come back.
@@ -30,7 +30,7 @@ export function copiesToDelete(
       state === "unreadable" || (leftAt !== null && (state === "gone" || state === "damaged")),
   );
   if (rules === null || bad.length === 0) return going;
-  const reasonsIfGood = reasonsFor([...there, ...bad], rules, now);
+  const reasonsIfGood = createKeepReasonLookup([...there, ...bad], rules, now);
   return [...going, ...bad.filter((copy) => reasonsIfGood(copy).length === 0)];
 }
 
@@ -38,7 +38,7 @@ export function copiesToDelete(
  * Applies a destination's own rules to the missing copies of a datacenter. `spared`: waiting ones that would be deleted
  * immediately. `wanted`: deleted ones that a rule wants again.
  */
-export function copiesToMake(
+export function planMissingCopies(
   copies: readonly HeldCopy[],
   rules: Rules,
   now: number,
@@ -47,7 +47,7 @@ export function copiesToMake(
   const waiting = copies.filter(({ state, hasFailed }) => state === "waiting" && !hasFailed);
   const expired = copies.filter(({ state, hasSource }) => state === "expired" && hasSource);
   const there = copies.filter(({ state }) => state === "good");
-  const reasons = reasonsFor([...there, ...waiting, ...expired], rules, now);
+  const reasons = createKeepReasonLookup([...there, ...waiting, ...expired], rules, now);
   return {
     // A file is read first, and then deleted under the same conditions as any other.
     spared: waiting.filter((copy) => !copy.hasFile && reasons(copy).length === 0),
@@ -56,19 +56,19 @@ export function copiesToMake(
 }
 
 /** Until when the destination's rules will certainly keep each copy. Future copies can replace the others. */
-export function guaranteedUntil(
+export function computeGuaranteedKeepTimes(
   copies: readonly HeldCopy[],
   rules: Rules,
   now: number,
 ): ReadonlyMap<string, number> {
   const coming = copies.filter(({ state }) => state === "good" || state === "waiting");
-  const reasons = reasonsFor(coming, rules, now);
-  return new Map(coming.map((copy) => [copy.id, certainUntil(reasons(copy)) ?? 0]));
+  const reasons = createKeepReasonLookup(coming, rules, now);
+  return new Map(coming.map((copy) => [copy.id, findGuaranteedKeepTime(reasons(copy)) ?? 0]));
 }
 
 /** Judges copies as the plan judges snapshots. */
-function reasonsFor(copies: readonly HeldCopy[], rules: Rules, now: number) {
-  const reasons = plan(copies.map(toCandidate), rules, now);
+function createKeepReasonLookup(copies: readonly HeldCopy[], rules: Rules, now: number) {
+  const reasons = planRetention(copies.map(toCandidate), rules, now);
   return ({ id }: HeldCopy) => reasons.get(id) ?? [];
 }
 

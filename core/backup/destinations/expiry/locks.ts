@@ -1,4 +1,4 @@
-import { certainUntil, type RetentionService } from "#core/backup/retention/index.ts";
+import { findGuaranteedKeepTime, type RetentionService } from "#core/backup/retention/index.ts";
 import { type Driver, encryptedSuffix } from "#core/engine/storage/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
@@ -6,11 +6,11 @@ import { AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { Drivers } from "../drivers.ts";
-import { firstLock } from "../names.ts";
+import { computeInitialLockEnd } from "../names.ts";
 import type { HeldCopy } from "../queries/held-sql.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
-import { guaranteedUntil } from "./copy-rules.ts";
-import { ownRules } from "./own-rules.ts";
+import { computeGuaranteedKeepTimes } from "./copy-rules.ts";
+import { parseDestinationRules } from "./own-rules.ts";
 
 const failuresMost = 5;
 /** Limits the effect of a mistyped rule. Longer locks are extended by a month at a time. */
@@ -18,7 +18,11 @@ const longestMs = 3_650 * dayMs;
 const stepMs = 30 * dayMs;
 
 /** The new end of a copy's lock if it can be extended, or null. */
-export function longerLock(certain: number, lockedUntil: number | null, now: number): number | null {
+export function computeExtendedLockEnd(
+  certain: number,
+  lockedUntil: number | null,
+  now: number,
+): number | null {
   const until = Math.min(certain, Math.floor((now + longestMs) / stepMs) * stepMs);
   return until - Math.max(lockedUntil ?? 0, now) >= hourMs ? until : null;
 }
@@ -32,7 +36,7 @@ export type Locks = ReturnType<typeof createLocks>;
 export function createLocks(deps: {
   store: CopyStore;
   drivers: Pick<Drivers, "isEncrypted" | "locksByRules">;
-  retention: Pick<RetentionService, "judge" | "rulesAt">;
+  retention: Pick<RetentionService, "judge" | "findEffectiveRules">;
   clock: SeenClock;
   log: Logger;
 }) {
@@ -50,25 +54,32 @@ export function createLocks(deps: {
     if (!drivers.locksByRules(destination)) return {};
     const now = clock.nowMs();
     const { clusterId, datacenter, takenAt } = copy;
-    const own = ownRules(destination);
-    if (own !== null) return { lockUntil: new Date(firstLock(now, { from: now, leastDays: own.leastDays })) };
-    const its =
-      clusterId === null || datacenter === null ? null : await retention.rulesAt({ clusterId, datacenter });
-    const age = { from: takenAt.getTime(), leastDays: its?.leastDays ?? 0 };
-    return { lockUntil: new Date(firstLock(now, age)) };
+    const destinationRules = parseDestinationRules(destination);
+    if (destinationRules !== null)
+      return {
+        lockUntil: new Date(computeInitialLockEnd(now, { from: now, leastDays: destinationRules.leastDays })),
+      };
+    const datacenterRules =
+      clusterId === null || datacenter === null
+        ? null
+        : await retention.findEffectiveRules({ clusterId, datacenter });
+    const age = { from: takenAt.getTime(), leastDays: datacenterRules?.leastDays ?? 0 };
+    return { lockUntil: new Date(computeInitialLockEnd(now, age)) };
   }
 
   /** Extends the locks of copies that stay after their period has ended. */
   async function extend(destination: DestinationRecord, driver: Driver): Promise<void> {
     if (!drivers.locksByRules(destination)) return void (await store.forgetLocks(destination.id));
     const now = clock.nowMs();
-    const rules = ownRules(destination);
+    const rules = parseDestinationRules(destination);
     let failures = 0;
     for await (const { copies, ...datacenter } of store.held(destination.id, clock)) {
       const certain =
-        rules === null ? await bySnapshots(datacenter, copies) : guaranteedUntil(copies, rules, now);
+        rules === null
+          ? await bySnapshots(datacenter, copies)
+          : computeGuaranteedKeepTimes(copies, rules, now);
       for (const { id, state, hasFailed, lockedUntil, nextTryAt } of copies) {
-        const until = longerLock(certain.get(id) ?? 0, lockedUntil, now);
+        const until = computeExtendedLockEnd(certain.get(id) ?? 0, lockedUntil, now);
         if (state === "good" && until === null && hasFailed)
           await store.update(id, { attempts: 0, text: null });
         if (state !== "good" || until === null || (nextTryAt ?? 0) > now) continue;
@@ -77,7 +88,7 @@ export function createLocks(deps: {
         // An unencrypted copy is replaced by an encrypted one as soon as it can be deleted.
         const isLeaving = drivers.isEncrypted(destination) && !copy?.objectName.endsWith(encryptedSuffix);
         if (copy === null || isLeaving) continue;
-        if (!(await extendOne(driver, copy, new Date(until)))) failures += 1;
+        if (!(await extendLock(driver, copy, new Date(until)))) failures += 1;
       }
     }
   }
@@ -87,14 +98,14 @@ export function createLocks(deps: {
     datacenter: Datacenter,
     copies: readonly HeldCopy[],
   ): Promise<ReadonlyMap<string, number>> {
-    const rules = await retention.rulesAt(datacenter);
+    const rules = await retention.findEffectiveRules(datacenter);
     if (rules === null) return new Map();
     const judged = await retention.judge(datacenter, rules);
-    const certain = new Map(judged.map(({ row, reasons }) => [row.id, certainUntil(reasons) ?? 0]));
+    const certain = new Map(judged.map(({ row, reasons }) => [row.id, findGuaranteedKeepTime(reasons) ?? 0]));
     return new Map(copies.map(({ id, snapshotId }) => [id, certain.get(snapshotId) ?? 0]));
   }
 
-  async function extendOne(driver: Driver, copy: CopyRecord, until: Date): Promise<boolean> {
+  async function extendLock(driver: Driver, copy: CopyRecord, until: Date): Promise<boolean> {
     const { id } = copy;
     try {
       const lockedUntil = await driver.lock(copy.objectName, copy.version, until);

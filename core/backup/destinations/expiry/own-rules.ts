@@ -9,7 +9,7 @@ import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { keepPreviewInput, saveDestinationInput } from "../contract.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
-import { copiesToDelete, type Keeping } from "./copy-rules.ts";
+import { type Keeping, selectCopiesToDelete } from "./copy-rules.ts";
 
 /** A form can leave out a count. In stored rules, that would delete the copies that the count keeps. */
 const count = z.number().int().min(0);
@@ -28,14 +28,16 @@ const storedRules = defineStoredJson(
 const widestRules = keepRules.parse({ last: ruleMax });
 
 export const hasUnreadableRules = (destination: DestinationRecord): boolean =>
-  ownRules(destination) === widestRules;
+  parseDestinationRules(destination) === widestRules;
 
 /** The destination's own retention rules. null: copies stay as long as their snapshots, plus outliveDays. */
-export const ownRules = ({ rulesJson }: Pick<DestinationRecord, "rulesJson">): KeepRules | null =>
+export const parseDestinationRules = ({
+  rulesJson,
+}: Pick<DestinationRecord, "rulesJson">): KeepRules | null =>
   rulesJson === null ? null : storedRules.readOr(rulesJson, widestRules);
 
-export const keepingOf = (destination: DestinationRecord): Keeping => ({
-  rules: ownRules(destination),
+export const toCopyRetention = (destination: DestinationRecord): Keeping => ({
+  rules: parseDestinationRules(destination),
   outliveDays: destination.outliveDays,
 });
 
@@ -45,20 +47,23 @@ type Input = z.output<typeof saveDestinationInput>;
 export function createOwnRules(deps: {
   store: Pick<CopyStore, "held">;
   clusters: ClusterService;
-  retention: Pick<RetentionService, "rulesAt">;
+  retention: Pick<RetentionService, "findEffectiveRules">;
   clock: SeenClock;
 }) {
   const { store, clusters, retention, clock } = deps;
-  const concerned = async (clusterId: string | null) =>
+  const listAffectedClusters = async (clusterId: string | null) =>
     (await clusters.list()).filter(({ id }) => clusterId === null || clusterId === id);
 
   return {
     /** @throws AppError if the rules keep nothing. */
-    jsonOf({ rules }: Input, before: DestinationRecord | null): string | null {
+    validateAndSerialize({ rules }: Input, before: DestinationRecord | null): string | null {
       if (rules === undefined) return before?.rulesJson ?? null;
       if (rules === null) return null;
       assertTimeZone(rules.timeZone);
-      assertUnambiguousZone(rules.timeZone, before === null ? undefined : ownRules(before)?.timeZone);
+      assertUnambiguousZone(
+        rules.timeZone,
+        before === null ? undefined : parseDestinationRules(before)?.timeZone,
+      );
       assertKeepsSomething(rules);
       return JSON.stringify(rules);
     },
@@ -67,8 +72,8 @@ export function createOwnRules(deps: {
     async assertToLockBy({ clusterId, datacenter, rulesJson }: DestinationRecord): Promise<void> {
       if (rulesJson !== null) return;
       const labelOf = createDatacenterLabeler((await clusters.list()).map(({ id }) => ({ clusterId: id })));
-      for (const { id, name } of await concerned(clusterId)) {
-        if ((await retention.rulesAt({ clusterId: id, datacenter })) !== null) continue;
+      for (const { id, name } of await listAffectedClusters(clusterId)) {
+        if ((await retention.findEffectiveRules({ clusterId: id, datacenter })) !== null) continue;
         const where =
           datacenter === null
             ? `all datacenters in ${name}`
@@ -91,7 +96,7 @@ export function createOwnRules(deps: {
       const effect = { kept: 0, deleted: 0, freedBytes: 0 };
       for await (const { copies } of store.held(id, clock)) {
         const good = copies.filter(({ state }) => state === "good");
-        const going = copiesToDelete(good, keeping, clock.nowMs());
+        const going = selectCopiesToDelete(good, keeping, clock.nowMs());
         effect.kept += good.length - going.length;
         effect.deleted += going.length;
         effect.freedBytes += going.reduce((sum, { bytes }) => sum + bytes, 0);

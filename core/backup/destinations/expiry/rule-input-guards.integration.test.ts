@@ -71,7 +71,7 @@ describe("a destination's rules", () => {
 
   async function heldAfter(change: Step) {
     const fixture = await fixtureAfter(inTurn(copyIn("a"), change));
-    return storeOf(fixture).heldIn("a", dc1, fixture.clock);
+    return storeOf(fixture).listRetainedCopies("a", dc1, fixture.clock);
   }
 
   it.each<[string, Step, Partial<HeldCopy>]>([

@@ -13,7 +13,7 @@ import { queueCopies } from "../copying/queue-copies.ts";
 import { writeMarker } from "../ownership/marker.ts";
 import { createOwnership } from "../ownership/ownership.ts";
 import { createFoundStore } from "../queries/found-store.ts";
-import { reconcile } from "./reconcile.ts";
+import { reconcileDestination } from "./reconcile.ts";
 
 type Fixture = Awaited<ReturnType<typeof openFixture>>;
 const newFixture = prepareRetentionFixtures();
@@ -42,7 +42,8 @@ async function openFixture() {
   };
   const ownership = createOwnership({ ...deps, home: "here", isRehearsal: false, onSurprise: () => {} });
   await ownership.whyHeld(await fixture.destination("a"), driver, { atOnce: true });
-  const list = async () => reconcile({ ...deps, ownership }, await fixture.destination("a"), driver);
+  const list = async () =>
+    reconcileDestination({ ...deps, ownership }, await fixture.destination("a"), driver);
   return { ...fixture, root, driver, ownership, put, list };
 }
 

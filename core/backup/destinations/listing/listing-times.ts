@@ -22,34 +22,35 @@ type Listed = {
   skipped: string[];
 };
 
-const settingsOf = ({ sealedConfig, sealedKeys, adopts }: DestinationRecord): string =>
+const toSettingsKey = ({ sealedConfig, sealedKeys, adopts }: DestinationRecord): string =>
   `${sealedConfig} ${sealedKeys} ${adopts}`;
 
 /** Decides when a destination is listed: after a start, a change or a surprise, and daily. Imports need it hourly. */
 export function createListingTimes(clock: Clock) {
   const listed = new Map<string, Listed>();
-  const lastOf = (destination: DestinationRecord): Listed | null => {
+  const findLastListing = (destination: DestinationRecord): Listed | null => {
     const last = listed.get(destination.id);
-    if (last?.settings !== settingsOf(destination)) return null;
+    if (last?.settings !== toSettingsKey(destination)) return null;
     // A machine that is rolled back with its memory only notices that its clock has jumped.
     return Math.abs(clock.nowMs() - clock.monotonicMs() - last.offsetMs) < pauseMs ? last : null;
   };
   return {
     isDue(destination: DestinationRecord): boolean {
-      const last = lastOf(destination);
+      const last = findLastListing(destination);
       if (last === null) return true;
       const hasFilesToRead = destination.adopts || destination.searchText !== null;
       const everyMs = !last.isCurrent ? pauseMs : hasFilesToRead ? hourMs : dayMs;
       return clock.monotonicMs() - last.atMs >= Math.min(everyMs, last.waitMs);
     },
     /** Rules must not count copies that may not exist. */
-    isCurrent: (destination: DestinationRecord): boolean => lastOf(destination)?.isCurrent ?? false,
+    isCurrent: (destination: DestinationRecord): boolean => findLastListing(destination)?.isCurrent ?? false,
     /** Whether the last listing has ended well. After a start, that is unknown. */
-    hasSucceeded: (destination: DestinationRecord): boolean => lastOf(destination)?.hasSucceeded ?? false,
+    hasSucceeded: (destination: DestinationRecord): boolean =>
+      findLastListing(destination)?.hasSucceeded ?? false,
     /** Call it before the listing, so that a surprise during it isn't lost. */
     begin(destination: DestinationRecord): void {
-      const { failure = null, skipped = [] } = lastOf(destination) ?? {};
-      const settings = settingsOf(destination);
+      const { failure = null, skipped = [] } = findLastListing(destination) ?? {};
+      const settings = toSettingsKey(destination);
       const atMs = clock.monotonicMs();
       listed.set(destination.id, {
         settings,
@@ -74,7 +75,8 @@ export function createListingTimes(clock: Clock) {
       const last = listed.get(id);
       if (last !== undefined) last.skipped = folders;
     },
-    skippedIn: (destination: DestinationRecord): string[] => lastOf(destination)?.skipped ?? [],
+    getSkippedFolders: (destination: DestinationRecord): string[] =>
+      findLastListing(destination)?.skipped ?? [],
     /** Asks for an earlier listing, without doubting the last one. */
     again(id: string, waitMs: number): void {
       const last = listed.get(id);
@@ -85,8 +87,8 @@ export function createListingTimes(clock: Clock) {
       if (last !== undefined) last.isCurrent = false;
     },
     /** Why a destination hasn't been listed for an hour, or null. */
-    faultOf(destination: DestinationRecord): string | null {
-      const failure = lastOf(destination)?.failure ?? null;
+    describeListingFailure(destination: DestinationRecord): string | null {
+      const failure = findLastListing(destination)?.failure ?? null;
       return failure !== null && clock.monotonicMs() - failure.sinceMs >= hourMs ? failure.text : null;
     },
   };

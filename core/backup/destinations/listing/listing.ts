@@ -6,7 +6,7 @@ import { isCopyName } from "../copying/object-name.ts";
 import { countUnencrypted } from "../encryption/unencrypted.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
 import type { ListingTimes } from "./listing-times.ts";
-import { type Listing, type ReconcileDeps, reconcile } from "./reconcile.ts";
+import { type Listing, type ReconcileDeps, reconcileDestination } from "./reconcile.ts";
 import { createUnknownFiles, type UnknownFileDeps } from "./unknown-files.ts";
 
 const faultsMost = 5;
@@ -94,7 +94,7 @@ export function createListing(deps: ListingDeps) {
     ): Promise<void> {
       if (!listingTimes.isDue(destination)) return;
       listingTimes.begin(destination);
-      const listing = await reconcile(deps, destination, driver).catch((error: unknown) => {
+      const listing = await reconcileDestination(deps, destination, driver).catch((error: unknown) => {
         driver.signal.throwIfAborted();
         return toAppError(error);
       });

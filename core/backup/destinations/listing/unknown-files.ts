@@ -7,8 +7,8 @@ import { isAppError } from "#core/kernel/errors.ts";
 import { createSystemSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { createJobQueue, type Turn } from "#core/platform/jobs/index.ts";
-import { copyIdOf, fileIdOf } from "../copying/copy-row.ts";
-import { type CopyName, folderNameOf, parseCopyName } from "../copying/object-name.ts";
+import { toCopyId, toFoundFileId } from "../copying/copy-row.ts";
+import { type CopyName, parseCopyName, toSafeFolderName } from "../copying/object-name.ts";
 import type { FoundRow, FoundStore } from "../queries/found-store.ts";
 import type { DestinationRecord } from "../store.ts";
 import { readStart } from "./read-start.ts";
@@ -18,7 +18,7 @@ const archiveName = /\.snap(\.age)?$/i;
 
 export type UnknownFileDeps = {
   found: FoundStore;
-  deletion: Pick<Deletion, "deletedAt">;
+  deletion: Pick<Deletion, "findDeletionTime">;
   snapshots: Pick<SnapshotService, "adopt" | "markUnavailable">;
   clusters: Pick<ClusterService, "list">;
   /** Deletes a snapshot, in the name of a destination. */
@@ -36,13 +36,16 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
   const turns = createJobQueue(1);
 
   /** The cluster in one of Snapkeep's names. For other files, the destination's cluster, or the only existing one. */
-  async function clusterOf({ clusterId }: DestinationRecord, own: CopyName | null) {
-    const all = await clusters.list();
-    const matching = all.filter(({ id, name }) =>
-      own === null ? id === (clusterId ?? id) : folderNameOf(name) === own.cluster,
+  async function findClusterForFile({ clusterId }: DestinationRecord, copyName: CopyName | null) {
+    const allClusters = await clusters.list();
+    const matching = allClusters.filter(({ id, name }) =>
+      copyName === null ? id === (clusterId ?? id) : toSafeFolderName(name) === copyName.cluster,
     );
-    const its = matching.length === 1 ? matching[0] : undefined;
-    return { clusterId: its?.id ?? null, clusterName: its?.name ?? own?.cluster ?? "" };
+    const matchedCluster = matching.length === 1 ? matching[0] : undefined;
+    return {
+      clusterId: matchedCluster?.id ?? null,
+      clusterName: matchedCluster?.name ?? copyName?.cluster ?? "",
+    };
   }
 
   async function read(
@@ -52,10 +55,10 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
     turn: Turn,
   ): Promise<void> {
     const { name, changedAt } = file;
-    const own = parseCopyName(name);
-    const cluster = await clusterOf(destination, own);
+    const copyName = parseCopyName(name);
+    const cluster = await findClusterForFile(destination, copyName);
     const row = {
-      id: fileIdOf(destination.id, name),
+      id: toFoundFileId(destination.id, name),
       destinationId: destination.id,
       objectName: name,
       ...cluster,
@@ -81,7 +84,7 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
     };
     const keep = (snapshot: AdoptedSnapshot): FoundRow => ({
       ...row,
-      ...(snapshot.id === own?.snapshotId && { id: copyIdOf(destination.id, snapshot.id) }),
+      ...(snapshot.id === copyName?.snapshotId && { id: toCopyId(destination.id, snapshot.id) }),
       snapshotId: snapshot.id,
       datacenter: snapshot.datacenter,
       takenAt: snapshot.takenAt,
@@ -101,20 +104,20 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
       }
       const source = await turn.waitFor(driver.open(name));
       if (source === null) return;
-      const leftAt = own && (await deps.deletion.deletedAt(own.snapshotId));
-      if (own !== null && leftAt !== null) {
+      const leftAt = copyName && (await deps.deletion.findDeletionTime(copyName.snapshotId));
+      if (copyName !== null && leftAt !== null) {
         // It stays out of the history, but is listed among the copies, from where a user can bring it back.
         const { report } = await inspectArchive(turn.receive(source)).finally(() => source.destroy());
         if (!report.ok) return await passOver(report.findings[0]?.text ?? "The archive is invalid.");
-        const { snapshotId: id, datacenter, takenAt } = own;
-        const its = {
+        const { snapshotId: id, datacenter, takenAt } = copyName;
+        const deletedSnapshot = {
           id,
           datacenter,
           takenAt,
           archiveBytes: BigInt(report.archiveBytes),
           archiveSha256: report.digests.archiveSha256,
         };
-        return void (await found.put({ ...keep(its), id: row.id, leftAt }));
+        return void (await found.put({ ...keep(deletedSnapshot), id: row.id, leftAt }));
       }
       const about = { action: "snapshot.import", by: destination.name, target: { id: null, label: name } };
       const adoption = await snapshots
@@ -123,7 +126,7 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
           source: turn.receive(source),
           name,
           changedAt,
-          own,
+          own: copyName,
           destinationName: destination.name,
           foundIn: destination.id,
           signal: driver.signal,

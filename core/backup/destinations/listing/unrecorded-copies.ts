@@ -4,7 +4,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { type QueueDeps, queueCopies } from "../copying/queue-copies.ts";
 import type { Drivers } from "../drivers.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
-import { hiddenVersionOf } from "../verification/hidden-version.ts";
+import { findHiddenVersion } from "../verification/hidden-version.ts";
 import { readStart } from "./read-start.ts";
 
 /** The start waits this long at most. The copier finds the copies of a slower destination later. */
@@ -43,7 +43,7 @@ async function search(deps: Deps, destination: DestinationRecord, signal: AbortS
   try {
     for (const copy of await store.unwritten(destination.id)) {
       const isVisible = (await readStart(driver, copy.objectName, 1)) !== null;
-      const version = isVisible ? null : await hiddenVersionOf(driver, copy.objectName);
+      const version = isVisible ? null : await findHiddenVersion(driver, copy.objectName);
       signal.throwIfAborted();
       if (isVisible || version !== null)
         await store.updateIf(copy, {

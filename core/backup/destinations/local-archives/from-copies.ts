@@ -6,9 +6,9 @@ import type { Drivers } from "../drivers.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
 
 /** @param exceptId the copy that is about to be replaced. */
-export type FromOtherCopies = (...given: [...Parameters<FromCopies>, exceptId?: string]) => Promise<void>;
+export type FromOtherCopies = (...args: [...Parameters<FromCopies>, exceptId?: string]) => Promise<void>;
 
-const rankOf = ({ state }: CopyRecord): number =>
+const rankByState = ({ state }: CopyRecord): number =>
   state === "good" ? 0 : state === "waiting" || state === "copying" ? 1 : 2;
 
 /**
@@ -29,7 +29,7 @@ export function createFromCopies(deps: {
     const copies = (await store.of(snapshotId)).filter(
       ({ id, state, copiedAt }) => id !== exceptId && state !== "expired" && copiedAt !== null,
     );
-    for (const copy of copies.sort((a, b) => rankOf(a) - rankOf(b))) {
+    for (const copy of copies.sort((a, b) => rankByState(a) - rankByState(b))) {
       const destination = await store.findDestination(copy.destinationId);
       if (destination === null) continue;
       const { name } = destination;

@@ -34,7 +34,7 @@ export function createLocalArchiveRemoval(deps: {
 
   return {
     async restoreLocalArchives(destinationId: string, signal: AbortSignal): Promise<void> {
-      const removedAfter = deps.hasSeveralHosts ? new Date(0) : await store.archivesLostAt();
+      const removedAfter = deps.hasSeveralHosts ? new Date(0) : await store.readArchiveLossTime();
       for (const { id } of await store.returning(destinationId, removedAfter)) {
         const nowMs = clock.monotonicMs();
         if (signal.aborted) return;

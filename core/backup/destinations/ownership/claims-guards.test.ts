@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
-import { claimMs, isOutdated, type Move, nextMove, type Situation } from "./claims.ts";
-import { countOf, type Marker, nextNumber } from "./marker.ts";
+import { claimMs, decideOwnershipMove, isOutdated, type Move, type Situation } from "./claims.ts";
+import { createNextMarkerNumber, type Marker, parseMarkerCounter } from "./marker.ts";
 
 const nowMs = 100 * dayMs;
 const own: Marker = {
@@ -26,7 +26,7 @@ type Row = [string, Partial<Situation>, Move, isOutdated?: boolean];
 function check(...[, change, move, outdated = false]: Row): void {
   const start = { marker: own, numbers: [own.number], written: null, hasYielded: false, isCopy: false };
   const situation = { ...start, home: "here", nowMs, ...change };
-  expect([nextMove(situation), isOutdated(situation)]).toEqual([move, outdated]);
+  expect([decideOwnershipMove(situation), isOutdated(situation)]).toEqual([move, outdated]);
 }
 const table = (rows: Row[]) =>
   it.each(rows.map((row) => [row[0], row] as const))("%s", (_, row) => check(...row));
@@ -103,6 +103,6 @@ describe("a running instance that meets another", () =>
   ]));
 
 it("a new number is higher than all earlier ones, also than the random ones of 0.1.0", () => {
-  expect(countOf(nextNumber("9/a", null, "41/b"))).toBe(42);
-  expect(countOf(nextNumber("12345678-9abc-4def-8123-456789abcdef"))).toBe(1);
+  expect(parseMarkerCounter(createNextMarkerNumber("9/a", null, "41/b"))).toBe(42);
+  expect(parseMarkerCounter(createNextMarkerNumber("12345678-9abc-4def-8123-456789abcdef"))).toBe(1);
 });

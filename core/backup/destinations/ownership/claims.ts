@@ -1,5 +1,5 @@
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
-import { countOf, type Marker } from "./marker.ts";
+import { type Marker, parseMarkerCounter } from "./marker.ts";
 
 /** Longer than the time between two reads of the marker, in which a running instance rejects a claim. */
 export const claimMs = 15 * minuteMs;
@@ -34,15 +34,17 @@ export type Move = "own" | "claim" | "yield" | "stay";
 const isClaim = ({ replaces }: Marker): boolean => replaces !== null;
 
 /** The marker of another instance with this database. An earlier one of our own only means that the location is behind. */
-export function rivalOf({ marker, numbers }: Situation): Marker | null {
+export function findRivalMarker({ marker, numbers }: Situation): Marker | null {
   if (marker === null || numbers.includes(marker.number)) return null;
-  return numbers.every((ownNumber) => countOf(marker.number) >= countOf(ownNumber)) ? marker : null;
+  return numbers.every((ownNumber) => parseMarkerCounter(marker.number) >= parseMarkerCounter(ownNumber))
+    ? marker
+    : null;
 }
 
 /** Decides which of several instances with the same database uses a location. */
-export function nextMove(situation: Situation): Move {
+export function decideOwnershipMove(situation: Situation): Move {
   const { marker, numbers, written, hasYielded, isCopy } = situation;
-  const rival = rivalOf(situation);
+  const rival = findRivalMarker(situation);
   if (hasYielded && isCopy) return "stay";
   if (written === null) return rival === null && !hasYielded && isAlone(situation) ? "own" : "claim";
   if (rival !== null) {
@@ -65,7 +67,7 @@ function isAlone({ marker, numbers, home, nowMs }: Situation): boolean {
 /** Whether another instance may have changed what this database doesn't know. A short test doesn't count. */
 export function isOutdated(situation: Situation): boolean {
   const { written, hasYielded } = situation;
-  const rival = rivalOf(situation);
+  const rival = findRivalMarker(situation);
   if (rival === null || (hasYielded && written !== null)) return false;
   return !isClaim(rival) || (!rival.isCopy && (written?.isClaim ?? true));
 }

@@ -3,7 +3,7 @@ import { noResponse } from "#testing/faults/folder-faults.ts";
 import { daysAgo, inTurn, prepareDeletionFixtures, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import type { HeldReason } from "../names.ts";
 import { createCopyStore } from "../store.ts";
-import { whyWrong } from "./location.ts";
+import { checkForWrongLocation } from "./location.ts";
 import { type FoundMarker, readMarker } from "./marker.ts";
 
 const newFixture = prepareDeletionFixtures();
@@ -25,7 +25,9 @@ async function reasonAfter(change: Step, found: FoundMarker) {
   await fixture.addSnapshots({ s: {} });
   await change(fixture);
   const [destination, driver] = [await fixture.destination("a"), await fixture.open("a")];
-  return (await whyWrong(createCopyStore(fixture.db), destination, driver, found))?.reason ?? null;
+  return (
+    (await checkForWrongLocation(createCopyStore(fixture.db), destination, driver, found))?.reason ?? null
+  );
 }
 
 it.each<[string, Step]>([
@@ -65,9 +67,9 @@ it("a folder that stops responding is neither the wrong location, nor without a 
   await goodCopy(fixture);
   const driver = await fixture.open("a");
   const [store, destination] = [createCopyStore(fixture.db), await fixture.destination("a")];
-  await expect(whyWrong(store, destination, { ...driver, open: noResponse }, null)).rejects.toThrow(
-    "respond",
-  );
+  await expect(
+    checkForWrongLocation(store, destination, { ...driver, open: noResponse }, null),
+  ).rejects.toThrow("respond");
   const list = () => ({ [Symbol.asyncIterator]: () => ({ next: noResponse }) });
   await expect(readMarker({ ...driver, list })).rejects.toThrow("respond");
 });

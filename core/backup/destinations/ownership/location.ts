@@ -12,22 +12,22 @@ type Store = Pick<CopyStore, "findDestination" | "installation" | "onlyThere" | 
  * Whatever its address, a location is a destination if it has its marker, or if it has none and a known copy reads back.
  * @returns what shows that the location is another one, or null.
  */
-export async function whyWrong(
+export async function checkForWrongLocation(
   store: Store,
   destination: DestinationRecord,
   driver: Driver,
-  found: FoundMarker,
+  marker: FoundMarker,
 ): Promise<Wrong | null> {
-  if (found !== null && found !== "unreadable") {
-    if (found.installation !== (await store.installation(randomUUID)))
+  if (marker !== null && marker !== "unreadable") {
+    if (marker.installation !== (await store.installation(randomUUID)))
       return { reason: "foreign", text: "Another Snapkeep installation uses this location." };
     // A destination that was removed and added again finds the marker of its former ID.
     const other =
-      found.destination === destination.id ? null : await store.findDestination(found.destination);
+      marker.destination === destination.id ? null : await store.findDestination(marker.destination);
     return other && { reason: "shared", text: `The destination ${other.name} uses the same location.` };
   }
   // Only a folder can hide its contents, below a missing mount. A bucket that is empty was emptied.
-  if (found === null && destination.kind !== "folder") return null;
+  if (marker === null && destination.kind !== "folder") return null;
   const samples = await store.samples(destination.id);
   for (const copy of samples) {
     const sample = await readBack(driver, copy).catch((error: unknown) => {
@@ -36,17 +36,17 @@ export async function whyWrong(
     });
     if (sample === "good" || sample === "hidden") return null;
   }
-  if (found !== null) return { reason: "foreign", text: "The marker file of this location can't be read." };
+  if (marker !== null) return { reason: "foreign", text: "The marker file of this location can't be read." };
   const isNew =
     destination.marker === null &&
     // One that was on hold has seen files here, although it has written none.
     (destination.heldFor === null || destination.heldFor === "unreachable") &&
     samples.every(({ state }) => state !== "good") &&
     (await store.onlyThere(destination.id)).length === 0;
-  return isNew ? null : { reason: "missing", text: await missingText(driver) };
+  return isNew ? null : { reason: "missing", text: await describeMissingMarker(driver) };
 }
 
-async function missingText(driver: Driver): Promise<string> {
+async function describeMissingMarker(driver: Driver): Promise<string> {
   for await (const _ of driver.list("", () => true))
     return "The folder has neither its marker file nor a known copy. Check that it is the right folder.";
   return "The folder is empty. Is the disk mounted?";

@@ -10,7 +10,7 @@ const markerPrefix = "snapkeep-destination";
 /** In the root of a destination, next to the folders of the clusters. */
 export const markerName = `${markerPrefix}.json`;
 /** If objects can't be overwritten, each new marker is a file with the next number. */
-const nameOf = (file: number): string => (file === 1 ? markerName : `${markerPrefix}-${file}.json`);
+const toMarkerFileName = (file: number): string => (file === 1 ? markerName : `${markerPrefix}-${file}.json`);
 const numbered = new RegExp(`^${markerPrefix}-(\\d{1,9})\\.json$`);
 const longest = 10_000;
 
@@ -18,7 +18,7 @@ const marker = z.object({
   /** The Snapkeep that uses this location, by the id in its database. */
   installation: z.string(),
   destination: z.string(),
-  /** Changes with every write, and is stored in the database, too. See `nextNumber`. */
+  /** Changes with every write, and is stored in the database, too. See `createNextMarkerNumber`. */
   number: z.string(),
   /** The data folder and the boot of the instance that wrote it. */
   home: z.string().default(""),
@@ -36,17 +36,18 @@ export type Marker = z.infer<typeof marker>;
 export type FoundMarker = Marker | "unreadable" | null;
 
 /** Numbers count up, so that an earlier marker can be told from another instance's. Those of 0.1.0 are only random. */
-export const countOf = (number: string | null): number => Number(/^(\d+)\//.exec(number ?? "")?.[1] ?? 0);
-export const nextNumber = (...earlier: (string | null)[]): string =>
-  `${Math.max(...earlier.map(countOf)) + 1}/${randomUUID()}`;
+export const parseMarkerCounter = (number: string | null): number =>
+  Number(/^(\d+)\//.exec(number ?? "")?.[1] ?? 0);
+export const createNextMarkerNumber = (...earlier: (string | null)[]): string =>
+  `${Math.max(...earlier.map(parseMarkerCounter)) + 1}/${randomUUID()}`;
 
 /** Distinguishes a data folder from a copy of it, also in a cloned machine. Changes when the machine restarts. */
-export function homeOf(dataFolder: string): string {
+export function fingerprintDataFolder(dataFolder: string): string {
   const { ino, birthtimeMs } = statSync(dataFolder);
-  const parts = [dataFolder, ino, birthtimeMs, hostBoot()];
+  const parts = [dataFolder, ino, birthtimeMs, readBootId()];
   return createHash("sha256").update(JSON.stringify(parts)).digest("hex").slice(0, 20);
 }
-function hostBoot(): string {
+function readBootId(): string {
   try {
     return readFileSync("/proc/sys/kernel/random/boot_id", "utf8").trim();
   } catch {
@@ -56,7 +57,7 @@ function hostBoot(): string {
 }
 
 /** A key without the permission to list can still use the first file. */
-async function lastFileIn(driver: Driver): Promise<number> {
+async function findLastMarkerFileNumber(driver: Driver): Promise<number> {
   let last = 1;
   try {
     for await (const { name } of driver.list(`${markerPrefix}-`))
@@ -69,7 +70,7 @@ async function lastFileIn(driver: Driver): Promise<number> {
 }
 
 export async function readMarker(driver: Driver): Promise<FoundMarker> {
-  const content = await readStart(driver, nameOf(await lastFileIn(driver)), longest);
+  const content = await readStart(driver, toMarkerFileName(await findLastMarkerFileNumber(driver)), longest);
   if (content === null) return null;
   try {
     return marker.parse(JSON.parse(content.toString("utf8")));
@@ -78,12 +79,12 @@ export async function readMarker(driver: Driver): Promise<FoundMarker> {
   }
 }
 
-export async function writeMarker(driver: Driver, found: z.input<typeof marker>): Promise<void> {
+export async function writeMarker(driver: Driver, markerFields: z.input<typeof marker>): Promise<void> {
   const about = "Snapkeep uses this location for copies of Consul snapshots. Don't delete this file.";
-  const content = Buffer.from(`${JSON.stringify({ about, ...found }, null, 2)}\n`);
+  const content = Buffer.from(`${JSON.stringify({ about, ...markerFields }, null, 2)}\n`);
   const write = (file: number) =>
-    driver.put(nameOf(file), Readable.from([content]), { bytes: content.length, lock: "none" });
-  const last = await lastFileIn(driver);
+    driver.put(toMarkerFileName(file), Readable.from([content]), { bytes: content.length, lock: "none" });
+  const last = await findLastMarkerFileNumber(driver);
   await write(last).catch((error: unknown) => {
     if (isAppError(error) && error.code === "conflict") return write(last + 1);
     throw error;

@@ -6,7 +6,7 @@ import type { CopyStore, DestinationRecord } from "../store.ts";
 /** Short, because the user waits. */
 const listMs = 60_000;
 
-export const onlyThereText = (count: number): string =>
+export const describeArchivesOnlyThere = (count: number): string =>
   `The ${count === 1 ? "archive of one snapshot is" : `archives of ${count} snapshots are`} stored only at this destination.`;
 
 /**
@@ -21,7 +21,7 @@ export async function assertNothingLeftBehind(
 ): Promise<void> {
   const names = await store.onlyThere(before.id);
   if (names.length === 0) return;
-  async function missingIn(destination: DestinationRecord): Promise<Set<string>> {
+  async function listMissingObjects(destination: DestinationRecord): Promise<Set<string>> {
     const driver: Driver = await drivers.open(destination, AbortSignal.timeout(listMs));
     const missing = new Set(names);
     try {
@@ -32,17 +32,19 @@ export async function assertNothingLeftBehind(
       driver.close();
     }
   }
-  const missing = await missingIn(after);
+  const missing = await listMissingObjects(after);
   if (missing.size === 0) return;
   if (missing.size === names.length)
-    throw createConflictError(`${onlyThereText(names.length)} The new location doesn't have them.`);
-  const lost = await missingIn(before).catch((error: unknown) => {
+    throw createConflictError(
+      `${describeArchivesOnlyThere(names.length)} The new location doesn't have them.`,
+    );
+  const lost = await listMissingObjects(before).catch((error: unknown) => {
     if (isNoResponse(error)) throw error;
     return missing;
   });
   const left = [...missing].filter((name) => !lost.has(name));
   if (left.length > 0)
     throw createConflictError(
-      `${onlyThereText(left.length)} The new location doesn't have them yet, such as ${left[0]}.`,
+      `${describeArchivesOnlyThere(left.length)} The new location doesn't have them yet, such as ${left[0]}.`,
     );
 }

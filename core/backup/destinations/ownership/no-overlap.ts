@@ -4,7 +4,7 @@ import { resolveRealFolder } from "#core/engine/storage/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 
 /** With an aborted signal, it only waits for a moment. */
-const realOrAsWritten = (folder: string): Promise<string> =>
+const resolveRealPathOrKeep = (folder: string): Promise<string> =>
   resolveRealFolder(folder, AbortSignal.abort()).catch(() => path.resolve(folder));
 const holds = (outer: string, inner: string): boolean =>
   `${inner}${path.sep}`.startsWith(`${outer}${path.sep}`);
@@ -20,7 +20,7 @@ export async function assertNoOverlap(
   { isSystem = false } = {},
 ): Promise<void> {
   if (config.kind !== "folder") return;
-  const real = isSystem ? realOrAsWritten : resolveRealFolder;
+  const real = isSystem ? resolveRealPathOrKeep : resolveRealFolder;
   const [location, archives] = await Promise.all([real(config.path), real(archivesFolder)]);
   if (!holds(location, archives) && !holds(archives, location)) return;
   throw new AppError({

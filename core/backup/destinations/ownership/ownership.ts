@@ -6,9 +6,9 @@ import { isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createTurns } from "#core/kernel/turns.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
-import { isOutdated, nextMove, rivalOf } from "./claims.ts";
-import { type Wrong, whyWrong } from "./location.ts";
-import { type Marker, nextNumber, readMarker, writeMarker } from "./marker.ts";
+import { decideOwnershipMove, findRivalMarker, isOutdated } from "./claims.ts";
+import { checkForWrongLocation, type Wrong } from "./location.ts";
+import { createNextMarkerNumber, type Marker, readMarker, writeMarker } from "./marker.ts";
 
 /** How often the marker is read if nothing else is due. */
 const checkEveryMs = 10 * 60_000;
@@ -29,7 +29,7 @@ export function createOwnership(deps: {
   oldDatabase: Pick<OldDatabase, "doubtMove" | "note" | "noteOriginal" | "read">;
   /** Called if a location may not contain what the database says. */
   onSurprise: (destinationId: string) => void;
-  /** Identifies this instance, see `homeOf`. */
+  /** Identifies this instance, see `fingerprintDataFolder`. */
   home: string;
   /** A rehearsal checks that the location is the right one, and leaves the marker to production. */
   isRehearsal: boolean;
@@ -48,13 +48,13 @@ export function createOwnership(deps: {
     destination: DestinationRecord,
     driver: Driver,
     isClaim: boolean,
-    found: Marker | null,
+    currentMarker: Marker | null,
   ) {
     const { id, marker, nextMarker, heldFor } = destination;
     const isCopy = (await oldDatabase.read())?.isCopy ?? false;
-    const number = nextNumber(marker ?? nextMarker, found?.number ?? null);
+    const number = createNextMarkerNumber(marker ?? nextMarker, currentMarker?.number ?? null);
     // Saved first, beside the number that is there now, so that a crash at any point doesn't look like another instance.
-    const there = found !== null && found.number === nextMarker ? nextMarker : marker;
+    const there = currentMarker !== null && currentMarker.number === nextMarker ? nextMarker : marker;
     await store.setMarker(destination, { marker: there, nextMarker: number });
     await writeMarker(driver, {
       installation: await store.installation(randomUUID),
@@ -62,7 +62,7 @@ export function createOwnership(deps: {
       number,
       home,
       isCopy,
-      replaces: isClaim ? (found?.number ?? "") : null,
+      replaces: isClaim ? (currentMarker?.number ?? "") : null,
       atMs: clock.nowMs(),
       isTakenOver: heldFor === "confirmed",
     }).then(
@@ -70,13 +70,13 @@ export function createOwnership(deps: {
       (error: unknown) => {
         // Only deleting frees space on a full disk. It is still ours, and no other instance can claim it either.
         const isFull = isAppError(error) && error.code === "storage_full";
-        if (!isFull || found === null || found.number !== there) throw error;
+        if (!isFull || currentMarker === null || currentMarker.number !== there) throw error;
       },
     );
     written.set(id, { isClaim, isCopy, atMs: clock.monotonicMs() });
   }
 
-  async function hold(destination: DestinationRecord, { reason, text }: Wrong): Promise<string> {
+  async function putOnHold(destination: DestinationRecord, { reason, text }: Wrong): Promise<string> {
     const { id, name, heldFor, heldText, heldSince } = destination;
     lastRead.delete(id);
     if (heldFor !== reason) log.error({ destination: name, text }, "destination is on hold");
@@ -86,19 +86,21 @@ export function createOwnership(deps: {
   }
 
   /** @returns why the destination can't be used, or null. */
-  async function look(destination: DestinationRecord, driver: Driver): Promise<string | null> {
+  async function checkOwnership(destination: DestinationRecord, driver: Driver): Promise<string | null> {
     const { id, heldFor, sealedConfig } = destination;
-    const doubt = (error: unknown): never => {
+    const forgetReadAndRethrow = (error: unknown): never => {
       lastRead.delete(id);
       throw error;
     };
-    const found = await readMarker(driver).catch(doubt);
-    const marker = found === "unreadable" ? null : found;
+    const markerResult = await readMarker(driver).catch(forgetReadAndRethrow);
+    const marker = markerResult === "unreadable" ? null : markerResult;
     const wrong =
-      heldFor === "confirmed" ? null : await whyWrong(store, destination, driver, found).catch(doubt);
+      heldFor === "confirmed"
+        ? null
+        : await checkForWrongLocation(store, destination, driver, markerResult).catch(forgetReadAndRethrow);
     if (wrong !== null) {
       written.delete(id);
-      return hold(destination, wrong);
+      return putOnHold(destination, wrong);
     }
     if (marker === null || ![destination.marker, destination.nextMarker].includes(marker.number))
       await oldDatabase.doubtMove(id);
@@ -109,7 +111,7 @@ export function createOwnership(deps: {
     else if (heldFor === "confirmed") {
       if (marker?.destination === id) await oldDatabase.noteOriginal();
       await write(destination, driver, false, marker);
-    } else if ((await takeTurn(destination, driver, marker)) !== null) return hold(destination, inUse);
+    } else if ((await takeTurn(destination, driver, marker)) !== null) return putOnHold(destination, inUse);
     if (heldFor !== null) await store.endHold(destination);
     lastRead.set(id, { ...read, isWritten: true });
     return null;
@@ -117,23 +119,28 @@ export function createOwnership(deps: {
 
   async function takeTurn(destination: DestinationRecord, driver: Driver, marker: Marker | null) {
     const { id, name, heldFor } = destination;
-    const own = written.get(id);
+    const lastWrite = written.get(id);
     const hasYielded = heldFor === inUse.reason;
     // The marker of a removed destination says nothing about one that has just been added or moved there.
     const isLeftOver = marker?.destination !== id && destination.marker === null;
     const situation = {
       marker: isLeftOver ? null : marker,
-      numbers: isLeftOver ? [] : [destination.marker, destination.nextMarker].filter((one) => one !== null),
-      written: own === undefined ? null : { isClaim: own.isClaim, ageMs: clock.monotonicMs() - own.atMs },
+      numbers: isLeftOver
+        ? []
+        : [destination.marker, destination.nextMarker].filter((markerNumber) => markerNumber !== null),
+      written:
+        lastWrite === undefined
+          ? null
+          : { isClaim: lastWrite.isClaim, ageMs: clock.monotonicMs() - lastWrite.atMs },
       isCopy: (await oldDatabase.read())?.isCopy ?? false,
       hasYielded,
       home,
       nowMs: clock.nowMs(),
     };
-    const rival = rivalOf(situation);
+    const rival = findRivalMarker(situation);
     if (rival !== null && !hasYielded)
       log.warn({ destination: name }, "another instance with a copy of this database has written the marker");
-    const move = nextMove(situation);
+    const move = decideOwnershipMove(situation);
     // While this instance gave way, the other one may have pinned anything.
     if (isOutdated(situation) || (hasYielded && move === "own")) await oldDatabase.note("used elsewhere");
     if (move === "yield")
@@ -142,11 +149,14 @@ export function createOwnership(deps: {
     return move === "yield" || (hasYielded && move !== "own") ? inUse : null;
   }
 
-  function lookInTurn({ id, sealedConfig }: DestinationRecord, driver: Driver): Promise<string | null> {
+  function queueOwnershipCheck(
+    { id, sealedConfig }: DestinationRecord,
+    driver: Driver,
+  ): Promise<string | null> {
     return inTurn(async () => {
       const now = await store.findDestination(id);
       return now?.sealedConfig === sealedConfig
-        ? look(now, driver)
+        ? checkOwnership(now, driver)
         : "The destination has just been changed.";
     }, id);
   }
@@ -166,7 +176,7 @@ export function createOwnership(deps: {
     isFresh,
     /** @returns why the destination can't be used; null: copies can be written and count. */
     async whyHeld(destination: DestinationRecord, driver: Driver, { atOnce }: { atOnce: boolean }) {
-      return !atOnce && isFresh(destination) ? null : lookInTurn(destination, driver);
+      return !atOnce && isFresh(destination) ? null : queueOwnershipCheck(destination, driver);
     },
     /** Whether the last look found the right location. It can then be listed and read, even if it can't be written. */
     isRight: ({ id, sealedConfig }: DestinationRecord): boolean =>
@@ -175,8 +185,8 @@ export function createOwnership(deps: {
     mayDelete: ({ id }: DestinationRecord): boolean => written.get(id)?.isClaim === false,
     /** Whether the original of this database may still be running. Its backups must stay the latest ones. */
     mayHaveOriginal({ id }: DestinationRecord): boolean {
-      const own = written.get(id);
-      return own === undefined || (own.isClaim && own.isCopy);
+      const lastWrite = written.get(id);
+      return lastWrite === undefined || (lastWrite.isClaim && lastWrite.isCopy);
     },
   };
 }

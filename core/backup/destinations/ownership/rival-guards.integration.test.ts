@@ -5,7 +5,7 @@ import { inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { claimMs } from "./claims.ts";
-import { type Marker, nextNumber, readMarker, writeMarker } from "./marker.ts";
+import { createNextMarkerNumber, type Marker, readMarker, writeMarker } from "./marker.ts";
 import { createOwnership } from "./ownership.ts";
 
 type Fixture = Awaited<ReturnType<typeof openFixture>>;
@@ -47,7 +47,12 @@ const rival =
   (change: Partial<Marker> = {}): Step<Fixture> =>
   async (r) => {
     const before = await r.marker();
-    await writeMarker(r.driver, { ...before, number: nextNumber(before.number), home: "there", ...change });
+    await writeMarker(r.driver, {
+      ...before,
+      number: createNextMarkerNumber(before.number),
+      home: "there",
+      ...change,
+    });
   };
 const asCopy: Step<Fixture> = (r) => r.oldDatabase.note("copied");
 const confirm: Step<Fixture> = (r) => r.setDestination("a", { heldFor: "confirmed" });

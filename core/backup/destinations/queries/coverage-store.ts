@@ -34,7 +34,7 @@ const longAgo = "0001-01-01T00:00:00.000";
  * Selects the bad copies `c` with their destinations `d`, and the waiting ones that meet a condition. Nothing can replace a
  * copy that only a destination's own rules keep, so its loss is reported for seven days. The index skips all good copies.
  */
-export const badCopiesSql = ({ indexedBy }: SqlDialect, waiting: string): string =>
+export const buildBadCopiesSql = ({ indexedBy }: SqlDialect, waiting: string): string =>
   `FROM "Destination" AS "d" CROSS JOIN "Copy" AS "c" ${indexedBy("Copy_destinationId_state_takenAt_idx")}
   WHERE "destinationId" = "d"."id" AND "state" IN ('unreadable', 'damaged', 'gone', 'waiting')
     AND ("state" = 'unreadable' OR ("state" IN ('damaged', 'gone') AND "rulesJson" IS NOT NULL AND NOT "isFound" AND "attempts" < 7)
@@ -102,20 +102,20 @@ export function createCoverageStore({ prisma, dialect }: Pick<Database, "prisma"
           SELECT "destinationId", "c"."clusterId", "clusterName", "c"."datacenter", "state", "takenAt", "text", "said", "nextTryAt",
             COUNT(*) OVER "same" AS "copies", CAST(SUM("bytes") OVER "same" AS BIGINT) AS "bytes",
             ROW_NUMBER() OVER (PARTITION BY "destinationId", "c"."clusterId", "c"."datacenter", "state" ORDER BY "takenAt" DESC) AS "position"
-          ${badCopiesSql(dialect, `("attempts" > 0 OR "d"."failingSince" IS NOT NULL)`)}
+          ${buildBadCopiesSql(dialect, `("attempts" > 0 OR "d"."failingSince" IS NOT NULL)`)}
           WINDOW "same" AS (PARTITION BY "destinationId", "c"."clusterId", "c"."datacenter", "state")) AS "bad"
         WHERE "position" = 1 ORDER BY "state", "takenAt" DESC`),
     /** Matching good snapshots from before the destination was added, without a copy there. */
     async older({ id, clusterId, datacenter, since, createdAt }: Destination): Promise<number> {
       // Usually few snapshots are that old, so this starts from their index.
-      const [found] = await prisma.$queryRaw<{ count: bigint }[]>`
+      const [row] = await prisma.$queryRaw<{ count: bigint }[]>`
         SELECT COUNT(*) AS "count"
         FROM (SELECT "id" FROM "Snapshot" WHERE "seenAt" < ${since} OR "seenAt" IS NULL) AS "early" CROSS JOIN "Snapshot" AS "s"
         WHERE "s"."id" = "early"."id" AND "startedAt" < ${createdAt}
           AND "state" IN ('verified', 'stale') AND "archiveSha256" IS NOT NULL AND "foundIn" IS NULL
           AND (CAST(${clusterId} AS TEXT) IS NULL OR "clusterId" = ${clusterId}) AND (CAST(${datacenter} AS TEXT) IS NULL OR "datacenter" = ${datacenter})
           AND NOT EXISTS (SELECT 1 FROM "Copy" WHERE "destinationId" = ${id} AND "snapshotId" = "s"."id" AND NOT "isFound")`;
-      return Number(found?.count ?? 0n);
+      return Number(row?.count ?? 0n);
     },
     /** Makes waiting copies due immediately. */
     retry: (destinationId: string, now: Date, tx: Tx = prisma) =>

@@ -4,7 +4,7 @@ import { sortByName } from "#core/kernel/compare-names.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type UnencryptedFiles, unencryptedFiles } from "../encryption/unencrypted.ts";
-import { backupKeyOf, type HeldFor } from "../names.ts";
+import { type HeldFor, toBackupSettingKey } from "../names.ts";
 
 const storedUnencrypted = defineStoredJson(
   "the list of unencrypted files in a destination",
@@ -14,7 +14,7 @@ const storedUnencrypted = defineStoredJson(
 export type DestinationRecord = Awaited<ReturnType<Tx["destination"]["findFirstOrThrow"]>>;
 
 const installationKey = "installation";
-const unencryptedKey = (id: string): string => `unencrypted:${id}`;
+const toUnencryptedSettingKey = (id: string): string => `unencrypted:${id}`;
 
 /** The rows of destinations, with their markers and holds. */
 export function createDestinationStore({ prisma }: Pick<Database, "prisma">) {
@@ -30,24 +30,25 @@ export function createDestinationStore({ prisma }: Pick<Database, "prisma">) {
     },
 
     /** When archives were last lost with their folder. */
-    archivesLostAt: async (): Promise<Date> => new Date((await readSetting(prisma, archivesLostKey)) ?? 0),
+    readArchiveLossTime: async (): Promise<Date> =>
+      new Date((await readSetting(prisma, archivesLostKey)) ?? 0),
     forgetArchivesLost: (tx: Tx) => tx.setting.deleteMany({ where: { key: archivesLostKey } }),
-    forgetBackup: (id: string, tx: Tx) => tx.setting.deleteMany({ where: { key: backupKeyOf(id) } }),
+    forgetBackup: (id: string, tx: Tx) => tx.setting.deleteMany({ where: { key: toBackupSettingKey(id) } }),
     /** The id of this installation, which its markers carry. */
     async installation(make: () => string): Promise<string> {
-      const known = await readSetting(prisma, installationKey);
-      if (known !== null) return known;
+      const storedId = await readSetting(prisma, installationKey);
+      if (storedId !== null) return storedId;
       await writeSetting(prisma, installationKey, make());
       return (await readSetting(prisma, installationKey)) ?? "";
     },
     /** What the last listing of an encrypted destination found. null: everything is encrypted. */
     async unencrypted(id: string): Promise<UnencryptedFiles | null> {
-      const text = await readSetting(prisma, unencryptedKey(id));
+      const text = await readSetting(prisma, toUnencryptedSettingKey(id));
       return storedUnencrypted.readOr(text, null);
     },
-    async noteUnencrypted(id: string, found: UnencryptedFiles | null): Promise<void> {
-      if (found === null) await prisma.setting.deleteMany({ where: { key: unencryptedKey(id) } });
-      else await writeSetting(prisma, unencryptedKey(id), JSON.stringify(found));
+    async noteUnencrypted(id: string, files: UnencryptedFiles | null): Promise<void> {
+      if (files === null) await prisma.setting.deleteMany({ where: { key: toUnencryptedSettingKey(id) } });
+      else await writeSetting(prisma, toUnencryptedSettingKey(id), JSON.stringify(files));
     },
     /** Unless an administrator has confirmed the location since the destination was read. */
     hold: ({ id, heldFor }: DestinationRecord, why: HeldFor, heldText: string, heldSince: Date) =>

@@ -5,17 +5,20 @@ import { withClocks } from "../expiry/copy-rules.ts";
 import type { CopyState } from "../names.ts";
 import { atOnce, badSql } from "./copy-sql.ts";
 import type { DestinationRecord } from "./destination-store.ts";
-import { heldDatacentersSql, heldSql, parseHeldCopies } from "./held-sql.ts";
+import { buildCopyDatacentersSql, buildRetainedCopiesSql, parseHeldCopies } from "./held-sql.ts";
 
 const notGoodSql = `'waiting', 'copying', ${badSql}`;
 
 /** Reads the copies that retention judges, and records its deletions. */
 export function createExpiryStore({ prisma, dialect }: Pick<Database, "prisma" | "dialect">) {
   /** The copies of a datacenter in a destination that its rules apply to. */
-  async function heldIn(destinationId: string, dc: Datacenter, clock: SeenClock) {
+  async function listRetainedCopies(destinationId: string, dc: Datacenter, clock: SeenClock) {
     const params = [destinationId, dc.clusterId, dc.datacenter];
-    const [found] = await prisma.$queryRawUnsafe<{ json: string }[]>(heldSql(dialect), ...params);
-    return withClocks(parseHeldCopies(found?.json ?? "[]", dc), {
+    const [row] = await prisma.$queryRawUnsafe<{ json: string }[]>(
+      buildRetainedCopiesSql(dialect),
+      ...params,
+    );
+    return withClocks(parseHeldCopies(row?.json ?? "[]", dc), {
       wallMs: clock.nowMs(),
       seenMs: clock.seenMs(),
     });
@@ -26,14 +29,14 @@ export function createExpiryStore({ prisma, dialect }: Pick<Database, "prisma" |
     removeIfLeft: async ({ id }: { id: string }): Promise<boolean> =>
       (await prisma.$executeRaw`DELETE FROM "Copy" WHERE "id" = ${id}
         AND NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = "Copy"."snapshotId")`) > 0,
-    heldIn,
+    listRetainedCopies,
     /** The same for all datacenters. Each has its own history, so one is read at a time. */
     async *held(destinationId: string, clock: SeenClock) {
       for (const dc of await prisma.$queryRawUnsafe<Datacenter[]>(
-        heldDatacentersSql(dialect),
+        buildCopyDatacentersSql(dialect),
         destinationId,
       )) {
-        const copies = await heldIn(destinationId, dc, clock);
+        const copies = await listRetainedCopies(destinationId, dc, clock);
         if (copies.length > 0) yield { ...dc, copies };
       }
     },

@@ -1,6 +1,6 @@
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
-import { copyIdOf } from "../copying/copy-row.ts";
+import { toCopyId } from "../copying/copy-row.ts";
 import type { CopyRecord, DestinationRecord } from "../store.ts";
 
 export type FoundStore = ReturnType<typeof createFoundStore>;
@@ -23,17 +23,17 @@ export function createFoundStore({ prisma, dialect }: Database) {
       copiedAt: dialect.jsonTime('"copiedAt"'),
       hasLeft: dialect.jsonFlag('"leftAt" IS NOT NULL'),
     });
-    const [found] = await prisma.$queryRawUnsafe<{ json: string }[]>(
+    const [jsonRow] = await prisma.$queryRawUnsafe<{ json: string }[]>(
       `SELECT ${dialect.jsonText(dialect.jsonList(row))} AS "json" FROM "Copy" WHERE "id" IN (${dialect.texts("?")})`,
       JSON.stringify(ids),
     );
-    return parseTransientJson(found?.json ?? "[]");
+    return parseTransientJson(jsonRow?.json ?? "[]");
   }
 
   return {
     objects,
     /** The known objects in a destination, except for some IDs. */
-    async *objectsIn(destinationId: string, except: ReadonlySet<string>): AsyncGenerator<KnownObject> {
+    async *listKnownObjects(destinationId: string, except: ReadonlySet<string>): AsyncGenerator<KnownObject> {
       for (let after = ""; ; ) {
         // IDs begin with the destination's, so this reads a range of the primary key.
         const id = { gt: after || `${destinationId}/`, lt: `${destinationId}0` };
@@ -43,7 +43,7 @@ export function createFoundStore({ prisma, dialect }: Database) {
           select: { id: true },
           take: atOnce,
         });
-        const ids = rows.map((row) => row.id).filter((one) => !except.has(one));
+        const ids = rows.map((row) => row.id).filter((copyId) => !except.has(copyId));
         if (ids.length > 0) yield* await objects(ids);
         if (rows.length < atOnce) return;
         after = rows.at(-1)?.id ?? "";
@@ -58,8 +58,8 @@ export function createFoundStore({ prisma, dialect }: Database) {
       return rows.length > 0;
     },
     /** What the database says about the snapshot that a file is named after. `found`: it isn't accepted yet. */
-    async standingOf(destinationId: string, id: string) {
-      if ((await prisma.copy.count({ where: { id: copyIdOf(destinationId, id) } })) > 0) return "has a row";
+    async readSnapshotStatus(destinationId: string, id: string) {
+      if ((await prisma.copy.count({ where: { id: toCopyId(destinationId, id) } })) > 0) return "has a row";
       const row = await prisma.snapshot.findUnique({
         where: { id },
         select: { archiveSha256: true, foundIn: true },

@@ -86,7 +86,7 @@ const dates = [
 ];
 const ends = [`"c"."leftAt"`, `"c"."leftSeenAt"`, `"c"."lockedUntil"`, `"c"."nextTryAt"`];
 
-const columns = ({ jsonArray, jsonFlag, jsonTime }: SqlDialect): string =>
+const buildColumnsSql = ({ jsonArray, jsonFlag, jsonTime }: SqlDialect): string =>
   jsonArray(
     `"c"."id"`,
     `"c"."snapshotId"`,
@@ -98,20 +98,20 @@ const columns = ({ jsonArray, jsonFlag, jsonTime }: SqlDialect): string =>
   );
 
 /** The datacenters with copies in a destination. */
-export const heldDatacentersSql = ({
+export const buildCopyDatacentersSql = ({
   unindexed,
 }: SqlDialect): string => `SELECT DISTINCT "clusterId", "datacenter" FROM "Copy"
   WHERE "clusterId" IS NOT NULL AND "datacenter" IS NOT NULL AND ${unindexed('"destinationId"')} = ? ORDER BY 1, 2`;
 
 /** The copies of one of them. As one text, because reading rows would take ten times as long. */
-export const heldSql = (
+export const buildRetainedCopiesSql = (
   dialect: SqlDialect,
-): string => `SELECT ${dialect.jsonText(dialect.jsonList(columns(dialect)))} AS "json"
+): string => `SELECT ${dialect.jsonText(dialect.jsonList(buildColumnsSql(dialect)))} AS "json"
   FROM "Copy" AS "c" LEFT JOIN "Snapshot" AS "s" ON "s"."id" = "c"."snapshotId"
   WHERE "c"."destinationId" = ? AND "c"."state" <> 'copying' AND NOT "c"."isFound"
     AND "c"."clusterId" = ? AND "c"."datacenter" = ?`;
 
-const msOf = (time: Time | null): number | null => (time === null ? null : Date.parse(time));
+const parseTimeMs = (time: Time | null): number | null => (time === null ? null : Date.parse(time));
 
 export function parseHeldCopies(json: string, { clusterId, datacenter }: Datacenter): HeldCopy[] {
   return parseTransientJson<Columns[]>(json).map(([id, snapshotId, state, bytes, is, at, until]) => ({
@@ -133,10 +133,10 @@ export function parseHeldCopies(json: string, { clusterId, datacenter }: Datacen
     receivedAt: Date.parse(at[1]),
     startedAt: Date.parse(at[2]),
     seenAt: Date.parse(at[3]),
-    leftAt: msOf(until[0]),
-    leftSeenAt: msOf(until[1]),
-    lockedUntil: msOf(until[2]),
-    nextTryAt: msOf(until[3]),
+    leftAt: parseTimeMs(until[0]),
+    leftSeenAt: parseTimeMs(until[1]),
+    lockedUntil: parseTimeMs(until[2]),
+    nextTryAt: parseTimeMs(until[3]),
     // Node 20 needs many times as long to add fields to a copy of an object as to replace them.
     nowByItsClock: undefined,
     clockSetBacks: undefined,

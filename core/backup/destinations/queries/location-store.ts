@@ -28,10 +28,10 @@ export function createLocationStore({ prisma }: Pick<Database, "prisma">) {
     /** The number of snapshots with one of Snapkeep's names that were found in a destination, and aren't accepted. */
     async unaccepted(destinationId: string): Promise<number> {
       // SQLite uses no index for IS NOT NULL.
-      const [found] = await prisma.$queryRaw<{ count: bigint }[]>`
+      const [row] = await prisma.$queryRaw<{ count: bigint }[]>`
         SELECT COUNT(*) AS "count" FROM "Snapshot" AS "s" WHERE "foundIn" >= ''
           AND EXISTS (SELECT 1 FROM "Copy" WHERE "id" = CAST(${destinationId} AS TEXT) || '/' || "s"."id")`;
-      return Number(found?.count ?? 0n);
+      return Number(row?.count ?? 0n);
     },
     /** Makes them Snapkeep's own, with their copies in all destinations. @returns how many there were. */
     async accept(destinationId: string, tx: Tx): Promise<number> {
@@ -49,7 +49,7 @@ export function createLocationStore({ prisma }: Pick<Database, "prisma">) {
      * they were written while it was in use, because this installation has probably taken them.
      */
     async onlyThere(destinationId: string): Promise<string[]> {
-      const found = await prisma.$queryRaw<{ objectName: string }[]>`
+      const rows = await prisma.$queryRaw<{ objectName: string }[]>`
         SELECT "objectName" FROM "Copy" AS "c" JOIN "Snapshot" AS "s" ON "s"."id" = "snapshotId"
         WHERE "destinationId" = ${destinationId} AND "s"."awayAt" IS NOT NULL
           AND (NOT "c"."isFound" OR ("c"."id" = "destinationId" || '/' || "s"."id"
@@ -58,7 +58,7 @@ export function createLocationStore({ prisma }: Pick<Database, "prisma">) {
           AND NOT EXISTS (SELECT 1 FROM "Copy" AS "o" JOIN "Destination" AS "d" ON "d"."id" = "o"."destinationId"
             WHERE "o"."snapshotId" = "s"."id" AND "o"."state" = 'good' AND NOT "o"."isFound" AND "d"."heldFor" IS NULL
               AND "o"."destinationId" <> ${destinationId})`;
-      return found.map(({ objectName }) => objectName);
+      return rows.map(({ objectName }) => objectName);
     },
     /**
      * Replaces unencrypted copies by encrypted ones. Copies without a local archive stay until they expire, and locked

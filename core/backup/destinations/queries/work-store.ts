@@ -4,8 +4,11 @@ import { atOnce, badSql, newestFirst } from "./copy-sql.ts";
 import type { DestinationRecord } from "./destination-store.ts";
 
 /** No copy waits longer than a day, so a later time was set by a wrong clock. */
-const tooLate = (now: Date): Date => new Date(now.getTime() + 2 * dayMs);
-const isDue = (now: Date) => [{ nextTryAt: { lte: now } }, { nextTryAt: { gt: tooLate(now) } }];
+const computeLatestValidRetry = (now: Date): Date => new Date(now.getTime() + 2 * dayMs);
+const isDue = (now: Date) => [
+  { nextTryAt: { lte: now } },
+  { nextTryAt: { gt: computeLatestValidRetry(now) } },
+];
 
 /** Finds the copier's work: what to write, read again, repair, remove locally or download. */
 export function createWorkStore({ prisma, dialect }: Pick<Database, "prisma" | "dialect">) {
@@ -37,7 +40,7 @@ export function createWorkStore({ prisma, dialect }: Pick<Database, "prisma" | "
     /** Which of these snapshots, or of all with null, a destination is for, and no destination has a good copy of. */
     async waitingForFirst(ids: readonly string[] | null): Promise<ReadonlySet<string>> {
       const isAsked = ids === null ? "TRUE" : `"s"."id" IN (${dialect.texts("?")})`;
-      const found = await prisma.$queryRawUnsafe<{ id: string }[]>(
+      const waitingRows = await prisma.$queryRawUnsafe<{ id: string }[]>(
         `SELECT "s"."id" FROM "Snapshot" AS "s" WHERE ${isAsked} AND "s"."archiveSha256" IS NOT NULL
           AND NOT EXISTS (SELECT 1 FROM "Copy" AS "c" JOIN "Destination" AS "h" ON "h"."id" = "c"."destinationId"
             WHERE "c"."snapshotId" = "s"."id" AND "c"."state" = 'good' AND NOT "c"."isFound" AND "h"."heldFor" IS NULL)
@@ -49,7 +52,7 @@ export function createWorkStore({ prisma, dialect }: Pick<Database, "prisma" | "
               AND "e"."destinationId" = "d"."id" AND "e"."state" = 'expired'))`,
         ...(ids === null ? [] : [JSON.stringify(ids)]),
       );
-      return new Set(found.map(({ id }) => id));
+      return new Set(waitingRows.map(({ id }) => id));
     },
     nextWaiting: (destinationId: string, now: Date) =>
       prisma.copy.findFirst({
@@ -72,32 +75,36 @@ export function createWorkStore({ prisma, dialect }: Pick<Database, "prisma" | "
     /** The next copy to verify: a good one after its interval, or else a bad one that can't be replaced from here. */
     async longestUnread(destinationId: string, before: Date, now: Date) {
       const isDueSql = `("nextTryAt" <= ? OR "nextTryAt" > ?)`;
-      const due = [now, tooLate(now)];
+      const due = [now, computeLatestValidRetry(now)];
       /** Reads only an index, in its order, because usually no copy is due. */
-      const oldest = async (condition: string, ...params: Date[]) => {
-        const [found] = await prisma.$queryRawUnsafe<{ id: string }[]>(
+      const findLeastRecentlyChecked = async (condition: string, ...params: Date[]) => {
+        const [row] = await prisma.$queryRawUnsafe<{ id: string }[]>(
           `SELECT "id" FROM "Copy" ${dialect.indexedBy("Copy_counts_idx")} WHERE "destinationId" = ? AND ${condition}
             ORDER BY "checkedAt" NULLS FIRST LIMIT 1`,
           destinationId,
           ...params,
         );
-        return found === undefined ? null : prisma.copy.findUnique({ where: { id: found.id } });
+        return row === undefined ? null : prisma.copy.findUnique({ where: { id: row.id } });
       };
       const isOld = `"nextTryAt" IS NULL AND ("checkedAt" < ? OR "checkedAt" > ?)`;
       return (
-        (await oldest(`"state" = 'good' AND (${isOld} OR ${isDueSql})`, before, now, ...due)) ??
-        oldest(`"state" IN (${badSql}) AND ${isDueSql}`, ...due)
+        (await findLeastRecentlyChecked(
+          `"state" = 'good' AND (${isOld} OR ${isDueSql})`,
+          before,
+          now,
+          ...due,
+        )) ?? findLeastRecentlyChecked(`"state" IN (${badSql}) AND ${isDueSql}`, ...due)
       );
     },
     /** Missing and damaged copies of good snapshots wait to be written again. */
     async replaceBad(): Promise<void> {
-      const found = await prisma.$queryRaw<{ id: string }[]>`
+      const badCopies = await prisma.$queryRaw<{ id: string }[]>`
         SELECT "c"."id" FROM "Copy" AS "c" CROSS JOIN "Snapshot" AS "s"
         WHERE "c"."destinationId" IN (SELECT "id" FROM "Destination") AND "c"."state" IN ('damaged', 'gone')
           AND "s"."id" = "c"."snapshotId"
           AND NOT "c"."isFound" AND "s"."state" IN ('verified', 'stale') LIMIT ${atOnce}`;
-      if (found.length === 0) return;
-      const where = { id: { in: found.map(({ id }) => id) } };
+      if (badCopies.length === 0) return;
+      const where = { id: { in: badCopies.map(({ id }) => id) } };
       await prisma.copy.updateMany({
         where,
         data: { state: "waiting", attempts: 0, nextTryAt: null, copiedAt: null },
@@ -115,7 +122,7 @@ export function createWorkStore({ prisma, dialect }: Pick<Database, "prisma" | "
           AND NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = "Copy"."snapshotId") LIMIT ${atOnce}`,
     /** Copies whose local archive may be removed, oldest first. */
     async withRemovableArchive(destinationId: string, takenBefore: Date, fetchedBefore: Date) {
-      const found = await prisma.$queryRawUnsafe<{ id: string }[]>(
+      const copyIdRows = await prisma.$queryRawUnsafe<{ id: string }[]>(
         `SELECT "Copy"."id" FROM "Snapshot" AS "s" CROSS JOIN "Copy"
         WHERE "s"."id" IN (SELECT "id" FROM "Snapshot" WHERE "foundIn" = ?
             UNION SELECT "id" FROM "Snapshot" WHERE "takenAt" < ?)
@@ -134,7 +141,7 @@ export function createWorkStore({ prisma, dialect }: Pick<Database, "prisma" | "
         takenBefore,
         fetchedBefore,
       );
-      const rows = await prisma.copy.findMany({ where: { id: { in: found.map(({ id }) => id) } } });
+      const rows = await prisma.copy.findMany({ where: { id: { in: copyIdRows.map(({ id }) => id) } } });
       return rows.sort((a, b) => a.takenAt.getTime() - b.takenAt.getTime());
     },
     /**

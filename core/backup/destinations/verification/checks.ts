@@ -36,7 +36,7 @@ export function createChecks(deps: {
   log: Logger;
 }) {
   const { store, audit, deletion, snapshots, locks, clock, log } = deps;
-  const after = (ms: number): Date => new Date(clock.nowMs() + ms);
+  const getTimeFromNow = (ms: number): Date => new Date(clock.nowMs() + ms);
 
   /** Whether another copy is good or was not tried yet. */
   async function mayBeElsewhere({ id, snapshotId }: CopyRecord): Promise<boolean> {
@@ -57,50 +57,62 @@ export function createChecks(deps: {
   }
 
   /** Marks a copy as unusable. If it was the only one, the history marks the snapshot as lost. */
-  async function noteBad(copy: CopyRecord, found: keyof typeof findings | AppError): Promise<void> {
-    if (found === "gone" && (await forgetIfErased(copy))) return;
+  async function noteBad(copy: CopyRecord, problem: keyof typeof findings | AppError): Promise<void> {
+    if (problem === "gone" && (await forgetIfErased(copy))) return;
     const { state, text, noCopy } =
-      typeof found === "string"
-        ? findings[found]
-        : ({ state: "unreadable", text: found.userMessage, noCopy: "can be read" } as const);
-    const said = typeof found === "string" ? null : found.said;
+      typeof problem === "string"
+        ? findings[problem]
+        : ({ state: "unreadable", text: problem.userMessage, noCopy: "can be read" } as const);
+    const said = typeof problem === "string" ? null : problem.said;
     // An administrator may put it back. `attempts` counts the days for which it has been bad.
     const attempts = copy.state === state ? copy.attempts + 1 : 0;
-    if (!(await store.updateIf(copy, { state, text, said, attempts, nextTryAt: after(dayMs) }))) return;
+    if (!(await store.updateIf(copy, { state, text, said, attempts, nextTryAt: getTimeFromNow(dayMs) })))
+      return;
     if (copy.state !== state) log.error({ copy: copy.id, text }, "copy is missing or damaged");
     if (await mayBeElsewhere(copy)) return;
     await snapshots.markUnavailable(
       copy.snapshotId,
       `The archive was stored only at its destinations, and no copy ${noCopy}. ${text}`,
-      { isDamaged: found === "damaged" },
+      { isDamaged: problem === "damaged" },
     );
   }
 
   /** One error says nothing about a copy. It stops counting after a second one, or if its check is a day late. */
   async function noteUnread({ checkDays }: DestinationRecord, copy: CopyRecord, failure: AppError) {
     const { state, checkedAt, nextTryAt } = copy;
-    const isLate = checkedAt !== null && checkedAt < after(-(checkDays + 1) * dayMs);
-    const hasFailed = copy.text !== null && nextTryAt !== null && nextTryAt <= after(0);
+    const isLate = checkedAt !== null && checkedAt < getTimeFromNow(-(checkDays + 1) * dayMs);
+    const hasFailed = copy.text !== null && nextTryAt !== null && nextTryAt <= getTimeFromNow(0);
     if (state === "unreadable" || (state === "good" && (isLate || hasFailed))) return noteBad(copy, failure);
-    await store.updateIf(copy, { text: failure.userMessage, said: failure.said, nextTryAt: after(hourMs) });
+    await store.updateIf(copy, {
+      text: failure.userMessage,
+      said: failure.said,
+      nextTryAt: getTimeFromNow(hourMs),
+    });
   }
 
   /** Reads a whole copy and saves the result. @returns whether it is good. */
   async function check(destination: DestinationRecord, driver: Driver, copy: CopyRecord): Promise<boolean> {
-    let found: CopyCondition;
+    let condition: CopyCondition;
     let lock = {};
     try {
-      found = await deletion.readCopy(driver, copy);
-      if (found === "good" && copy.lockedUntil !== null) lock = await locks.read(driver, copy);
+      condition = await deletion.readCopy(driver, copy);
+      if (condition === "good" && copy.lockedUntil !== null) lock = await locks.read(driver, copy);
     } catch (error) {
       if (!driver.signal.aborted) await noteUnread(destination, copy, toAppError(error));
       return false;
     }
-    const good = { state: "good", checkedAt: after(0), text: null, said: null, nextTryAt: null } as const;
-    if (found === "good")
+    const good = {
+      state: "good",
+      checkedAt: getTimeFromNow(0),
+      text: null,
+      said: null,
+      nextTryAt: null,
+    } as const;
+    if (condition === "good")
       return store.updateIf(copy, { ...good, ...lock, ...(copy.state !== "good" && { attempts: 0 }) });
-    if (found === "hidden") await store.updateIf(copy, { state: "waiting", attempts: 0, nextTryAt: null });
-    else await noteBad(copy, found);
+    if (condition === "hidden")
+      await store.updateIf(copy, { state: "waiting", attempts: 0, nextTryAt: null });
+    else await noteBad(copy, condition);
     return false;
   }
 
@@ -110,13 +122,13 @@ export function createChecks(deps: {
     check,
     /** Before something else is deleted for its sake. A copy that was read within the last day only has to exist still. */
     async vouch(destination: DestinationRecord, driver: Driver, copy: CopyRecord): Promise<boolean> {
-      const isProven = deletion.isFresh(copy.id) && (await exists(driver, copy).catch(() => false));
+      const isProven = deletion.isFresh(copy.id) && (await hasReadableFile(driver, copy).catch(() => false));
       return isProven || check(destination, driver, copy);
     },
   };
 }
 
-async function exists(driver: Driver, { objectName, version }: CopyRecord): Promise<boolean> {
+async function hasReadableFile(driver: Driver, { objectName, version }: CopyRecord): Promise<boolean> {
   if (version !== null && (await driver.versions?.isHidden(objectName, version))) return false;
   return (await readStart(driver, objectName, 1, version))?.length === 1;
 }

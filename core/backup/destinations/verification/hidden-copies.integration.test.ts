@@ -10,7 +10,7 @@ import { s3Refusal } from "#testing/data/bucket-rules.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { type S3Server, startS3Server } from "#testing/s3-server.ts";
-import { hiddenVersionOf } from "./hidden-version.ts";
+import { findHiddenVersion } from "./hidden-version.ts";
 
 let consul: SingleServer;
 let s3: S3Server;
@@ -138,8 +138,8 @@ it("only the last version of a deleted name counts as hidden", async () => {
   for (const name of ["a", "a", "a.deleted"]) await put(name);
   const { version } = await put("a.deleted");
   await s3.hide(bucket, ".deleted");
-  expect(await hiddenVersionOf(driver, "a.deleted")).toBe(version);
-  expect(await hiddenVersionOf(driver, "a")).toBeNull();
+  expect(await findHiddenVersion(driver, "a.deleted")).toBe(version);
+  expect(await findHiddenVersion(driver, "a")).toBeNull();
 });
 
 it("only storage classes that can't be read at once count as archived", async () => {

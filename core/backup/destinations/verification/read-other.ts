@@ -13,7 +13,7 @@ type Deps = {
   withDriver: <T>(destination: DestinationRecord, use: (driver: Driver) => Promise<T>) => Promise<T>;
 };
 
-const noResponse = ({ name }: DestinationRecord) =>
+const createNoResponseError = ({ name }: DestinationRecord) =>
   new AppError({ code: "storage_failed", userMessage: `${name} isn't responding.` });
 
 /**
@@ -26,7 +26,7 @@ export function createReadOther({ store, ownership, checks, withDriver }: Deps) 
   return async (copy: CopyRecord): Promise<void> => {
     const destination = await store.findDestination(copy.destinationId);
     if (destination === null) return;
-    if (silent.has(destination.id)) throw noResponse(destination);
+    if (silent.has(destination.id)) throw createNoResponseError(destination);
     // The marker is read in any case: if two destinations have come to share a location, both rows name one file.
     const whyHeld = withDriver(destination, (driver) =>
       ownership.whyHeld(destination, driver, { atOnce: true }),
@@ -34,7 +34,7 @@ export function createReadOther({ store, ownership, checks, withDriver }: Deps) 
     if (!(await waitAtMost(whyHeld, destinationPatienceMs))) {
       silent.add(destination.id);
       void Promise.allSettled([whyHeld]).then(() => silent.delete(destination.id));
-      throw noResponse(destination);
+      throw createNoResponseError(destination);
     }
     if ((await whyHeld) === null)
       await withDriver(destination, (driver) => checks.vouch(destination, driver, copy));

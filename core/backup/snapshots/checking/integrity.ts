@@ -11,7 +11,7 @@ import { createSystemSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
 import { isMissing, isRemoteOnly, keptStates, missingCode } from "../names.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
-import { goodStateOf } from "../storing/outcomes.ts";
+import { classifyFreshness } from "../storing/outcomes.ts";
 import { toSnapshotTarget } from "../targets.ts";
 import type { MountCheck } from "./mount-check.ts";
 import { readWhole } from "./verify-stored.ts";
@@ -81,7 +81,7 @@ export function createIntegrity(deps: IntegrityDeps) {
     }
     const columns =
       fault === null
-        ? { state: goodStateOf(row), failureCode: null, failureText: null }
+        ? { state: classifyFreshness(row), failureCode: null, failureText: null }
         : { state: "corrupt" as const, failureCode: fault.code, failureText: fault.text };
     const { id } = row;
     const target = toSnapshotTarget(row);
@@ -104,11 +104,12 @@ export function createIntegrity(deps: IntegrityDeps) {
   async function checkSize(row: SnapshotRecord, facts: ArchiveFacts): Promise<SnapshotRecord> {
     if (facts === null) {
       // A missing archive folder says nothing about a single archive.
-      return (await mountCheck.isThere()) ? saveResult(row, missing(missingText)) : row;
+      return (await mountCheck.isThere()) ? saveResult(row, createMissingFault(missingText)) : row;
     }
     const { bytes, changedAtMs } = facts;
     const expectedBytes = Number(row.archiveBytes ?? bytes);
-    if (bytes !== expectedBytes) return saveResult(row, damaged(sizeText(bytes, expectedBytes)));
+    if (bytes !== expectedBytes)
+      return saveResult(row, createDamagedFault(describeSizeMismatch(bytes, expectedBytes)));
     if (row.state !== "corrupt") return row;
     if (!isMissing(row) && changedAtMs <= (row.checkedAt?.getTime() ?? 0)) return row;
     // The file is back, or was replaced by one with the right size. Reading it takes too long for a transaction.
@@ -145,7 +146,7 @@ export function createIntegrity(deps: IntegrityDeps) {
     }
     await saveResult(
       row,
-      typeof result === "string" ? damaged(result) : damageIn(result.report, row),
+      typeof result === "string" ? createDamagedFault(result) : findArchiveDamage(result.report, row),
       readAt,
     );
   }
@@ -228,7 +229,7 @@ export function createIntegrity(deps: IntegrityDeps) {
     async markUnavailable(id: string, text: string, { isDamaged = false } = {}): Promise<void> {
       const row = await store.find(id);
       if (row === null || !isRemoteOnly(row) || row.state === "corrupt") return;
-      await saveResult(row, isDamaged ? damaged(text) : missing(text));
+      await saveResult(row, isDamaged ? createDamagedFault(text) : createMissingFault(text));
     },
     checkSize,
     start: rounds.start,
@@ -241,20 +242,20 @@ export function createIntegrity(deps: IntegrityDeps) {
 }
 
 const missingText = "The archive file is missing.";
-const missing = (text: string): Fault => ({ code: missingCode, text });
-const damaged = (text: string): Fault => ({ code: "archive_invalid", text });
+const createMissingFault = (text: string): Fault => ({ code: missingCode, text });
+const createDamagedFault = (text: string): Fault => ({ code: "archive_invalid", text });
 
-const sizeText = (bytes: number, expectedBytes: number): string =>
+const describeSizeMismatch = (bytes: number, expectedBytes: number): string =>
   `The archive file has ${bytes.toLocaleString("en-US")} instead of ${expectedBytes.toLocaleString("en-US")} bytes.`;
 
 /** null: the archive is identical to the stored one. */
-function damageIn(report: VerifyReport, { archiveSha256 }: SnapshotRecord): Fault | null {
+function findArchiveDamage(report: VerifyReport, { archiveSha256 }: SnapshotRecord): Fault | null {
   if (!report.ok)
-    return damaged(
+    return createDamagedFault(
       `The archive no longer passes verification: ${report.findings[0]?.text ?? "it is incomplete."}`,
     );
   if (archiveSha256 === null || report.digests.archiveSha256 === archiveSha256) return null;
-  return damaged("The archive file was replaced by a different one.");
+  return createDamagedFault("The archive file was replaced by a different one.");
 }
 
 const toErrno = (error: unknown): unknown => (error as { code?: unknown } | null)?.code;

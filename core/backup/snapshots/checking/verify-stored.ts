@@ -30,11 +30,11 @@ export async function readWhole(
       onOutput: (bytes) => void indexHash.update(bytes),
     },
   );
-  const storedDigest = fingerprintKey === undefined ? null : await digestOfContents(archive);
+  const storedDigest = fingerprintKey === undefined ? null : await hashStoredIndex(archive);
   return { report, isIndexed: storedDigest === null ? null : storedDigest === indexHash.digest("hex") };
 }
 
-async function digestOfContents({ id, store }: StoredArchive): Promise<string | null> {
+async function hashStoredIndex({ id, store }: StoredArchive): Promise<string | null> {
   if ((await store.stat(id, "contents")) === null) return null;
   const hash = createHash("sha256");
   for await (const chunk of await store.open(id, undefined, "contents")) hash.update(chunk);

@@ -1,7 +1,7 @@
 import type { VerifyReport } from "#core/engine/archive/index.ts";
 import { openArchiveThread } from "#core/engine/archive/thread/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { badArchive } from "../storing/bad-archive.ts";
+import { createBadArchiveError } from "../storing/bad-archive.ts";
 import type { Delivery } from "./delivery.ts";
 
 export const isStoreFault = (error: unknown): error is AppError =>
@@ -37,7 +37,7 @@ export async function deliverUnstored(options: {
     }
     verifier.end();
     const { report } = await thread.result;
-    if (!report.ok) throw badArchive(report, "consul");
+    if (!report.ok) throw createBadArchiveError(report, "consul");
     await options.assertWanted(report);
     delivery.release();
     await delivery.untilReceived();

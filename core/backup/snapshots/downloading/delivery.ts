@@ -31,7 +31,7 @@ export function createDelivery() {
   let unwrittenBytes = 0;
   let waiters: (() => void)[] = [];
 
-  const nextChange = () => new Promise<void>((resolve) => waiters.push(resolve));
+  const waitForChange = () => new Promise<void>((resolve) => waiters.push(resolve));
   function wakeWaiters(): void {
     const woken = waiters;
     waiters = [];
@@ -64,7 +64,7 @@ export function createDelivery() {
     async *pieces(): AsyncGenerator<Buffer> {
       for (let at = 0; ; ) {
         if (failure !== null) throw failure;
-        if (isClosed) throw clientGone();
+        if (isClosed) throw createClientGoneError();
         const end = isWhole ? allBytes : allBytes - heldBackBytes;
         if (at < end) {
           const piece =
@@ -75,7 +75,7 @@ export function createDelivery() {
           isTaken = true;
           wakeWaiters();
           return;
-        } else await nextChange();
+        } else await waitForChange();
       }
     },
     isClosed: () => isClosed,
@@ -118,8 +118,8 @@ export function createDelivery() {
       unwrittenBytes += chunk.length;
       allBytes += chunk.length;
       wakeWaiters();
-      while (!isClosed && unwrittenBytes > waitingBytesMax) await nextChange();
-      if (isClosed) throw clientGone();
+      while (!isClosed && unwrittenBytes > waitingBytesMax) await waitForChange();
+      if (isClosed) throw createClientGoneError();
     },
     /** Releases the last bytes, because the archive is verified. A later failure to store it doesn't affect the client. */
     release(): void {
@@ -128,8 +128,8 @@ export function createDelivery() {
     },
     /** Resolves when the client has received everything. @throws AppError `cancelled` if it left earlier. */
     async untilReceived(): Promise<void> {
-      while (!isClosed && !isTaken) await nextChange();
-      if (!isTaken) throw clientGone();
+      while (!isClosed && !isTaken) await waitForChange();
+      if (!isTaken) throw createClientGoneError();
     },
     fail(reason: AppError): void {
       if (!isWhole) failure ??= reason;
@@ -138,5 +138,5 @@ export function createDelivery() {
   };
 }
 
-const clientGone = () =>
+const createClientGoneError = () =>
   new AppError({ code: "cancelled", userMessage: "The client closed the connection." });

@@ -19,7 +19,7 @@ export function createOpening({
 }: {
   log: Logger;
   archives: ArchiveStore;
-  store: Pick<SnapshotStore, "goodOf">;
+  store: Pick<SnapshotStore, "listGoodSnapshots">;
   mountCheck: Pick<MountCheck, "isThere">;
   integrity: Pick<ReturnType<typeof createIntegrity>, "checkSize">;
   /** @throws AppError `not_found` */
@@ -34,10 +34,10 @@ export function createOpening({
     const facts = await archives.stat(id);
     const snapshot = isKept ? await integrity.checkSize(savedRow, facts) : savedRow;
     if (facts !== null && isKept) return { found: snapshot, ...facts };
-    throw new AppError({ code: "not_found", userMessage: await whyMissing(id, isKept) });
+    throw new AppError({ code: "not_found", userMessage: await explainMissingArchive(id, isKept) });
   }
 
-  async function whyMissing(id: string, isKept: boolean): Promise<string> {
+  async function explainMissingArchive(id: string, isKept: boolean): Promise<string> {
     if (!isKept) return "This snapshot has no stored archive.";
     if (!(await mountCheck.isThere())) return missingStoreText;
     return `${id}.snap is missing from the archive folder. If you put it back, Snapkeep verifies it and uses it again.`;
@@ -97,12 +97,12 @@ export function createOpening({
     },
 
     /** The latest good archives of a datacenter, oldest first. */
-    async goodOf(
+    async listGoodSnapshots(
       clusterId: string,
       datacenter: string,
       limit: number,
     ): Promise<{ archive: StoredArchive; takenAt: Date }[]> {
-      const rows = await store.goodOf(clusterId, datacenter, limit);
+      const rows = await store.listGoodSnapshots(clusterId, datacenter, limit);
       return rows.reverse().map(({ id, takenAt, stateSha256 }) => ({
         archive: { id, store: archives, stateSha256: stateSha256 ?? "" },
         takenAt,

@@ -127,7 +127,7 @@ export function createRemoteArchives(deps: {
       fromCopies = reader;
     },
     /** The progress of a download, or its last error. */
-    progressOf: (id: string) => ({
+    getLiveProgress: (id: string) => ({
       fetching: fetches.get(id)?.progress ?? null,
       fetchFault: faults.get(id) ?? null,
     }),

@@ -16,8 +16,8 @@ import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 import type { createDiskSpace } from "../storing/disk-space.ts";
 import { readNotedRestores } from "./noted-restores.ts";
 import { toSnapshotRow } from "./rows.ts";
-import { chartsOf, readLatest, summarize, withSlack } from "./summary.ts";
-import { trendsOf } from "./trends.ts";
+import { loadSnapshotCharts, readLatest, summarize, withSlack } from "./summary.ts";
+import { loadSnapshotTrends } from "./trends.ts";
 
 /** Reads the history of snapshots: lists, summaries, and the latest ones of a datacenter. It changes nothing. */
 export function createHistory(deps: {
@@ -27,25 +27,25 @@ export function createHistory(deps: {
   recordsFault: () => string | null;
   row: (id: string) => Promise<SnapshotRecord>;
   /** The progress of a running snapshot, which is newer than its row. */
-  progressOf: (id: string) => Parameters<typeof toSnapshotRow>[1];
-  detailOf: (snapshot: SnapshotRecord, reach?: Reach) => Promise<SnapshotDetail>;
+  getLiveProgress: (id: string) => Parameters<typeof toSnapshotRow>[1];
+  loadSnapshotDetail: (snapshot: SnapshotRecord, reach?: Reach) => Promise<SnapshotDetail>;
 }) {
-  const { store, diskSpace, clock, row, progressOf, detailOf } = deps;
+  const { store, diskSpace, clock, row, getLiveProgress, loadSnapshotDetail } = deps;
 
   return {
     /** @param reach where the caller can read; null: everywhere. */
     async page(input: z.output<typeof listInput>, reach: Reach = null): Promise<SnapshotPage> {
       const page = await store.page(input, reach);
-      const rows = page.rows.map((snapshot) => toSnapshotRow(snapshot, progressOf(snapshot.id)));
+      const rows = page.rows.map((snapshot) => toSnapshotRow(snapshot, getLiveProgress(snapshot.id)));
       return { ...page, rows: rows.map(await readNotedRestores(store, rows)) };
     },
     async get(id: string, reach?: Reach): Promise<SnapshotDetail> {
-      const detail = await detailOf(await row(id), reach);
+      const detail = await loadSnapshotDetail(await row(id), reach);
       return (await readNotedRestores(store, [detail]))(detail);
     },
     /** The datacenter of a snapshot. @throws AppError `not_found`. */
-    async scopeOf(id: string): Promise<Scope> {
-      const scope = await store.scopeOf(id);
+    async readScope(id: string): Promise<Scope> {
+      const scope = await store.readScope(id);
       if (scope === null) throw createNotFoundError("snapshot");
       return scope;
     },
@@ -61,14 +61,14 @@ export function createHistory(deps: {
     async status(reach: Reach): Promise<SnapshotStatus> {
       const recent = await store.recent(reach, new Date(clock.nowMs()));
       return {
-        ...(await store.storedIn(reach)),
+        ...(await store.readStoredTotals(reach)),
         freeBytes: (await diskSpace.state([])).freeBytes,
-        recent: recent.map((snapshot) => toSnapshotRow(snapshot, progressOf(snapshot.id))),
+        recent: recent.map((snapshot) => toSnapshotRow(snapshot, getLiveProgress(snapshot.id))),
       };
     },
     trends: (reach: Reach, filter: z.output<typeof trendsInput>) =>
-      trendsOf(store, clock.nowMs(), reach, filter),
-    charts: (reach: Reach, filter: ChartsInput) => chartsOf(store, clock.nowMs(), reach, filter),
+      loadSnapshotTrends(store, clock.nowMs(), reach, filter),
+    charts: (reach: Reach, filter: ChartsInput) => loadSnapshotCharts(store, clock.nowMs(), reach, filter),
     async latest(sizesMost: number) {
       const latest = await readLatest(store, clock.nowMs(), sizesMost);
       const sizes = [...latest.good.values()].map(({ archiveBytes }) => archiveBytes ?? 0);
@@ -87,14 +87,14 @@ export function createHistory(deps: {
     newestVerified: async (clusterId: string, datacenter: string): Promise<string | null> =>
       (await store.newestVerified(clusterId, datacenter, new Date(clock.nowMs())))?.id ?? null,
 
-    keptOf: store.keptOf,
+    listKeptSnapshots: store.listKeptSnapshots,
     keptDatacenters: store.keptDatacenters,
     /** The latest finished attempt to take a snapshot. */
     async newestAttempt(dc: Datacenter) {
       const attempt = (await store.lastAttempts([dc], new Date(clock.nowMs()))).get(toScopeKey(dc));
       return attempt === undefined ? null : { ...attempt, takenAt: new Date(attempt.takenAt) };
     },
-    newestFileAt: store.newestFileAt,
+    findLatestUploadTime: store.findLatestUploadTime,
     lastProven: store.lastProven,
     runningAnywhere: store.runningAnywhere,
     pinsThatEnded: () => store.pinsThatEnded(new Date(clock.nowMs()), new Date(clock.seenMs())),
@@ -102,16 +102,16 @@ export function createHistory(deps: {
     /** The snapshot of a request, or null if it was never created. */
     async findByRequest(requestId: string): Promise<SnapshotDetail | null> {
       const snapshot = await store.findByRequest(requestId);
-      return snapshot === null ? null : detailOf(snapshot);
+      return snapshot === null ? null : loadSnapshotDetail(snapshot);
     },
 
     /** The size and duration of a datacenter's last stored snapshot, as an estimate for the next one. */
-    async lastOf(clusterId: string, datacenter: string) {
+    async readLastSizeAndDuration(clusterId: string, datacenter: string) {
       const snapshot = await store.lastKept(clusterId, datacenter);
       const bytes = snapshot?.archiveBytes ?? null;
       return { bytes: bytes === null ? null : Number(bytes), ms: snapshot?.durationMs ?? null };
     },
 
-    runningIn: (clusterId: string, datacenter: string) => store.runningIn(clusterId, datacenter),
+    countRunning: (clusterId: string, datacenter: string) => store.countRunning(clusterId, datacenter),
   };
 }

@@ -55,7 +55,7 @@ export function toSnapshotRow(row: SnapshotRecord, live: Progress | null): Snaps
         ? null
         : { id: row.restoredBy, at: row.restoredAt.toISOString() },
     loadProblem: toLoadProblem(row.loadProblemJson),
-    progress: inProgress ? progressOf(row, live) : null,
+    progress: inProgress ? toRowProgress(row, live) : null,
   });
 }
 
@@ -87,7 +87,7 @@ function toDrill(row: SnapshotRecord): SnapshotRow["drill"] {
   };
 }
 
-function progressOf(row: SnapshotRecord, live: Progress | null): SnapshotRow["progress"] {
+function toRowProgress(row: SnapshotRecord, live: Progress | null): SnapshotRow["progress"] {
   return {
     phase: live?.phase ?? row.phase,
     bytesDone: live?.bytesDone ?? Number(row.bytesDone),
@@ -130,7 +130,7 @@ export function toMeta(json: string): SnapshotDetail["meta"] {
     version: meta.Version,
     configurationIndex: meta.ConfigurationIndex,
     sizeBytes: meta.Size,
-    createdAt: createdAtOf(meta.ID)?.toISOString() ?? null,
+    createdAt: parseTimeFromRaftId(meta.ID)?.toISOString() ?? null,
     servers: (meta.Configuration?.Servers ?? []).map((server) =>
       raftServer.parse({
         id: server.ID,
@@ -142,17 +142,17 @@ export function toMeta(json: string): SnapshotDetail["meta"] {
 }
 
 /** The raft IDs of the servers that a snapshot's datacenter had. */
-export const raftIdsOf = (metaJson: string | null): string[] =>
+export const parseRaftServerIds = (metaJson: string | null): string[] =>
   toMeta(metaJson ?? "")?.servers.map(({ id }) => id) ?? [];
 
 /** Raft names a snapshot `<term>-<index>-<unix ms>`. @returns null if the ID has no plausible time. */
-export function createdAtOf(metaId: string): Date | null {
+export function parseTimeFromRaftId(metaId: string): Date | null {
   const ms = Number(/^\d+-\d+-(\d{12,14})$/.exec(metaId)?.[1] ?? Number.NaN);
   return Number.isSafeInteger(ms) ? new Date(ms) : null;
 }
 
 /** `consul-dc1-1284113-20260723T023204Z.snap`: a name that describes the contents. */
-export function fileNameOf(datacenter: string | null, raftIndex: number, takenAt: Date): string {
+export function formatSnapshotFileName(datacenter: string | null, raftIndex: number, takenAt: Date): string {
   const stamp = takenAt
     .toISOString()
     .replace(/\.\d+Z$/, "Z")

@@ -82,5 +82,5 @@ it.each<[string, number, SnapshotChange]>([
   const period = [daysAgo(40), daysAgo(0)] as const;
   expect((await store.counts(dc1, period, 1)).map(([good]) => good)).toEqual([count]);
   expect(await store.sizes(dc1, period, 5)).toHaveLength(count);
-  expect((await store.newestOf(dc1, daysAgo(0))).lastGood !== null).toBe(count === 1);
+  expect((await store.findLatestSnapshots(dc1, daysAgo(0))).lastGood !== null).toBe(count === 1);
 });

@@ -13,23 +13,23 @@ const days = 30;
 const slackMs = 60_000;
 /** More points than this don't show on a line of 400 pixels. */
 const sizesMax = 400;
-/** The period of `chartsOf`, unless a filter sets one. */
+/** The period of `loadSnapshotCharts`, unless a filter sets one. */
 const chartDays = 14;
 
 /** The last days, including today. */
-function historySpan(nowMs: number): Span {
+function toHistorySpan(nowMs: number): Span {
   const endMs = (Math.floor(nowMs / dayMs) + 1) * dayMs;
   return [new Date(endMs - days * dayMs), new Date(endMs)];
 }
 
 /** Thirty days of the first few datacenters that match the filter. */
-export async function chartsOf(
+export async function loadSnapshotCharts(
   store: SnapshotStore,
   nowMs: number,
   reach: Reach,
   { clusterId, datacenter, from, to }: ChartsInput,
 ) {
-  const span = historySpan(nowMs);
+  const span = toHistorySpan(nowMs);
   const fromMs = Math.max(
     span[0].getTime(),
     from === undefined ? nowMs - chartDays * dayMs : Date.parse(from),
@@ -44,7 +44,9 @@ export async function chartsOf(
       dc.datacenter === (datacenter || dc.datacenter),
   );
   const charted = await Promise.all(
-    matching.slice(0, chartedMax).map(async (dc) => ({ ...dc, ...(await historyOf(store, dc, span)) })),
+    matching
+      .slice(0, chartedMax)
+      .map(async (dc) => ({ ...dc, ...(await loadDailyHistory(store, dc, span)) })),
   );
   return { datacenters, matching: matching.length, charted };
 }
@@ -61,7 +63,7 @@ export async function readLatest(store: SnapshotStore, nowMs: number, sizesMost:
     good: await store.lastVerified(datacenters, withSlack(nowMs)),
     attempts,
     ahead: await store.ahead(datacenters, withSlack(nowMs)),
-    sizes: await store.lastSizes(datacenters, historySpan(nowMs), sizesMost),
+    sizes: await store.lastSizes(datacenters, toHistorySpan(nowMs), sizesMost),
   };
 }
 
@@ -72,10 +74,10 @@ export async function summarize(
   reach: Reach,
   hasHistory: boolean,
 ): Promise<Omit<SnapshotSummary, "store" | "recordsFault">> {
-  const span = historySpan(nowMs);
-  const [stored, dcs] = await Promise.all([store.storedIn(reach), store.datacenters(reach)]);
+  const span = toHistorySpan(nowMs);
+  const [stored, dcs] = await Promise.all([store.readStoredTotals(reach), store.datacenters(reach)]);
   const datacenters = await Promise.all(
-    dcs.map((dc) => summaryOf(store, dc, hasHistory ? span : null, withSlack(nowMs))),
+    dcs.map((dc) => loadDatacenterSummary(store, dc, hasHistory ? span : null, withSlack(nowMs))),
   );
   return {
     ...stored,
@@ -83,13 +85,13 @@ export async function summarize(
   };
 }
 
-async function summaryOf(
+async function loadDatacenterSummary(
   store: SnapshotStore,
   dc: Datacenter,
   span: Span | null,
   now: Date,
 ): Promise<DatacenterSummary | null> {
-  const { ahead, lastAttempt, lastGood } = await store.newestOf(dc, now);
+  const { ahead, lastAttempt, lastGood } = await store.findLatestSnapshots(dc, now);
   // Uploads alone don't create a datacenter to monitor.
   const newest = lastAttempt ?? ahead;
   if (newest === null) return null;
@@ -100,11 +102,11 @@ async function summaryOf(
     lastGood: lastGood === null ? null : toSnapshotRow(lastGood, null),
     lastAttempt: lastAttempt === null ? null : toSnapshotRow(lastAttempt, null),
     ahead: ahead === null ? null : { id: ahead.id, takenAt: ahead.takenAt.toISOString() },
-    ...(span === null ? { days: [], sizes: [] } : await historyOf(store, dc, span)),
+    ...(span === null ? { days: [], sizes: [] } : await loadDailyHistory(store, dc, span)),
   };
 }
 
-async function historyOf(
+async function loadDailyHistory(
   store: SnapshotStore,
   dc: Datacenter,
   span: Span,

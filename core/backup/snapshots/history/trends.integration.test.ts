@@ -6,7 +6,7 @@ import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { openTestDatabase } from "#testing/test-records.ts";
 import { trendsInput } from "../contract.ts";
 import { createSnapshotStore } from "../store.ts";
-import { trendsOf } from "./trends.ts";
+import { loadSnapshotTrends } from "./trends.ts";
 
 const count = 10_000;
 const startMs = Date.now() - 365 * dayMs;
@@ -39,7 +39,7 @@ const unusual = [
 let snapkeep: TestRuntime;
 let db: Database;
 const read = (filter: object, reach: Reach = null) =>
-  trendsOf(createSnapshotStore(db), Date.now(), reach, trendsInput.parse(filter));
+  loadSnapshotTrends(createSnapshotStore(db), Date.now(), reach, trendsInput.parse(filter));
 
 beforeAll(async () => {
   snapkeep = await startRuntime({ consulAddress: "127.0.0.1:1" });

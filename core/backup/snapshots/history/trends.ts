@@ -8,7 +8,7 @@ import type { SnapshotStore } from "../store.ts";
 import { withSlack } from "./summary.ts";
 
 /** The history of the first few datacenters that match the list's filter. Unlike summaries, it includes files. */
-export async function trendsOf(
+export async function loadSnapshotTrends(
   store: SnapshotStore,
   nowMs: number,
   reach: Reach,

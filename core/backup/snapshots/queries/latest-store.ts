@@ -3,7 +3,7 @@ import type { ErrorCode } from "#core/kernel/errors.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { isFoundCopySql } from "../found-copy.ts";
 import type { SnapshotSource, SnapshotState } from "../names.ts";
-import { notReplacedSql } from "./row-filters.ts";
+import { buildNotReplacedSql } from "./row-filters.ts";
 import { createSqlQueries } from "./sql-queries.ts";
 import type { Span } from "./summary-sql.ts";
 
@@ -41,7 +41,7 @@ const columns = [
 ];
 const inDatacenter = `"clusterId" = "dc"."value" ->> 0 AND "datacenter" = "dc"."value" ->> 1`;
 const isTaken = `"mode" <> 'file'`;
-const isGood = `"state" = 'verified' AND "takenAt" <= ? AND ${notReplacedSql('"id"')}`;
+const isGood = `"state" = 'verified' AND "takenAt" <= ? AND ${buildNotReplacedSql('"id"')}`;
 const newestFirst = 'ORDER BY "takenAt" DESC, "id" DESC';
 const toPairs = (datacenters: readonly Datacenter[]): string =>
   JSON.stringify(datacenters.map(({ clusterId, datacenter }) => [clusterId, datacenter]));
@@ -59,7 +59,7 @@ export function createLatestStore({ prisma, dialect }: Database) {
   });
 
   /** One step in an index for each datacenter. */
-  const latest =
+  const createLatestQuery =
     (condition: string, indexed = "", origin = isTaken) =>
     async (datacenters: readonly Datacenter[], time: Date): Promise<Map<string, Latest>> => {
       const rows = await queryJson<Datacenter & Latest>({
@@ -83,15 +83,18 @@ export function createLatestStore({ prisma, dialect }: Database) {
 
   return {
     /** The latest good snapshots up to a time. */
-    lastGood: latest(isGood),
+    lastGood: createLatestQuery(isGood),
     /** Where the choice for a restore starts: the latest good snapshots, or later copies that were found in a destination. */
-    lastSuggested: latest(isGood, "", `(${isTaken} OR ${isFoundCopySql})`),
+    lastSuggested: createLatestQuery(isGood, "", `(${isTaken} OR ${isFoundCopySql})`),
     /** The latest good ones with all safety snapshots. For alerts and metrics, they also show that snapshots succeed. */
-    lastVerified: latest(`"state" = 'verified' AND "takenAt" <= ?`),
+    lastVerified: createLatestQuery(`"state" = 'verified' AND "takenAt" <= ?`),
     /** The latest finished attempts up to a time. Cancelled ones have no result. */
-    lastAttempts: latest(`"state" NOT IN ('taking', 'deleting', 'cancelled') AND "takenAt" <= ?`, index),
+    lastAttempts: createLatestQuery(
+      `"state" NOT IN ('taking', 'deleting', 'cancelled') AND "takenAt" <= ?`,
+      index,
+    ),
     /** The latest snapshots that a wrong clock has dated after a time. */
-    ahead: latest('"takenAt" > ?', index),
+    ahead: createLatestQuery('"takenAt" > ?', index),
     /** When a drill or a restore last proved a snapshot of each datacenter, and how long the drill took. */
     async lastProven(): Promise<Map<string, Proof>> {
       type Time = Date | string | null;

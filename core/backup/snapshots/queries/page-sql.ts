@@ -12,17 +12,17 @@ type Filter = Omit<z.output<typeof listInput>, "cursor" | "limit" | "sort">;
 
 export const sql = (text: string, ...params: Sql["params"]): Sql => ({ text, params });
 
-export function allOf(parts: readonly Sql[]): Sql {
+export function joinSqlWithAnd(parts: readonly Sql[]): Sql {
   if (parts.length === 0) return sql("TRUE");
   return sql(parts.map(({ text }) => `(${text})`).join(" AND "), ...parts.flatMap(({ params }) => params));
 }
 
-function anyOf(parts: readonly Sql[]): Sql {
+function joinSqlWithOr(parts: readonly Sql[]): Sql {
   if (parts.length === 0) return sql("FALSE");
   return sql(parts.map(({ text }) => `(${text})`).join(" OR "), ...parts.flatMap(({ params }) => params));
 }
 
-const everyRow = allOf([]);
+const everyRow = joinSqlWithAnd([]);
 /** The index has all filtered columns, but no ranks. The rows are ten times as large. Counting every row needs neither. */
 function from(dialect: SqlDialect, { text }: Sql, sort: SnapshotSort): string {
   if (text === everyRow.text) return `FROM "Snapshot"`;
@@ -38,33 +38,33 @@ const searched = [
 ];
 
 /** Which rows a filter leaves of those in reach. */
-export function matchingSql(dialect: SqlDialect, filter: Filter, reach: Reach): Sql {
+export function buildSnapshotFilterSql(dialect: SqlDialect, filter: Filter, reach: Reach): Sql {
   const { clusterId, datacenter, state, source, pinned, q } = filter;
   const same = Object.entries({ clusterId, datacenter, state, source }).flatMap(([column, value]) =>
     value === undefined ? [] : [sql(`"${column}" = ?`, value)],
   );
-  return allOf([
+  return joinSqlWithAnd([
     ...same,
     ...(pinned === undefined ? [] : [sql(`"pinned" = ${pinned ? "TRUE" : "FALSE"}`)]),
     ...(filter.from === undefined ? [] : [sql(`"takenAt" >= ?`, new Date(filter.from))]),
     ...(filter.to === undefined ? [] : [sql(`"takenAt" < ?`, new Date(filter.to))]),
-    ...(reach === null ? [] : [anyOf(reach.map(inScopeSql))]),
-    ...(q === undefined || q === "" ? [] : [textSql(dialect, q)]),
+    ...(reach === null ? [] : [joinSqlWithOr(reach.map(buildScopeSql))]),
+    ...(q === undefined || q === "" ? [] : [buildTextSearchSql(dialect, q)]),
   ]);
 }
 
-const inScopeSql = ({ clusterId, datacenter }: { clusterId: string | null; datacenter: string | null }) =>
-  allOf([
+const buildScopeSql = ({ clusterId, datacenter }: { clusterId: string | null; datacenter: string | null }) =>
+  joinSqlWithAnd([
     clusterId === null ? sql(`"clusterId" IS NULL`) : sql(`"clusterId" = ?`, clusterId),
     ...(datacenter === null ? [] : [sql(`"datacenter" = ?`, datacenter)]),
   ]);
 
 /** Any part of a text, or the beginning of an id or a checksum, or a whole Raft index or file name. */
-function textSql(dialect: SqlDialect, q: string): Sql {
+function buildTextSearchSql(dialect: SqlDialect, q: string): Sql {
   const digits = q.replace(/,/g, "");
   const checksum = q.replace(/\s/g, "");
   const file = findDownloadName(q);
-  return anyOf([
+  return joinSqlWithOr([
     ...(file === null
       ? []
       : [sql(`"takenAt" >= ? AND "takenAt" < ? AND "fileName" = ?`, ...file.takenIn, file.fileName)]),
@@ -97,10 +97,11 @@ const rankSql: Record<SnapshotSort, string | null> = {
 /** The rows of a list, and their order. */
 type Listing = { matching: Sql; sort: SnapshotSort };
 
-const descends = (sort: SnapshotSort, isBackwards = false): boolean => sort.startsWith("-") !== isBackwards;
+const isDescending = (sort: SnapshotSort, isBackwards = false): boolean =>
+  sort.startsWith("-") !== isBackwards;
 
-function beyondSql(sort: SnapshotSort, { rank, takenAt, id, isBackwards }: Cursor): Sql {
-  const sign = descends(sort, isBackwards) ? "<" : ">";
+function buildAfterCursorSql(sort: SnapshotSort, { rank, takenAt, id, isBackwards }: Cursor): Sql {
+  const sign = isDescending(sort, isBackwards) ? "<" : ">";
   // First an index range, then the exact condition. SQLite wouldn't use the index for a plain OR.
   const byTime = sql(
     `"takenAt" ${sign}= ? AND ("takenAt" ${sign} ? OR "id" ${sign} ?)`,
@@ -110,18 +111,22 @@ function beyondSql(sort: SnapshotSort, { rank, takenAt, id, isBackwards }: Curso
   );
   const ranked = rankSql[sort];
   if (ranked === null) return byTime;
-  return anyOf([sql(`${ranked} ${sign} ${rank}`), allOf([sql(`${ranked} = ${rank}`), byTime])]);
+  return joinSqlWithOr([
+    sql(`${ranked} ${sign} ${rank}`),
+    joinSqlWithAnd([sql(`${ranked} = ${rank}`), byTime]),
+  ]);
 }
 
 /** The IDs and ranks behind a cursor, in its direction's order. */
-export function idsSql(
+export function buildPageIdsSql(
   dialect: SqlDialect,
   { matching, sort }: Listing,
   cursor: Cursor | null,
   limit: number,
 ): Sql {
-  const condition = cursor === null ? matching : allOf([beyondSql(sort, cursor), matching]);
-  const direction = descends(sort, cursor?.isBackwards) ? "DESC" : "ASC";
+  const condition =
+    cursor === null ? matching : joinSqlWithAnd([buildAfterCursorSql(sort, cursor), matching]);
+  const direction = isDescending(sort, cursor?.isBackwards) ? "DESC" : "ASC";
   const order = [rankSql[sort] ?? [], `"takenAt"`, `"id"`].flat().map((key) => `${key} ${direction}`);
   return sql(
     `SELECT "id", CAST(${rankSql[sort] ?? 0} AS TEXT) AS "rank" ${from(dialect, condition, sort)}
@@ -131,8 +136,12 @@ export function idsSql(
 }
 
 /** The number of matches, and how many of them come before the first row of a page. null: it is the first page. */
-export function countsSql(dialect: SqlDialect, { matching, sort }: Listing, first: Position | null): Sql {
-  const before = first === null ? null : beyondSql(sort, { ...first, isBackwards: true });
+export function buildPageCountsSql(
+  dialect: SqlDialect,
+  { matching, sort }: Listing,
+  first: Position | null,
+): Sql {
+  const before = first === null ? null : buildAfterCursorSql(sort, { ...first, isBackwards: true });
   const offset = before === null ? "0" : `count(*) FILTER (WHERE ${before.text})`;
   return sql(
     `SELECT count(*) AS "total", ${offset} AS "offset" ${from(dialect, matching, sort)}`,
@@ -145,8 +154,8 @@ export function countsSql(dialect: SqlDialect, { matching, sort }: Listing, firs
 export const isKeptSql = `"state" IN (${keptStates.map((state) => `'${state}'`).join(", ")})`;
 
 /** The number of visible archives, and the size of the local ones. */
-export function storedSql(reach: Reach): Sql {
-  const { text, params } = allOf(reach === null ? [] : [anyOf(reach.map(inScopeSql))]);
+export function buildStoredTotalsSql(reach: Reach): Sql {
+  const { text, params } = joinSqlWithAnd(reach === null ? [] : [joinSqlWithOr(reach.map(buildScopeSql))]);
   return sql(
     `SELECT count(*) AS "count", CAST(coalesce(sum("archiveBytes") FILTER (WHERE "awayAt" IS NULL), 0) AS BIGINT) AS "bytes" FROM "Snapshot"
       WHERE ${isKeptSql} AND ${text}`,

@@ -3,7 +3,12 @@ import type { Database } from "#core/engine/db/index.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import { defaultSort, type listInput } from "../contract.ts";
 import { parseCursor, writeCursor } from "./page-cursor.ts";
-import { idsSql, matchingSql, countsSql as pageCountsSql, storedSql } from "./page-sql.ts";
+import {
+  buildPageIdsSql,
+  buildSnapshotFilterSql,
+  buildStoredTotalsSql,
+  buildPageCountsSql as pageCountsSql,
+} from "./page-sql.ts";
 import { createSqlQueries } from "./sql-queries.ts";
 
 type RankedId = { id: string; rank: string };
@@ -13,12 +18,12 @@ export function createPageStore(db: Database) {
   const { prisma, dialect } = db;
   const { queryRows } = createSqlQueries(prisma);
 
-  async function storedIn(reach: Reach) {
-    const [stored] = await queryRows<{ count: bigint; bytes: number }>(storedSql(reach));
+  async function readStoredTotals(reach: Reach) {
+    const [stored] = await queryRows<{ count: bigint; bytes: number }>(buildStoredTotalsSql(reach));
     return { storedCount: Number(stored?.count), storedBytes: Number(stored?.bytes) };
   }
 
-  async function rowsOf(idRows: readonly RankedId[]) {
+  async function loadRankedRows(idRows: readonly RankedId[]) {
     const rows = await prisma.snapshot.findMany({ where: { id: { in: idRows.map(({ id }) => id) } } });
     return idRows.flatMap(({ id, rank }) => {
       const row = rows.find((candidate) => candidate.id === id);
@@ -29,10 +34,10 @@ export function createPageStore(db: Database) {
   return {
     async page(input: z.output<typeof listInput>, reach: Reach) {
       const { sort = defaultSort } = input;
-      const listing = { matching: matchingSql(dialect, input, reach), sort };
+      const listing = { matching: buildSnapshotFilterSql(dialect, input, reach), sort };
       const cursor = input.cursor === undefined ? null : parseCursor(input.cursor, sort);
-      const idRows = await queryRows<RankedId>(idsSql(dialect, listing, cursor, input.limit + 1));
-      const rows = await rowsOf(idRows.slice(0, input.limit));
+      const idRows = await queryRows<RankedId>(buildPageIdsSql(dialect, listing, cursor, input.limit + 1));
+      const rows = await loadRankedRows(idRows.slice(0, input.limit));
       if (cursor?.isBackwards) rows.reverse();
       const first = rows[0];
       const isAll = cursor === null && idRows.length <= input.limit;
@@ -43,7 +48,7 @@ export function createPageStore(db: Database) {
               pageCountsSql(dialect, listing, cursor === null ? null : first),
             );
       const { total, offset } = { total: Number(counts?.total), offset: Number(counts?.offset) };
-      const stored = await storedIn(reach);
+      const stored = await readStoredTotals(reach);
       const last = rows.at(-1);
       const hasNext = cursor?.isBackwards || idRows.length > input.limit;
       return {
@@ -57,6 +62,6 @@ export function createPageStore(db: Database) {
       };
     },
 
-    storedIn,
+    readStoredTotals,
   };
 }

@@ -15,7 +15,7 @@ const msAgo = (days: number): number => daysAgo(days).getTime();
 async function keptWith(change: SnapshotChange): Promise<KeptSnapshot[]> {
   const fixture = await newFixture();
   await fixture.addSnapshots({ s: change });
-  return createRetentionStore(fixture.db).keptOf(dc1);
+  return createRetentionStore(fixture.db).listKeptSnapshots(dc1);
 }
 
 describe("retention", () => {

@@ -49,7 +49,7 @@ export function createRetentionStore(db: Database) {
      * Snapkeep's own snapshots of a datacenter with an archive. Retention neither deletes nor counts those of other
      * programs. There may be a hundred thousand, so this reads only the needed columns.
      */
-    async keptOf({ clusterId, datacenter }: Datacenter): Promise<KeptSnapshot[]> {
+    async listKeptSnapshots({ clusterId, datacenter }: Datacenter): Promise<KeptSnapshot[]> {
       const columns = dialect.jsonArray(
         '"id"',
         '"state"',
@@ -98,7 +98,7 @@ export function createRetentionStore(db: Database) {
       }));
     },
     /** When the latest good one of the uploaded and imported snapshots was taken. */
-    async newestFileAt({ clusterId, datacenter }: Datacenter): Promise<Date | null> {
+    async findLatestUploadTime({ clusterId, datacenter }: Datacenter): Promise<Date | null> {
       const where = { clusterId, datacenter, mode: "file", state: "verified" } as const;
       const snapshot = await prisma.snapshot.findFirst({
         where,

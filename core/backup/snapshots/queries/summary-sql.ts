@@ -33,7 +33,7 @@ const attemptsOfDatacenter = `FROM "Snapshot" AS "s"
  * Each datacenter with the cluster's name at its latest attempt, which is null if it only has uploads, and whether it has
  * something to draw in a period.
  */
-export const namedDatacentersSql = ([from, to]: Span): Sql => ({
+export const buildNamedDatacentersSql = ([from, to]: Span): Sql => ({
   text: `${withDatacenters} SELECT "id" AS "clusterId", "datacenter",
     (SELECT "s"."clusterName" ${attemptsOfDatacenter} ORDER BY "s"."takenAt" DESC, "s"."id" DESC LIMIT 1) AS "clusterName",
     (SELECT "s"."id" ${attemptsOfDatacenter} AND "s"."takenAt" >= ? AND "s"."takenAt" < ?
@@ -46,21 +46,23 @@ export const latestSizesSql = `${withDatacenters} SELECT (SELECT "archiveBytes" 
     WHERE "s"."clusterId" = "dc"."id" AND "s"."datacenter" = "dc"."datacenter" AND "s"."state" IN ('verified', 'stale')
     ORDER BY "s"."takenAt" DESC, "s"."id" DESC LIMIT 1) AS "bytes" FROM "dc" WHERE "datacenter" IS NOT NULL`;
 
-/** Equal parts of a period as JSON, for `countsSql` and `newestSizesSql`. */
-export function partsOf([from, to]: Span, parts: number): string {
+/** Equal parts of a period as JSON, for `buildStateCountsSql` and `buildLatestSizesSql`. */
+export function splitSpanToJson([from, to]: Span, parts: number): string {
   const ms = (to.getTime() - from.getTime()) / parts;
   // Without its time zone, a time sorts before the same stored time.
-  const at = (part: number) => new Date(from.getTime() + part * ms).toISOString().slice(0, -1);
-  return JSON.stringify(Array.from({ length: parts }, (_, part) => [at(part), at(part + 1)]));
+  const formatPartStart = (part: number) => new Date(from.getTime() + part * ms).toISOString().slice(0, -1);
+  return JSON.stringify(
+    Array.from({ length: parts }, (_, part) => [formatPartStart(part), formatPartStart(part + 1)]),
+  );
 }
 
 /** Selects from a datacenter's snapshots in a period. Ignores uploads, which say nothing about its state. */
-const inPart = (dialect: SqlDialect, answer: string, condition: string): string =>
+const buildPartSubquery = (dialect: SqlDialect, answer: string, condition: string): string =>
   `(SELECT ${answer} FROM "Snapshot" WHERE "clusterId" = "dc"."clusterId" AND "datacenter" = "dc"."datacenter" AND "mode" <> 'file'
       AND "takenAt" >= ${dialect.toTime(`"part"."value" ->> 0`)} AND "takenAt" < ${dialect.toTime(`"part"."value" ->> 1`)} AND ${condition})`;
 
 /** A JSON array with one answer per part. */
-const forEachPart = (
+const buildPerPartSql = (
   dialect: SqlDialect,
   answer: string,
   { clusterId, datacenter }: Datacenter,
@@ -79,36 +81,40 @@ export type Counts = [good: number, stale: CountAndLatest, failed: CountAndLates
  * The number of good, stale and failed snapshots. Each of these is a range of an index, which takes a third of the time
  * of one pass over all states.
  */
-export function countsSql(dialect: SqlDialect, dc: Datacenter, parts: string): Sql {
+export function buildStateCountsSql(dialect: SqlDialect, dc: Datacenter, parts: string): Sql {
   const countAndLatest = dialect.jsonArray("count(*)", dialect.jsonTime('max("takenAt")'));
   const answer = dialect.jsonArray(
-    inPart(dialect, "count(*)", `"state" = 'verified'`),
-    dialect.json(inPart(dialect, countAndLatest, `"state" = 'stale'`)),
-    dialect.json(inPart(dialect, countAndLatest, `"state" IN ('failed', 'corrupt')`)),
+    buildPartSubquery(dialect, "count(*)", `"state" = 'verified'`),
+    dialect.json(buildPartSubquery(dialect, countAndLatest, `"state" = 'stale'`)),
+    dialect.json(buildPartSubquery(dialect, countAndLatest, `"state" IN ('failed', 'corrupt')`)),
   );
-  return forEachPart(dialect, answer, dc, parts);
+  return buildPerPartSql(dialect, answer, dc, parts);
 }
 
 export type Size = [takenAt: string, archiveBytes: number, raftIndex: number | null];
-const size = (dialect: SqlDialect) =>
+const buildSizePointSql = (dialect: SqlDialect) =>
   dialect.jsonArray(dialect.jsonTime('"takenAt"'), '"archiveBytes"', '"raftIndex"');
 const hasSize = `"archiveBytes" IS NOT NULL`;
 
 /** The first `most` snapshots with a size in a period, as one JSON array. */
-export const sizesSql = (
+export const buildSizesSql = (
   dialect: SqlDialect,
   { clusterId, datacenter }: Datacenter,
   [from, to]: Span,
   most: number,
 ): Sql => ({
-  text: `SELECT ${dialect.jsonText(dialect.jsonList(size(dialect)))} AS "json" FROM (
+  text: `SELECT ${dialect.jsonText(dialect.jsonList(buildSizePointSql(dialect)))} AS "json" FROM (
     SELECT "takenAt", "archiveBytes", "raftIndex" FROM "Snapshot" WHERE "clusterId" = ? AND "datacenter" = ? AND "mode" <> 'file'
       AND "takenAt" >= ? AND "takenAt" < ? AND ${hasSize} ORDER BY "takenAt", "id" LIMIT ${most}) AS "sized"`,
   params: [clusterId, datacenter, from, to],
 });
 
 /** The latest snapshot with a size in each part, or null. */
-export function newestSizesSql(dialect: SqlDialect, dc: Datacenter, parts: string): Sql {
-  const newest = inPart(dialect, size(dialect), `${hasSize} ORDER BY "takenAt" DESC, "id" DESC LIMIT 1`);
-  return forEachPart(dialect, dialect.json(newest), dc, parts);
+export function buildLatestSizesSql(dialect: SqlDialect, dc: Datacenter, parts: string): Sql {
+  const newest = buildPartSubquery(
+    dialect,
+    buildSizePointSql(dialect),
+    `${hasSize} ORDER BY "takenAt" DESC, "id" DESC LIMIT 1`,
+  );
+  return buildPerPartSql(dialect, dialect.json(newest), dc, parts);
 }

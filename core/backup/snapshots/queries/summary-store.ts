@@ -5,16 +5,16 @@ import { createLatestStore } from "./latest-store.ts";
 import { newestFirst } from "./row-filters.ts";
 import { createSqlQueries } from "./sql-queries.ts";
 import {
+  buildLatestSizesSql,
+  buildNamedDatacentersSql,
+  buildSizesSql,
+  buildStateCountsSql,
   type Counts,
-  countsSql,
   datacentersSql,
   latestSizesSql,
-  namedDatacentersSql,
-  newestSizesSql,
-  partsOf,
   type Size,
   type Span,
-  sizesSql,
+  splitSpanToJson,
   takenDatacentersSql,
 } from "./summary-sql.ts";
 
@@ -27,7 +27,7 @@ export function createSummaryStore(db: Database) {
   const latest = createLatestStore(db);
   const { queryRows, queryJson } = createSqlQueries(prisma);
 
-  async function lastGoodRow(dc: Datacenter, now: Date) {
+  async function findLatestGoodRow(dc: Datacenter, now: Date) {
     const good = (await latest.lastVerified([dc], now)).get(toScopeKey(dc));
     return good === undefined ? null : prisma.snapshot.findUnique({ where: { id: good.id } });
   }
@@ -42,7 +42,7 @@ export function createSummaryStore(db: Database) {
     /** The visible datacenters with their names, and whether each has a snapshot or a failure in a period. */
     async namedDatacenters(reach: Reach, period: Span) {
       type NamedDatacenterRow = Datacenter & { clusterName: string | null; drawnId: string | null };
-      return (await queryRows<NamedDatacenterRow>(namedDatacentersSql(period))).flatMap(
+      return (await queryRows<NamedDatacenterRow>(buildNamedDatacentersSql(period))).flatMap(
         ({ clusterName, drawnId, ...dc }) =>
           clusterName !== null && isPartlyInReach(reach, dc)
             ? [{ ...dc, clusterName, isDrawn: drawnId !== null }]
@@ -71,31 +71,33 @@ export function createSummaryStore(db: Database) {
      * The latest good snapshot and the latest attempt. Uploads don't count. `ahead`: a snapshot dated after `now` by a
      * wrong clock, which would hide all others.
      */
-    async newestOf(dc: Datacenter, now: Date) {
-      const newest = (where: { takenAt?: { lte: Date } }) =>
+    async findLatestSnapshots(dc: Datacenter, now: Date) {
+      const findLatestAttempt = (where: { takenAt?: { lte: Date } }) =>
         prisma.snapshot.findFirst({
           where: { ...dc, NOT: { mode: "file" }, ...where },
           orderBy: newestFirst,
         });
-      const last = await newest({});
+      const last = await findLatestAttempt({});
       const ahead = last !== null && last.takenAt > now ? last : null;
-      const lastAttempt = ahead === null ? last : await newest({ takenAt: { lte: now } });
+      const lastAttempt = ahead === null ? last : await findLatestAttempt({ takenAt: { lte: now } });
       const isGood = lastAttempt === null || lastAttempt.state === "verified";
-      const lastGood = isGood ? lastAttempt : await lastGoodRow(dc, now);
+      const lastGood = isGood ? lastAttempt : await findLatestGoodRow(dc, now);
       return { ahead, lastAttempt, lastGood };
     },
     /** The number of good, stale and failed snapshots in each part of a period. */
     async counts(dc: Datacenter, period: Span, parts: number): Promise<Counts[]> {
-      const [counts = []] = await queryJson<Counts[]>(countsSql(dialect, dc, partsOf(period, parts)));
+      const [counts = []] = await queryJson<Counts[]>(
+        buildStateCountsSql(dialect, dc, splitSpanToJson(period, parts)),
+      );
       return counts;
     },
     /** The sizes in a period, oldest first. If there are more than `most`, the latest one in each part of it. */
     async sizes(dc: Datacenter, period: Span, most: number) {
-      const [allSizes = []] = await queryJson<(Size | null)[]>(sizesSql(dialect, dc, period, most + 1));
+      const [allSizes = []] = await queryJson<(Size | null)[]>(buildSizesSql(dialect, dc, period, most + 1));
       const [sizes = []] =
         allSizes.length <= most
           ? [allSizes]
-          : await queryJson<(Size | null)[]>(newestSizesSql(dialect, dc, partsOf(period, most)));
+          : await queryJson<(Size | null)[]>(buildLatestSizesSql(dialect, dc, splitSpanToJson(period, most)));
       return sizes
         .filter((size) => size !== null)
         .map(([takenAt, archiveBytes, raftIndex]) => ({

@@ -1,7 +1,7 @@
 import type { SqlDialect } from "#core/engine/db/index.ts";
 import type { Scope } from "#core/kernel/scope.ts";
 import type { Measure, SnapshotState } from "../names.ts";
-import { allOf, isKeptSql, measureSql, type Sql, sql } from "./page-sql.ts";
+import { isKeptSql, joinSqlWithAnd, measureSql, type Sql, sql } from "./page-sql.ts";
 import { type Span, withDatacenters } from "./summary-sql.ts";
 
 const markedStates: readonly SnapshotState[] = ["failed", "stale", "corrupt"];
@@ -10,20 +10,20 @@ const isDrawn = `${inSpan} AND (${isKeptSql} OR "state" = 'failed')`;
 const ofDatacenter = `FROM "Snapshot" WHERE "clusterId" = "dc"."id" AND "datacenter" = "dc"."datacenter"`;
 
 /** Each datacenter and each incomplete label of files, with a row to draw in the period if it has one. */
-export const trendScopesSql = (span: Span): Sql =>
+export const buildTrendScopesSql = (span: Span): Sql =>
   sql(
     `${withDatacenters} SELECT "id" AS "clusterId", "datacenter",
       (SELECT "clusterName" ${ofDatacenter} ORDER BY "takenAt" DESC LIMIT 1) AS "clusterName",
       (SELECT "id" ${ofDatacenter} AND ${isDrawn} LIMIT 1) AS "drawnId"
       FROM "dc" WHERE "datacenter" IS NOT NULL
-    UNION ALL ${labelsWhere(`"clusterId" IS NULL`)}
-    UNION ALL ${labelsWhere(`"clusterId" IN (SELECT "id" FROM "cluster") AND "datacenter" IS NULL`)}`,
+    UNION ALL ${buildLabelsSql(`"clusterId" IS NULL`)}
+    UNION ALL ${buildLabelsSql(`"clusterId" IN (SELECT "id" FROM "cluster") AND "datacenter" IS NULL`)}`,
     ...span,
     ...span,
     ...span,
   );
 
-const labelsWhere = (condition: string): string =>
+const buildLabelsSql = (condition: string): string =>
   `SELECT "clusterId", "datacenter", max("clusterName"), min("id") FILTER (WHERE ${isDrawn})
     FROM "Snapshot" WHERE ${condition} GROUP BY "clusterId", "datacenter"`;
 
@@ -31,18 +31,18 @@ const labelsWhere = (condition: string): string =>
 export type Series = { rows: Sql; orders: readonly string[] };
 
 /** Each series is thinned alone, so that a few files or failures never vanish among thousands of snapshots. */
-export function seriesOf({ clusterId, datacenter }: Scope, measure: Measure): Series[] {
+export function buildTrendSeries({ clusterId, datacenter }: Scope, measure: Measure): Series[] {
   const inScope = Object.entries({ clusterId, datacenter }).map(([column, name]) =>
     name === null ? sql(`"${column}" IS NULL`) : sql(`"${column}" = ?`, name),
   );
   const value = measureSql[measure];
   return [
     ...[`"mode" <> 'file'`, `"mode" = 'file'`].map((origin) => ({
-      rows: allOf([...inScope, sql(`${origin} AND ${isKeptSql} AND ${value} IS NOT NULL`)]),
+      rows: joinSqlWithAnd([...inScope, sql(`${origin} AND ${isKeptSql} AND ${value} IS NOT NULL`)]),
       orders: [value, `${value} DESC`],
     })),
     ...markedStates.map((state) => ({
-      rows: allOf([...inScope, sql(`"state" = ?`, state)]),
+      rows: joinSqlWithAnd([...inScope, sql(`"state" = ?`, state)]),
       orders: [`"takenAt" DESC`],
     })),
   ];
@@ -51,7 +51,7 @@ export function seriesOf({ clusterId, datacenter }: Scope, measure: Measure): Se
 export type Edge = [id: string, takenAt: string];
 
 /** The oldest or the newest rows of a series, each as an `Edge`. */
-export const edgeSql = (
+export const buildSeriesEdgeSql = (
   dialect: SqlDialect,
   { rows }: Series,
   span: Span,
@@ -66,7 +66,7 @@ export const edgeSql = (
   );
 
 /** For each of `partsOf`, a JSON array with the first ID in each order, or nulls. */
-export function extremesSql(dialect: SqlDialect, { rows, orders }: Series, parts: string): Sql {
+export function buildExtremesSql(dialect: SqlDialect, { rows, orders }: Series, parts: string): Sql {
   const [from, to] = [0, 1].map((end) => dialect.toTime(`"part"."value" ->> ${end}`));
   const firstIds = orders.map(
     (order) => `(SELECT "Snapshot"."id" FROM "Snapshot"
@@ -80,7 +80,7 @@ export function extremesSql(dialect: SqlDialect, { rows, orders }: Series, parts
 }
 
 /** These snapshots, oldest first, each as a `TrendPoint` with the database's form of its time. */
-export function pointsSql(dialect: SqlDialect, ids: readonly string[]): Sql {
+export function buildTrendPointsSql(dialect: SqlDialect, ids: readonly string[]): Sql {
   const point = dialect.jsonObject({
     id: '"id"',
     takenAt: dialect.jsonTime('"takenAt"'),

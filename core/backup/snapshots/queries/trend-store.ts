@@ -2,15 +2,15 @@ import type { Database } from "#core/engine/db/index.ts";
 import type { Scope } from "#core/kernel/scope.ts";
 import type { Measure, Trend, TrendPoint } from "../contract.ts";
 import { createSqlQueries } from "./sql-queries.ts";
-import { partsOf, type Span } from "./summary-sql.ts";
+import { type Span, splitSpanToJson } from "./summary-sql.ts";
 import {
+  buildExtremesSql,
+  buildSeriesEdgeSql,
+  buildTrendPointsSql,
+  buildTrendScopesSql,
+  buildTrendSeries,
   type Edge,
-  edgeSql,
-  extremesSql,
-  pointsSql,
   type Series,
-  seriesOf,
-  trendScopesSql,
 } from "./trend-sql.ts";
 
 /** With a high and a low in each part, a wide chart has a point every eight pixels. */
@@ -20,34 +20,40 @@ const parts = 60;
 export function createTrendStore({ prisma, dialect }: Database) {
   const { queryRows, queryJson } = createSqlQueries(prisma);
 
-  async function thin(series: Series, span: Span): Promise<{ ids: string[]; isThinned: boolean }> {
+  async function readThinnedIds(series: Series, span: Span): Promise<{ ids: string[]; isThinned: boolean }> {
     const rowsMax = parts * series.orders.length;
-    const oldest = await queryJson<Edge>(edgeSql(dialect, series, span, "ASC", rowsMax + 1));
+    const oldest = await queryJson<Edge>(buildSeriesEdgeSql(dialect, series, span, "ASC", rowsMax + 1));
     const [first] = oldest;
     if (first === undefined || oldest.length <= rowsMax)
       return { ids: oldest.map(([id]) => id), isThinned: false };
-    const [[lastId, lastAt] = first] = await queryJson<Edge>(edgeSql(dialect, series, span, "DESC", 1));
+    const [[lastId, lastAt] = first] = await queryJson<Edge>(
+      buildSeriesEdgeSql(dialect, series, span, "DESC", 1),
+    );
     const [firstId, firstAt] = first;
     const period: Span = [new Date(firstAt), new Date(Date.parse(lastAt) + 1)];
-    const extremes = await queryJson<(string | null)[]>(extremesSql(dialect, series, partsOf(period, parts)));
+    const extremes = await queryJson<(string | null)[]>(
+      buildExtremesSql(dialect, series, splitSpanToJson(period, parts)),
+    );
     return { ids: [firstId, ...extremes.flat().filter((id) => id !== null), lastId], isThinned: true };
   }
 
   return {
     trendScopes: (span: Span) =>
-      queryRows<Scope & { clusterName: string; drawnId: string | null }>(trendScopesSql(span)),
+      queryRows<Scope & { clusterName: string; drawnId: string | null }>(buildTrendScopesSql(span)),
 
     async trendPoints(
       scope: Scope,
       span: Span,
       measure: Measure,
     ): Promise<Pick<Trend, "points" | "isThinned">> {
-      const kept = await Promise.all(seriesOf(scope, measure).map((series) => thin(series, span)));
-      const keptIds = kept.flatMap(({ ids }) => ids);
-      const points = await queryJson<TrendPoint>(pointsSql(dialect, keptIds));
+      const thinnedSeries = await Promise.all(
+        buildTrendSeries(scope, measure).map((series) => readThinnedIds(series, span)),
+      );
+      const keptIds = thinnedSeries.flatMap(({ ids }) => ids);
+      const points = await queryJson<TrendPoint>(buildTrendPointsSql(dialect, keptIds));
       return {
         points: points.map((point) => ({ ...point, takenAt: new Date(point.takenAt).toISOString() })),
-        isThinned: kept.some(({ isThinned }) => isThinned),
+        isThinned: thinnedSeries.some(({ isThinned }) => isThinned),
       };
     },
 

@@ -2,7 +2,7 @@ import { describeFindingAdvice, type VerifyReport } from "#core/engine/archive/i
 import { AppError } from "#core/kernel/errors.ts";
 
 /** Turns a failed verification into an error with the words of its first finding. */
-export function badArchive(report: VerifyReport, from: "consul" | "upload"): AppError {
+export function createBadArchiveError(report: VerifyReport, from: "consul" | "upload"): AppError {
   const first = report.findings[0];
   const text = first?.text ?? "The archive failed verification.";
   if (from === "upload") {

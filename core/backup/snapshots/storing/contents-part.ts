@@ -13,18 +13,18 @@ export function createContentsPart(store: ArchiveStore, id: string) {
     // A partial index that can't be removed now is removed at the next start.
     await writer?.abort().catch(() => undefined);
   };
-  const unlessGivenUp = async (act: () => Promise<unknown>): Promise<void> => {
+  const runUnlessGivenUp = async (act: () => Promise<unknown>): Promise<void> => {
     if (isGivenUp) return;
     await act().catch(giveUp);
   };
 
   return {
     write: (bytes: Buffer): Promise<void> =>
-      unlessGivenUp(async () => {
+      runUnlessGivenUp(async () => {
         writer ??= await store.create(id, "contents");
         await writer.write(bytes);
       }),
-    commit: (): Promise<void> => unlessGivenUp(async () => writer?.commit()),
+    commit: (): Promise<void> => runUnlessGivenUp(async () => writer?.commit()),
     abort: giveUp,
   };
 }

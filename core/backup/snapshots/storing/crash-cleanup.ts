@@ -106,7 +106,7 @@ async function keepIfComplete(deps: Deps, row: SnapshotRecord): Promise<boolean>
   }
   const { leader, consulVersion, durationMs } = row;
   const facts = { leader, consulVersion, durationMs, ...loadProblemColumn(inspection, consulVersion) };
-  await deps.saveEnd(deps.outcomes.endAsStored(row, { report, facts, subject: subjectOf(row) }));
+  await deps.saveEnd(deps.outcomes.endAsStored(row, { report, facts, subject: toAuditSubject(row) }));
   return true;
 }
 
@@ -116,7 +116,7 @@ async function markInterrupted(deps: Deps, row: SnapshotRecord): Promise<void> {
     userMessage: "Snapkeep stopped before the snapshot was complete. Nothing was stored.",
     retryable: true,
   });
-  const subject = subjectOf(row);
+  const subject = toAuditSubject(row);
   const { outcomes } = deps;
   await deps.saveEnd(
     row.state === "uploading"
@@ -143,7 +143,7 @@ async function finishDelete(deps: Deps, row: SnapshotRecord): Promise<void> {
   await writeOutcome(subject, "finished after a failed attempt");
 }
 
-function subjectOf(row: SnapshotRecord): AuditSubject {
+function toAuditSubject(row: SnapshotRecord): AuditSubject {
   const { state, correlationId } = row;
   const action = state === "uploading" ? "snapshot.upload" : "snapshot.take";
   const target = toSnapshotTarget(row);

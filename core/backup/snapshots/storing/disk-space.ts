@@ -25,7 +25,7 @@ export function createDiskSpace({
   latestSizes: () => Promise<number[]>;
   log: Logger;
 }) {
-  const largestOfLatest = async () => Math.max(0, ...(await latestSizes()));
+  const readLargestLatestSize = async () => Math.max(0, ...(await latestSizes()));
 
   return {
     /**
@@ -34,7 +34,7 @@ export function createDiskSpace({
      */
     async missingBytes(hasFailed: boolean): Promise<number> {
       if (!(await mountCheck.isThere())) return 0;
-      const [freeBytes, largest] = [await archives.freeBytes(), await largestOfLatest()];
+      const [freeBytes, largest] = [await archives.freeBytes(), await readLargestLatestSize()];
       const isFull = freeBytes !== null && freeBytes <= largest;
       // The archive also has an index and can be larger than the last one.
       if (isFull) return 2 * largest - freeBytes;
@@ -69,7 +69,7 @@ export function createDiskSpace({
       try {
         if (!(await mountCheck.isThere())) return "The archive folder is missing.";
         const freeBytes = await archives.freeBytes();
-        const isFull = freeBytes !== null && freeBytes <= (await largestOfLatest());
+        const isFull = freeBytes !== null && freeBytes <= (await readLargestLatestSize());
         return isFull ? "The archive disk is full. The next snapshot won't fit." : null;
       } catch (error) {
         log.warn({ err: error }, "archive folder could not be checked");

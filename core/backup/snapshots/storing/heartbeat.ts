@@ -13,7 +13,7 @@ export function startHeartbeat(
 ): () => Promise<void> {
   let lastWrite: Promise<unknown> = Promise.resolve();
   let saved = { phase: "asking", bytesDone: 0 };
-  const beat = () => {
+  const saveProgress = () => {
     const { phase, bytesDone } = progress.now();
     // Each write blocks this process until the disk has it, and many snapshots can be waiting for Consul.
     if (phase === saved.phase && bytesDone === saved.bytesDone) return;
@@ -23,7 +23,7 @@ export function startHeartbeat(
       .updateIf(id, ["taking", "uploading"], data)
       .catch((error: unknown) => deps.log.warn({ err: error, snapshotId: id }, "heartbeat failed"));
   };
-  const timer = setInterval(beat, 1_000);
+  const timer = setInterval(saveProgress, 1_000);
   timer.unref();
   return async () => {
     clearInterval(timer);

@@ -7,7 +7,7 @@ import { formatByteSize } from "#core/kernel/words.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
 import type { SnapshotState } from "../contract.ts";
-import { createdAtOf, fileNameOf } from "../history/rows.ts";
+import { formatSnapshotFileName, parseTimeFromRaftId } from "../history/rows.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 
 /**
@@ -44,7 +44,7 @@ export const oldestPlausible = Date.UTC(2014, 0, 1);
 type VerifiedArchive = { report: VerifyReport; facts: AnswerFacts; subject: AuditSubject };
 
 export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: Clock }) {
-  async function changeBytes(
+  async function readSizeChange(
     row: Pick<SnapshotRecord, "clusterId" | "datacenter">,
     takenAt: Date,
     bytes: bigint,
@@ -63,7 +63,8 @@ export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: 
   ): Promise<void> {
     const { meta } = report;
     if (meta === null) throw new Error("a verified archive has metadata");
-    const inArchive = row.mode === "file" ? timeIfPlausible(createdAtOf(meta.id), clock.nowMs()) : null;
+    const inArchive =
+      row.mode === "file" ? keepPlausibleTime(parseTimeFromRaftId(meta.id), clock.nowMs()) : null;
     const takenAt = facts.takenAt ?? inArchive ?? row.takenAt;
     const archiveBytes = BigInt(report.archiveBytes);
     const datacenter = facts.datacenter ?? row.datacenter;
@@ -73,7 +74,7 @@ export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: 
     await store.update(
       row.id,
       {
-        state: goodStateOf(row),
+        state: classifyFreshness(row),
         phase: "done",
         takenAt,
         metaJson: report.metaJson,
@@ -87,8 +88,8 @@ export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: 
         metaSha256: report.digests.metaSha256,
         stateSha256: report.digests.stateSha256,
         bytesDone: archiveBytes,
-        changeBytes: await changeBytes(scope, takenAt, archiveBytes, tx),
-        fileName: fileNameOf(datacenter, meta.index, takenAt),
+        changeBytes: await readSizeChange(scope, takenAt, archiveBytes, tx),
+        fileName: formatSnapshotFileName(datacenter, meta.index, takenAt),
         verifiedAt,
         checkedAt: verifiedAt,
         ...facts,
@@ -103,16 +104,16 @@ export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: 
       const { report } = archive;
       const size = formatByteSize(report.archiveBytes);
       return {
-        subject: subjectWithDatacenter(row, archive),
+        subject: addDatacenterToSubject(row, archive),
         outcome: "ok",
-        text: goodStateOf(row) === "stale" ? `stale, ${size}` : size,
+        text: classifyFreshness(row) === "stale" ? `stale, ${size}` : size,
         row: (tx) => makeAvailable(row, archive, tx),
       };
     },
 
     /** Creates the row for an archive that is already stored. */
     endAsImported: (row: NewSnapshot, archive: VerifiedArchive): JobEnd => ({
-      subject: subjectWithDatacenter(row, archive),
+      subject: addDatacenterToSubject(row, archive),
       outcome: "ok",
       text: formatByteSize(archive.report.archiveBytes),
       row: async (tx) => makeAvailable(await store.create(row, tx), archive, tx),
@@ -154,7 +155,7 @@ export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: 
  * Uses both headers, because a server that lost its leader still sends `KnownLeader: true`, and only the last contact
  * is reliable. A stale response without that time counts as too old.
  */
-export function goodStateOf(row: SnapshotRecord): "verified" | "stale" {
+export function classifyFreshness(row: SnapshotRecord): "verified" | "stale" {
   if (row.mode === "file") return "verified";
   if (row.knownLeader === false || row.behindIndex !== null) return "stale";
   if (row.mode !== "stale") return "verified";
@@ -162,13 +163,13 @@ export function goodStateOf(row: SnapshotRecord): "verified" | "stale" {
   return Number(row.lastContactMs) > row.maxStaleMs ? "stale" : "verified";
 }
 
-function timeIfPlausible(time: Date | null, nowMs: number): Date | null {
+function keepPlausibleTime(time: Date | null, nowMs: number): Date | null {
   if (time === null) return null;
   return time.getTime() > oldestPlausible && time.getTime() < nowMs + dayMs ? time : null;
 }
 
 /** The datacenter of an upload or import may only be known once its archive has been read. */
-function subjectWithDatacenter(
+function addDatacenterToSubject(
   row: Pick<NewSnapshot, "id" | "clusterId" | "datacenter">,
   { subject, facts }: VerifiedArchive,
 ): AuditSubject {

@@ -76,7 +76,7 @@ export async function storeArchive(options: {
       : { kind: "verify", outline: { fingerprintKey } },
     { onOutput: (bytes) => contents.write(bytes) },
   );
-  const verifying = feedVerifier(thread, archive.growing, delivery);
+  const verifying = createVerifierFeed(thread, archive.growing, delivery);
   try {
     if (archive.growing !== undefined) await delivery?.follow(archive.growing.path);
     for await (const chunk of withoutClosing(source)) {
@@ -113,7 +113,7 @@ const withoutClosing = (source: AsyncIterator<Buffer>): AsyncIterable<Buffer> =>
  * waits for the disk, and the data is on the disk when the verification ends. Written buffers are freed, so no other
  * code may keep them.
  */
-function feedVerifier(
+function createVerifierFeed(
   { sources: [bytes], follow, result }: ArchiveThread<unknown>,
   growing: GrowingFile | undefined,
   delivery: Delivery | undefined,

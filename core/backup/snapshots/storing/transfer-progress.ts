@@ -23,7 +23,7 @@ export function createTransferProgress(clock: Clock, bytesExpected: number | nul
   let bytesDone = 0;
   let firstByteMs: number | null = null;
 
-  function rate(): number | null {
+  function calculateBytesPerSecond(): number | null {
     const nowMs = clock.monotonicMs();
     const oldest = samples.find((sample) => nowMs - sample.atMs <= rateWindowMs);
     if (oldest === undefined || nowMs - oldest.atMs < 200) return null;
@@ -46,6 +46,12 @@ export function createTransferProgress(clock: Clock, bytesExpected: number | nul
       samples.push({ atMs: nowMs, bytes: bytesDone });
       while ((samples[0]?.atMs ?? nowMs) < nowMs - rateWindowMs) samples.shift();
     },
-    now: (): Progress => ({ phase, bytesDone, bytesExpected, bytesPerSecond: rate(), firstByteMs }),
+    now: (): Progress => ({
+      phase,
+      bytesDone,
+      bytesExpected,
+      bytesPerSecond: calculateBytesPerSecond(),
+      firstByteMs,
+    }),
   };
 }

@@ -1,6 +1,6 @@
 import type { VerifyReport } from "#core/engine/archive/index.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
-import { raftIdsOf } from "../history/rows.ts";
+import { parseRaftServerIds } from "../history/rows.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 
 /**
@@ -18,7 +18,7 @@ export async function markIfBehind(
   const previous = previousId === undefined ? null : await store.find(previousId);
   if (previous?.raftIndex == null || meta.index >= previous.raftIndex) return row;
   // A busy follower can report 0 ms, as a leader does. But a leader's index only falls if the servers were replaced.
-  const previousIds = raftIdsOf(previous.metaJson);
+  const previousIds = parseRaftServerIds(previous.metaJson);
   const isFromLeader =
     row.lastContactMs === 0n &&
     (meta.servers.length === 1 || !meta.servers.some(({ id }) => previousIds.includes(id)));

@@ -12,7 +12,7 @@ import { startHeartbeat } from "../storing/heartbeat.ts";
 import type { Outcomes } from "../storing/outcomes.ts";
 import { commitOrRemove, type OnOutline } from "../storing/store-archive.ts";
 import type { TransferJob } from "../storing/transfer-progress.ts";
-import { answerColumns, readClusterFacts, toAnswerFacts } from "./answer-facts.ts";
+import { readClusterFacts, toAnswerColumns, toAnswerFacts } from "./answer-facts.ts";
 import { markIfBehind } from "./behind.ts";
 import { type FetchDeps, fetchSnapshot } from "./fetch.ts";
 import { nameEarlierLeaders } from "./leader-names.ts";
@@ -49,14 +49,14 @@ export type Take = {
 export async function runTake(deps: TakeDeps, take: Take, job: TransferJob): Promise<void> {
   const { row, subject } = take;
   let startedMs = deps.clock.monotonicMs();
-  const elapsedMs = () => Math.round(deps.clock.monotonicMs() - startedMs);
+  const measureElapsedMs = () => Math.round(deps.clock.monotonicMs() - startedMs);
   const takeAndStore = async () => {
     if (take.temporary !== undefined) return storeTemporary(deps, take, take.temporary, job);
     return takeInTurn(deps, take, job, (startedRow, turn) => {
       // The duration without the waiting time, because it is the estimate for the next snapshot.
       startedMs = deps.clock.monotonicMs();
       const stopBeat = startHeartbeat(deps, job);
-      return fetchAndStore(deps, { ...take, row: startedRow, turn }, job, elapsedMs).finally(stopBeat);
+      return fetchAndStore(deps, { ...take, row: startedRow, turn }, job, measureElapsedMs).finally(stopBeat);
     });
   };
   const logFields = { snapshotId: row.id, cluster: row.clusterName, datacenter: row.datacenter };
@@ -64,11 +64,11 @@ export async function runTake(deps: TakeDeps, take: Take, job: TransferJob): Pro
     const failure = toTakeFailure(error, row.clusterName);
     deps.log.warn({ ...logFields, code: failure.code, reason: failure.message }, "snapshot failed");
     take.delivery?.fail(failure);
-    return deps.outcomes.endAsFailed(row, { failure, durationMs: elapsedMs(), subject });
+    return deps.outcomes.endAsFailed(row, { failure, durationMs: measureElapsedMs(), subject });
   });
   await job.end(end);
   if (end.outcome === "ok")
-    deps.log.info({ ...logFields, result: end.text, durationMs: elapsedMs() }, "snapshot finished");
+    deps.log.info({ ...logFields, result: end.text, durationMs: measureElapsedMs() }, "snapshot finished");
   if (end.outcome === "ok" && row.mode === "stale")
     await reportIfBehind(deps, take).catch((error: unknown) =>
       deps.log.warn({ ...logFields, err: error }, "consistent snapshot could not be started"),
@@ -111,7 +111,7 @@ async function fetchAndStore(
     onAnswer: async (client, answer) => {
       progress.markFirstByte(answer.firstByteMs);
       // Saved immediately, because a restart after a crash needs the headers to finish a complete archive.
-      rowWithHeaders = await deps.store.update(row.id, { ...answerColumns(answer), phase: "streaming" });
+      rowWithHeaders = await deps.store.update(row.id, { ...toAnswerColumns(answer), phase: "streaming" });
       clusterFacts = readClusterFacts(deps, client, input, answer.address);
     },
   });
@@ -140,7 +140,7 @@ async function storeTemporary(
 ): Promise<JobEnd> {
   const { answer, report, durationMs } = temporary;
   progress.enter("storing");
-  const rowWithHeaders = await deps.store.update(row.id, { ...answerColumns(answer), phase: "storing" });
+  const rowWithHeaders = await deps.store.update(row.id, { ...toAnswerColumns(answer), phase: "storing" });
   const clusterFacts = await readClusterFacts(
     deps,
     await deps.clusters.client(input.clusterId),

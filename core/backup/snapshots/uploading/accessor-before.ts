@@ -5,7 +5,7 @@ import type { SnapshotStore } from "../store.ts";
  * A restore onto new servers needs the AccessorID of the token that took the snapshot. An archive doesn't name it, so
  * this uses the AccessorID of the datacenter's previous good snapshot.
  */
-export async function accessorBefore(
+export async function findPreviousAccessorId(
   store: SnapshotStore,
   { clusterId, datacenter }: Scope,
   takenAt: Date,

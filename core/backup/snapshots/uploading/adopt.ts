@@ -9,9 +9,9 @@ import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 import { loadProblemColumn } from "../storing/load-problem.ts";
 import type { Outcomes } from "../storing/outcomes.ts";
 import { storeArchive } from "../storing/store-archive.ts";
-import { accessorBefore } from "./accessor-before.ts";
-import { timeInName } from "./name-time.ts";
-import { onlyDatacenter } from "./upload.ts";
+import { findPreviousAccessorId } from "./accessor-before.ts";
+import { parseTimeFromFileName } from "./name-time.ts";
+import { findArchiveDatacenter } from "./upload.ts";
 import { noArchive, withArchiveWriter } from "./without-archive.ts";
 
 export type AdoptedSnapshot = Pick<
@@ -61,8 +61,11 @@ export function createAdopter(deps: {
    * Finds the snapshot that has this archive. Several snapshots can have identical archives, so the one that the file
    * name refers to is preferred.
    */
-  async function findDuplicate(own: ForeignArchive["own"], sha256: string): Promise<{ id: string } | null> {
-    const namedRow = own === null ? null : await store.find(own.snapshotId);
+  async function findDuplicate(
+    ownCopy: ForeignArchive["own"],
+    sha256: string,
+  ): Promise<{ id: string } | null> {
+    const namedRow = ownCopy === null ? null : await store.find(ownCopy.snapshotId);
     return namedRow?.archiveSha256 === sha256 ? namedRow : store.goodBySha256(sha256);
   }
 
@@ -87,21 +90,22 @@ export function createAdopter(deps: {
 
     await writer.commit();
     const consulVersion = inspection?.serverVersions.names[0] ?? null;
-    const datacenter = onlyDatacenter(inspection?.datacenters);
+    const datacenter = findArchiveDatacenter(inspection?.datacenters);
     const facts = {
       leader: null,
       consulVersion,
       ...loadProblemColumn(inspection, consulVersion),
       datacenter,
       tokenAccessorId:
-        own && (await accessorBefore(store, { clusterId: foreign.clusterId, datacenter }, own.takenAt)),
+        own &&
+        (await findPreviousAccessorId(store, { clusterId: foreign.clusterId, datacenter }, own.takenAt)),
       ...(own !== null && { takenAt: own.takenAt }),
       durationMs: Math.round(clock.monotonicMs() - startedMs),
     };
     const auditSubject = { ...subject, target: { id, label: name } };
     // After the database was rolled back, the archive can still be in the archive folder.
     const isLocal = (await archives.stat(id))?.bytes === report.archiveBytes;
-    const row = { ...rowOf(foreign, id, clock), ...(isLocal && asLocal) };
+    const row = { ...toAdoptedRow(foreign, id, clock), ...(isLocal && asLocal) };
     const end = outcomes.endAsImported(row, { report, facts, subject: auditSubject });
     await deps.saveEnd({
       ...end,
@@ -118,7 +122,7 @@ export function createAdopter(deps: {
   };
 }
 
-function rowOf(foreign: ForeignArchive, id: string, clock: SeenClock) {
+function toAdoptedRow(foreign: ForeignArchive, id: string, clock: SeenClock) {
   const { name, destinationName, foundIn, changedAt, clusterId, clusterName, subject } = foreign;
   const nowMs = clock.nowMs();
   const now = new Date(nowMs);
@@ -128,7 +132,7 @@ function rowOf(foreign: ForeignArchive, id: string, clock: SeenClock) {
     source: "upload",
     mode: "file",
     // Unless the archive contains its own creation time.
-    takenAt: timeInName(name, nowMs) ?? changedAt,
+    takenAt: parseTimeFromFileName(name, nowMs) ?? changedAt,
     startedAt: now,
     seenAt: new Date(clock.seenMs()),
     awayAt: now,

@@ -1,8 +1,8 @@
 import { extractServers } from "#core/kernel/consul-servers.ts";
-import { isFoundCopy, returnedRequestLine } from "../found-copy.ts";
-import { createdAtOf, toMeta } from "../history/rows.ts";
+import { formatArchiveFolderRequestLine, isFoundCopy } from "../found-copy.ts";
+import { parseTimeFromRaftId, toMeta } from "../history/rows.ts";
 import type { Assignment, SnapshotRecord, SnapshotStore } from "../store.ts";
-import { accessorBefore } from "./accessor-before.ts";
+import { findPreviousAccessorId } from "./accessor-before.ts";
 import { type ClusterList, createDatacenterFinder } from "./own-datacenter.ts";
 
 export type AssignOptions = {
@@ -28,21 +28,27 @@ export function createAssigner(store: SnapshotStore, { clusters, holdEarlier }: 
   const findDatacenter = createDatacenterFinder(store, clusters);
 
   /** Finds the datacenter of a file from the archive folder, if that is certain. */
-  async function returnToDatacenter(archive: Archive): Promise<Assignment | null> {
+  async function findOriginalAssignment(archive: Archive): Promise<Assignment | null> {
     const meta = toMeta(archive.metaJson ?? "");
     const dc = await findDatacenter(extractServers(meta), archive.datacenter);
     if (dc === null) return null;
-    const tokenAccessorId = await accessorBefore(store, dc, createdAtOf(meta?.id ?? "") ?? archive.takenAt);
-    const requestLine = isFoundCopy(archive) ? archive.requestLine : returnedRequestLine(archive.id);
+    const tokenAccessorId = await findPreviousAccessorId(
+      store,
+      dc,
+      parseTimeFromRaftId(meta?.id ?? "") ?? archive.takenAt,
+    );
+    const requestLine = isFoundCopy(archive)
+      ? archive.requestLine
+      : formatArchiveFolderRequestLine(archive.id);
     return { ...dc, tokenAccessorId, requestLine };
   }
 
-  function inNamedCluster({ datacenter }: Archive, { cluster }: AssignOptions): Assignment | null {
+  function toNamedClusterAssignment({ datacenter }: Archive, { cluster }: AssignOptions): Assignment | null {
     if (cluster === null || cluster.clusterId === null) return null;
     return { clusterId: cluster.clusterId, clusterName: cluster.clusterName, datacenter };
   }
 
-  async function afterHold(assignment: Assignment | null): Promise<Assignment | null> {
+  async function holdEarlierIfAssigned(assignment: Assignment | null): Promise<Assignment | null> {
     if (assignment !== null) await holdEarlier();
     return assignment;
   }
@@ -51,15 +57,17 @@ export function createAssigner(store: SnapshotStore, { clusters, holdEarlier }: 
     /** The changes to the row of an archive that is new to the history. */
     async forNew(archive: Archive, options: AssignOptions): Promise<Assignment | null> {
       if (!options.isInStore) return null;
-      return afterHold(
-        options.cluster === null ? await returnToDatacenter(archive) : inNamedCluster(archive, options),
+      return holdEarlierIfAssigned(
+        options.cluster === null
+          ? await findOriginalAssignment(archive)
+          : toNamedClusterAssignment(archive, options),
       );
     },
     /** The same for a snapshot in the history. Its archive is in the archive folder, wherever the imported file is. */
     async forKnown(row: SnapshotRecord, options: AssignOptions): Promise<Assignment | null> {
       if (row.clusterId !== null) return null;
-      const returned = options.isInStore ? await returnToDatacenter(row) : null;
-      return afterHold(returned ?? inNamedCluster(row, options));
+      const returned = options.isInStore ? await findOriginalAssignment(row) : null;
+      return holdEarlierIfAssigned(returned ?? toNamedClusterAssignment(row, options));
     },
   };
 }

@@ -18,7 +18,7 @@ import { loadProblemColumn } from "../storing/load-problem.ts";
 import { createOutcomes } from "../storing/outcomes.ts";
 import { storeArchive } from "../storing/store-archive.ts";
 import { type AssignDeps, type AssignOptions, createAssigner } from "./assign.ts";
-import { onlyDatacenter } from "./upload.ts";
+import { findArchiveDatacenter } from "./upload.ts";
 import { noArchive, withArchiveWriter } from "./without-archive.ts";
 
 export type ImportOptions = AssignOptions & {
@@ -65,7 +65,7 @@ type Deps = AssignDeps & {
 const readBytes = 1024 * 1024;
 const idPattern = /^s-[0-9a-hjkmnp-tv-z]{12}$/;
 
-function idIn(name: string): string | null {
+function parseSnapshotId(name: string): string | null {
   const id = path.basename(name, ".snap");
   return idPattern.test(id) ? id : null;
 }
@@ -84,7 +84,7 @@ export function createImporter(deps: Deps) {
 
   /** A found copy only counts if this very file is its local archive, because another program may delete the copy. */
   async function findDuplicate({ name, isInStore }: ImportOptions, sha256: string) {
-    const id = isInStore ? idIn(name) : null;
+    const id = isInStore ? parseSnapshotId(name) : null;
     const namedRow = id === null ? null : await store.find(id);
     const isItsArchive =
       namedRow?.archiveSha256 === sha256 && namedRow.foundIn !== null && !isRemoteOnly(namedRow);
@@ -93,13 +93,13 @@ export function createImporter(deps: Deps) {
 
   /** Uses the ID in the file name if it is free. */
   async function chooseId({ name, isInStore }: ImportOptions, sha256: string) {
-    const idInName = idIn(name);
+    const idInName = parseSnapshotId(name);
     for (const id of [idInName, deriveSnapshotId(sha256)]) {
       if (id === null || (await store.find(id)) !== null) continue;
       if (isInStore && id === idInName) return { id, isThere: true };
       if ((await archives.stat(id)) === null) return { id, isThere: false };
       // An interrupted import left this file before its row was written.
-      if ((await digestOf(await archives.open(id))) === sha256) return { id, isThere: true };
+      if ((await hashStream(await archives.open(id))) === sha256) return { id, isThere: true };
     }
     return { id: newSnapshotId() as string, isThere: false };
   }
@@ -109,7 +109,7 @@ export function createImporter(deps: Deps) {
     // No row has this ID, so an existing file comes from an interrupted import.
     await deps.deletion.removeStray(id);
     // A script can write its next snapshot into the same file, which would replace a linked archive. Snapkeep never does.
-    const linked = isScratch || idIn(name) !== null ? await archives.link(id, file) : null;
+    const linked = isScratch || parseSnapshotId(name) !== null ? await archives.link(id, file) : null;
     if (linked !== null)
       return { how: isScratch ? ("copied" as const) : ("linked" as const), writer: linked };
     return { how: "copied" as const, writer: await archives.create(id) };
@@ -144,7 +144,7 @@ export function createImporter(deps: Deps) {
     async importFile(options: ImportOptions, subject: Omit<AuditSubject, "target">): Promise<Imported> {
       const { file, onBytes } = options;
       const open = () => createReadStream(file, { highWaterMark: readBytes });
-      const sha256 = await digestOf(open());
+      const sha256 = await hashStream(open());
       const duplicate = await findDuplicate(options, sha256);
       if (duplicate !== null && !isRemoteOnly(duplicate) && (await archives.stat(duplicate.id)) === null)
         throw new AppError({
@@ -177,7 +177,7 @@ export function createImporter(deps: Deps) {
         });
       }
       await writer.commit();
-      const plainRow = rowOf(options, id, clock, onlyDatacenter(inspection?.datacenters));
+      const plainRow = toImportedRow(options, id, clock, findArchiveDatacenter(inspection?.datacenters));
       const assignment = await assigner.forNew({ ...plainRow, metaJson: report.metaJson }, options);
       const row = { ...plainRow, ...assignment };
       const consulVersion = inspection?.serverVersions.names[0] ?? null;
@@ -201,7 +201,7 @@ export function createImporter(deps: Deps) {
   };
 }
 
-function rowOf(options: ImportOptions, id: string, clock: SeenClock, datacenter: string | null) {
+function toImportedRow(options: ImportOptions, id: string, clock: SeenClock, datacenter: string | null) {
   const { cluster, byName, requestId, correlationId, name } = options;
   const now = new Date(clock.nowMs());
   return {
@@ -223,7 +223,7 @@ function rowOf(options: ImportOptions, id: string, clock: SeenClock, datacenter:
   } as const;
 }
 
-async function digestOf(source: AsyncIterable<Buffer>): Promise<string> {
+async function hashStream(source: AsyncIterable<Buffer>): Promise<string> {
   const hash = createHash("sha256");
   for await (const chunk of source) hash.update(chunk);
   return hash.digest("hex");

@@ -11,7 +11,7 @@ import { content, daysAgo, type SnapshotChange } from "#testing/fixtures/deletio
 import { prepareRetentionFixtures, type RetentionFixture } from "#testing/fixtures/retention-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { createImporter, type ImportOptions } from "./import.ts";
-import { onlyDatacenter, uploadContext } from "./upload.ts";
+import { findArchiveDatacenter, uploadContext } from "./upload.ts";
 
 const newFixture = prepareRetentionFixtures();
 const id = "s-000000000001";
@@ -156,7 +156,7 @@ it.each([
   [{ names: ["dc1", "dc2"], hasMore: false }, null],
   [{ names: ["dc1"], hasMore: true }, null],
 ])("an archive with the datacenters %j belongs to %s", (datacenters, datacenter) => {
-  expect(onlyDatacenter(datacenters)).toBe(datacenter);
+  expect(findArchiveDatacenter(datacenters)).toBe(datacenter);
 });
 
 it.each<[string, string | RegExp, SnapshotChange, boolean]>([

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { timeInName } from "./name-time.ts";
+import { parseTimeFromFileName } from "./name-time.ts";
 
 const nowMs = Date.UTC(2026, 11, 22);
 
@@ -16,5 +16,5 @@ it.each([
   ["consul-9999999999.snap", null],
   ["nightly.snap", null],
 ])("%s means %s", (name, time) => {
-  expect(timeInName(name, nowMs)?.toISOString() ?? null).toBe(time);
+  expect(parseTimeFromFileName(name, nowMs)?.toISOString() ?? null).toBe(time);
 });

@@ -7,7 +7,7 @@ const dayAndTime =
   /(?<!\d)(20\d\d)[-_.]?(\d\d)[-_.]?(\d\d)(?:[T_. -]?(\d\d)(?:[-_.:]?(\d\d)(?:[-_.:]?(\d\d))?)?)?(?!\d)/;
 
 /** The time in a file name as UTC, or null if there is none or it is impossible. */
-export function timeInName(name: string, nowMs: number): Date | null {
+export function parseTimeFromFileName(name: string, nowMs: number): Date | null {
   const file = name.slice(name.lastIndexOf("/") + 1);
   const [, seconds] = unixTime.exec(file) ?? [];
   const [, year, month, day, hour = "00", minute = "00", second = "00"] = dayAndTime.exec(file) ?? [];

@@ -54,7 +54,7 @@ export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock:
     const remaining = datacenters.filter((dc) => toScopeKey(dc) >= fromKey);
     const searches = new Map<Datacenter, DatacenterSearch>();
     async function loadSearch(dc: Datacenter): Promise<DatacenterSearch | undefined> {
-      const [latest] = searches.has(dc) ? [] : await store.goodOf(dc, 1);
+      const [latest] = searches.has(dc) ? [] : await store.listGoodSnapshots(dc, 1);
       if (latest !== undefined) searches.set(dc, createDatacenterSearch(deps, { q, limit, dc, latest }));
       return searches.get(dc);
     }

@@ -15,7 +15,7 @@ export type Older = { source: Good; next: Good; keyPaths: readonly KeyPath[] };
  * two neighbors. Before it is written, and after retention has deleted a snapshot between them, any key can be gone.
  */
 export async function listOlderSnapshots(store: ChangeStore, dc: Datacenter, start: Good): Promise<Older[]> {
-  const sources = await store.goodOf(dc, batchSnapshots, { at: start.takenAt, id: start.id });
+  const sources = await store.listGoodSnapshots(dc, batchSnapshots, { at: start.takenAt, id: start.id });
   const summaries = await store.listKeyDeletions([start, ...sources].map(({ id }) => id));
   return sources.map((source, at) => {
     const next = sources[at - 1] ?? start;

@@ -24,7 +24,7 @@ const quickSnapshotMs = 5_000;
 export function createSecondLooks(deps: {
   store: LossStore;
   clusters: Pick<ClusterService, "exists" | "get">;
-  snapshots: Pick<SnapshotService, "ended" | "newestAttempt" | "runningIn">;
+  snapshots: Pick<SnapshotService, "ended" | "newestAttempt" | "countRunning">;
   take: (dc: Datacenter) => Promise<{ id: string }>;
   searchLosses: (dc: Datacenter) => Promise<unknown>;
   /** Datacenters that Snapkeep is writing to, by `toScopeKey`. */
@@ -100,7 +100,7 @@ export function createSecondLooks(deps: {
     const dc = { clusterId, datacenter };
     // After the clock was set back, no snapshot would ever be late enough.
     if (since === null || since.getTime() > clock.nowMs()) return;
-    if ((await snapshots.runningIn(clusterId, datacenter)) > 0) return;
+    if ((await snapshots.countRunning(clusterId, datacenter)) > 0) return;
     const last = await snapshots.newestAttempt(dc);
     if (last !== null && last.takenAt >= since) return;
     const { id } = await deps.take(dc);

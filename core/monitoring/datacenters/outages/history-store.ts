@@ -1,4 +1,9 @@
-import { isFoundCopy, isUploadSql, notReplacedSql, raftIdsOf } from "#core/backup/snapshots/index.ts";
+import {
+  buildNotReplacedSql,
+  isFoundCopy,
+  isUploadSql,
+  parseRaftServerIds,
+} from "#core/backup/snapshots/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import { hasCommonServerId } from "#core/kernel/consul-servers.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
@@ -47,7 +52,7 @@ export function createHistoryStore({ prisma }: Database) {
         id,
         takenAt: takenAt.toISOString(),
         raftIndex: Number(raftIndex),
-        serverIds: raftIdsOf(metaJson),
+        serverIds: parseRaftServerIds(metaJson),
         takenFrom: knownLeader === false || takenAt >= outage.since ? answeredBy : null,
       }));
   }
@@ -58,7 +63,7 @@ export function createHistoryStore({ prisma }: Database) {
   async function findLatestGoodSnapshot(outage: OutageKey, side: "<=" | ">"): Promise<RaftSnapshot | null> {
     const [row] = await prisma.$queryRawUnsafe<{ id: string }[]>(
       `SELECT "id" FROM "Snapshot" WHERE "clusterId" = ? AND "datacenter" = ? AND "state" = 'verified' AND "mode" <> 'file'
-        AND "takenAt" ${side} ? AND ${notReplacedSql('"id"')} ORDER BY "takenAt" DESC, "id" DESC LIMIT 1`,
+        AND "takenAt" ${side} ? AND ${buildNotReplacedSql('"id"')} ORDER BY "takenAt" DESC, "id" DESC LIMIT 1`,
       outage.clusterId,
       outage.datacenter,
       outage.since,
@@ -82,7 +87,7 @@ export function createHistoryStore({ prisma }: Database) {
       seenMs: (seenAt ?? takenAt).getTime(),
       durationMs: durationMs ?? 0,
       raftIndex: Number(raftIndex),
-      serverIds: raftIdsOf(metaJson),
+      serverIds: parseRaftServerIds(metaJson),
     }));
   }
 

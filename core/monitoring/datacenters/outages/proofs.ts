@@ -1,4 +1,4 @@
-import { datacenterTarget } from "#core/backup/snapshots/index.ts";
+import { loadDatacenterTarget } from "#core/backup/snapshots/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
@@ -120,7 +120,7 @@ export async function saveProof(
   const forkIndex = (outage ?? newer)?.forkIndex ?? null;
   const offer = isKnown ? null : { snapshotId, forkIndex, endedSeenAt: new Date(clock.seenMs()) };
   const key = outage ?? (await store.freeKey(newer ?? { ...dc, since: later.takenAt }));
-  const target = await datacenterTarget(deps.clusters, dc);
+  const target = await loadDatacenterTarget(deps.clusters, dc);
   const subject = createSystemSubject({ action: "datacenter.went_back", by: "snapkeep", target });
   await db.transaction(async (tx) => {
     await store.putProof(key, proof, offer, tx);

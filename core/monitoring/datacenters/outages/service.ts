@@ -153,7 +153,7 @@ export function createOutages(deps: Deps) {
       await judgeHistory(deps, dc, snapshotId, tracker.prove);
     },
     offers: async (): Promise<AlertOffer[]> => listAlertOffers(await store.list()),
-    heldIn: (dc: Datacenter) => listOutageSnapshotIds(deps, dc),
+    listKeptSnapshotIds: (dc: Datacenter) => listOutageSnapshotIds(deps, dc),
     async readAftermath(dc: Datacenter, since: Date): Promise<Aftermath> {
       await tracker.update();
       // An alert can begin a little after its outage.

@@ -1,4 +1,4 @@
-import { isFoundCopySql, notReplacedSql } from "#core/backup/snapshots/index.ts";
+import { buildNotReplacedSql, isFoundCopySql } from "#core/backup/snapshots/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 
@@ -7,7 +7,7 @@ export type ChoiceStore = ReturnType<typeof createChoiceStore>;
 /** A month of snapshots every minute fits. */
 const rowsMax = 50_000;
 const restorableSql = `FROM "Snapshot" WHERE "clusterId" = ? AND "datacenter" = ? AND "state" = 'verified'
-  AND ("mode" <> 'file' OR ${isFoundCopySql}) AND ${notReplacedSql('"id"')}`;
+  AND ("mode" <> 'file' OR ${isFoundCopySql}) AND ${buildNotReplacedSql('"id"')}`;
 const only = ({ clusterId, datacenter }: Datacenter) => ({ clusterId, datacenter });
 
 /** Reads what other features have stored about the snapshots and restores of a datacenter. */

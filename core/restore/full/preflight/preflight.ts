@@ -55,7 +55,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
       othersLine({
         restores: restores - ownRestores,
         partialRestores,
-        takes: await snapshots.runningIn(clusterId, datacenter),
+        takes: await snapshots.countRunning(clusterId, datacenter),
       }),
     );
     // If Consul doesn't say, the target counts as the owner of all its records.
@@ -72,7 +72,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
     mustBeKnown: boolean,
   ): Promise<CheckResult> {
     const { archiveBytes: chosenBytes } = await snapshots.get(target.snapshotId);
-    const last = await snapshots.lastOf(target.clusterId, target.datacenter);
+    const last = await snapshots.readLastSizeAndDuration(target.clusterId, target.datacenter);
     return diskSpaceLine({
       freeBytes: await snapshots.freeBytes(),
       liveBytes: liveBytes ?? last.bytes ?? (mustBeKnown ? null : chosenBytes),

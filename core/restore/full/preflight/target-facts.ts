@@ -46,7 +46,7 @@ export function createTargetFacts(deps: TargetFactsDeps) {
       lastCheck !== undefined && Math.abs(ageMs) < targetFreshMs
         ? lastCheck
         : await health.check(clusterId, datacenter);
-    const last = await snapshots.lastOf(clusterId, datacenter);
+    const last = await snapshots.readLastSizeAndDuration(clusterId, datacenter);
     const { state, leader, problem, consulVersion, serversTotal, serversHealthy, raftIndex } = current;
     const leaderName = current.servers?.find(({ isLeader }) => isLeader)?.name;
     return {

@@ -44,7 +44,7 @@ export function createPlanValues(deps: Deps) {
     // Until then, the plan's origin is unknown, and so is who may see its values.
     if (plan.state === "planning") return "The plan isn't ready.";
     if (valuesKeptUntilMs(plan) <= clock.nowMs()) return "The saved values have expired.";
-    const source = await snapshots.scopeOf(plan.snapshotId).catch(nullIfNotFound);
+    const source = await snapshots.readScope(plan.snapshotId).catch(nullIfNotFound);
     return source === null ? "The snapshot was deleted." : null;
   }
 
