@@ -20,9 +20,9 @@ import { storedAction } from "#core/monitoring/alerts/to-message.ts";
 import { proof } from "#core/monitoring/datacenters/contract.ts";
 import { parseGrants } from "#core/platform/access/grants.ts";
 import { parseTexts } from "#core/platform/clusters/view.ts";
-import { storedLines } from "#core/restore/full/preflight/line.ts";
-import { acceptedOf } from "#core/restore/full/run/outcome-words.ts";
-import { removedOf } from "#core/restore/full/run/removed.ts";
+import { parsePreflightChecks } from "#core/restore/full/preflight/line.ts";
+import { parseAcceptedWarningNames } from "#core/restore/full/run/outcome-words.ts";
+import { summarizeRemovedRecords } from "#core/restore/full/run/removed.ts";
 import { parsePlanItem } from "#core/restore/partial/plan-files/plan-item.ts";
 import { storedResult } from "#core/restore/partial/plan-files/results.ts";
 import { parseFacts, parseSelections, toFactsJson } from "#core/restore/partial/rows.ts";
@@ -116,8 +116,8 @@ it.each<[string, (text: string) => unknown]>([
   ["Loss.missingJson", (text) => JSON.parse(toMissingJson(storedMissing.read(text)))],
   ["LossReport.checkJson", storedCheck.read],
   ["Outage.proofJson", (text) => proof.parse(JSON.parse(text))],
-  ["RestorePreflight.linesJson", (linesJson) => storedLines({ linesJson })],
-  ["Restore.acceptedJson", (acceptedJson) => acceptedOf({ acceptedJson })],
+  ["RestorePreflight.linesJson", (linesJson) => parsePreflightChecks({ linesJson })],
+  ["Restore.acceptedJson", (acceptedJson) => parseAcceptedWarningNames({ acceptedJson })],
   ["Recovery.selectionJson", (selectionJson) => parseSelections({ selectionJson })],
   ["Recovery.countsJson", (countsJson) => JSON.parse(toFactsJson(parseFacts({ countsJson })))],
   ["*.items", parsePlanItem],
@@ -131,7 +131,7 @@ it.each<[string, (text: string) => unknown]>([
 
 it("the restores of 1.2.0 keep the numbers of removed and reverted records", () => {
   const removed = released("Restore.verdictJson").map((verdictJson) =>
-    removedOf({ verdictJson, returnOf: null, originJson: null }),
+    summarizeRemovedRecords({ verdictJson, returnOf: null, originJson: null }),
   );
   expect(unreadable.splice(0)).toEqual([]);
   expect(removed).toContainEqual(expect.objectContaining({ count: 5, reverted: 1, wasEmpty: false }));

@@ -8,9 +8,9 @@ import { pipeline } from "node:stream/promises";
 import { isAppError } from "#core/kernel/errors.ts";
 import {
   type ConsulBinary,
-  catalogVersion,
   findConsulBinary,
   runTempConsul,
+  stripVersionSuffix,
   type TempConsulPhase,
 } from "#core/restore/temp-consul/index.ts";
 import { type ArchiveFile, asBuffers, readBytes, readEnvOf, unreadable } from "./archive-file.ts";
@@ -86,7 +86,7 @@ async function drill(
   return {
     file,
     consulVersion: binary.version,
-    sameVersion: hasOneVersion ? archiveVersion === catalogVersion(binary.version) : null,
+    sameVersion: hasOneVersion ? archiveVersion === stripVersionSuffix(binary.version) : null,
     ...result,
   };
 }

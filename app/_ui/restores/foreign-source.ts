@@ -1,10 +1,10 @@
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
-import { sourceName } from "#core/restore/origin/names.ts";
+import { describeOriginSource } from "#core/restore/origin/names.ts";
 
 /** Where the data of a restore is from, such as `production/dc1`. null if that is the target, or wasn't recorded. */
 export const foreignSource = (origin: Origin | null | undefined): string | null =>
-  origin == null || origin.kind === "same" ? null : sourceName(origin, datacenterLabel);
+  origin == null || origin.kind === "same" ? null : describeOriginSource(origin, datacenterLabel);
 
 /** The same as the end of a sentence about the restore. Empty if there is nothing to add. */
 export function withDataFrom(origin: Origin | null | undefined): string {

@@ -4,15 +4,15 @@ import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import {
   type Archived,
+  buildNodeRepairPlan,
   createArchived,
   findReplaced,
-  planRepair,
   type RepairPlan,
   type ReplacedNode,
   repairNodes,
   type Where,
 } from "#core/restore/new-servers/index.ts";
-import { nodeTrouble, unsyncedText } from "#core/restore/new-servers/names.ts";
+import { findWorstNodeProblem, unsyncedText } from "#core/restore/new-servers/names.ts";
 import type { NextStep } from "#core/restore/verdict/index.ts";
 import type { ArchiveFile } from "../archive-file.ts";
 import type { RestoreOptions } from "./options.ts";
@@ -53,7 +53,7 @@ export async function checkNodes(
   };
   if (repair !== "no")
     Object.assign(nodes, await repairNodes(where, nodesBefore, { endSessions }).catch(recordProblem));
-  const remainingPlan = await planRepair(where, nodesBefore).catch(recordProblem);
+  const remainingPlan = await buildNodeRepairPlan(where, nodesBefore).catch(recordProblem);
   if (remainingPlan === null)
     return {
       nodes,
@@ -65,7 +65,7 @@ export async function checkNodes(
 
 function repairSteps(nodes: readonly Pick<ReplacedNode, "name" | "oldAddress" | "address">[]): NextStep[] {
   const sameAddressNodes = nodes.filter(({ oldAddress, address }) => oldAddress === address).length;
-  const trouble = nodeTrouble({ staleNodes: nodes.length, sameAddressNodes, unsyncedNodes: 0 });
+  const trouble = findWorstNodeProblem({ staleNodes: nodes.length, sameAddressNodes, unsyncedNodes: 0 });
   if (trouble === null) return [];
   return [
     {

@@ -2,22 +2,22 @@ import type { IdentityReport } from "#core/engine/archive/identity/index.ts";
 import type { Outcome } from "#core/engine/consul/index.ts";
 import { quoteForShell } from "#core/kernel/words.ts";
 import {
+  buildDeletedTokenSteps,
+  buildWorkloadSteps,
   type CheckResult,
-  deletedTokenSteps,
-  outsideSteps,
+  decidePeeringAndCaSteps,
   type RemovedCounts,
   type WorkloadImpact,
-  workloadSteps,
 } from "#core/restore/full/preflight/index.ts";
 import {
+  describeFailedComparison,
+  describeRestoreProof,
   type ExaminationResult,
   type NextStep,
   type Proof,
-  proofOf,
   type RestoreVerdict,
   toNextSteps,
   type Unexamined,
-  unexaminedText,
 } from "#core/restore/verdict/index.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
@@ -70,7 +70,7 @@ export function fromCheck(
 ): OutcomeWords {
   const mayServersDiffer = isAllSent && examination.isMissingOnNewLeader === true;
   if ("problem" in examination) {
-    const text = unexaminedText(examination, {
+    const text = describeFailedComparison(examination, {
       datacenter,
       isAnswered: state === "succeeded",
       before,
@@ -78,7 +78,7 @@ export function fromCheck(
     });
     return { outcome: "unproven", text, verdict: null, report: null };
   }
-  const { end, text } = proofOf(examination, {
+  const { end, text } = describeRestoreProof(examination, {
     datacenter,
     consulStatus,
     cutBy: cutBy ?? null,
@@ -108,7 +108,7 @@ export function nextSteps(
     ...(outcome === "unproven" ? [compareStep] : []),
     ...nodeSteps,
     ...toNextSteps({
-      ...outsideSteps(lines),
+      ...decidePeeringAndCaSteps(lines),
       leader: isSecondary,
       oldTokens: hasAclTokens,
       agentTokens: hasAclTokens,
@@ -118,8 +118,8 @@ export function nextSteps(
       sessions: hasSessions,
       cachedIntentions: workloads?.hasIntentionsBack === true,
     }),
-    ...deletedTokenSteps(lines),
-    ...workloadSteps(workloads),
+    ...buildDeletedTokenSteps(lines),
+    ...buildWorkloadSteps(workloads),
     ...(safetyFile === null ? [] : [rollbackStep]),
   ];
   return steps.map(stepText);

@@ -1,5 +1,9 @@
 import { compareArchives } from "#core/engine/archive/compare/index.ts";
-import { describeReplaced, type RemovedCounts, replacedIn } from "#core/restore/full/preflight/index.ts";
+import {
+  describeReplaced,
+  type RemovedCounts,
+  toReplacedCounts,
+} from "#core/restore/full/preflight/index.ts";
 import type { ArchiveFile } from "../archive-file.ts";
 import { readFile } from "./scratch-file.ts";
 
@@ -14,5 +18,5 @@ export async function countRemoved(
     () => archive.open(),
     { withoutCatalog: true },
   ).catch(() => null);
-  return comparison?.summary ? describeReplaced(replacedIn(comparison.summary.kinds)) : null;
+  return comparison?.summary ? describeReplaced(toReplacedCounts(comparison.summary.kinds)) : null;
 }

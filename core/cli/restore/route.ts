@@ -2,7 +2,7 @@ import type { RestoreFacts } from "#core/engine/archive/identity/index.ts";
 import { extractServerIds } from "#core/kernel/consul-servers.ts";
 import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import { readAnsweringServers } from "#core/platform/clusters/index.ts";
-import { originOf, type Route } from "#core/restore/origin/index.ts";
+import { determineSnapshotOrigin, type Route } from "#core/restore/origin/index.ts";
 import type { RestoreTarget } from "./target.ts";
 
 /** Where a file is from. The command knows no labels, and no cluster but its target. */
@@ -19,7 +19,7 @@ export async function routeOf(facts: RestoreFacts, { client, datacenter }: Resto
     servers: await readAnsweringServers({ client, datacenter }),
   };
   return {
-    origin: originOf({ label, file }, target, [target]),
+    origin: determineSnapshotOrigin({ label, file }, target, [target]),
     label,
     target,
     labelOf: createDatacenterLabeler([]),

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { primaryLine, serversLine } from "#core/restore/full/preflight/index.ts";
+import { checkReplicatedRecords, checkServerHealth } from "#core/restore/full/preflight/index.ts";
 import { assertAccepted, toText, warningsIn } from "./warnings.ts";
 
 const primary = { datacenter: "dc1", acls: "tokens", isReplicating: true } as const;
-const warnings = warningsIn([serversLine(3, 3), primaryLine("dc2", primary, 2)]);
+const warnings = warningsIn([checkServerHealth(3, 3), checkReplicatedRecords("dc2", primary, 2)]);
 
 it("names the datacenter that the ACLs belong to, and leaves out the checks that pass", () => {
   expect(warnings.map(toText)).toEqual([

@@ -1,7 +1,7 @@
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { PreflightLine, PreflightName } from "#core/restore/full/contract.ts";
-import { type CheckResult, warningText } from "#core/restore/full/preflight/index.ts";
+import { type CheckResult, formatWarningWithName } from "#core/restore/full/preflight/index.ts";
 import { visible } from "../visible-text.ts";
 import type { RestoreOptions } from "./options.ts";
 
@@ -46,6 +46,6 @@ export function assertAccepted(
   const unaccepted = warnings.filter(({ name }) => !accepted.includes(name));
   if (isStrict && unaccepted.length > 0)
     throw createConflictError(
-      `With --strict, --accept must name all warnings. Missing: ${unaccepted.map(warningText).join("; ")}.`,
+      `With --strict, --accept must name all warnings. Missing: ${unaccepted.map(formatWarningWithName).join("; ")}.`,
     );
 }

@@ -9,7 +9,7 @@ import {
   buildDatacenterHref,
   findRestoreObstacle,
 } from "#core/platform/clusters/names.ts";
-import { lackedMemory } from "#core/restore/temp-consul/index.ts";
+import { isMemoryRefusal } from "#core/restore/temp-consul/index.ts";
 import { findAddressAlerts } from "./address-alerts.ts";
 import { findAuditFeedProblems } from "./audit-feed-problems.ts";
 import { findBackupProblems } from "./backup-problems.ts";
@@ -182,7 +182,7 @@ export const conditions = {
           const last = await ask.drills.newestEnded({ clusterId, datacenter });
           if (last === null || last.state === "passed") return [];
           const name = formatDatacenterInCluster({ clusterName, datacenter });
-          const failed = lackedMemory(last.outcomeText) ? "could not start for lack of memory" : "failed";
+          const failed = isMemoryRefusal(last.outcomeText) ? "could not start for lack of memory" : "failed";
           const said = {
             severity: "warning",
             title: `The latest restore drill of ${name} ${last.state === "differs" ? "found differences" : failed}.`,

@@ -1,5 +1,5 @@
 import { dayMs } from "#core/kernel/durations.ts";
-import { lackedMemory } from "#core/restore/temp-consul/index.ts";
+import { isMemoryRefusal } from "#core/restore/temp-consul/index.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
 import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from "./condition-words.ts";
 import { proofDaysMost } from "./names.ts";
@@ -16,7 +16,7 @@ export async function findOverdueDrills({
     const dc = { clusterId, clusterName, datacenter };
     if (!(await ask.drills.isScheduled(dc))) continue;
     // The refused drill has its own warning, and another drill would be refused, too.
-    if (lackedMemory((await ask.drills.newestEnded(dc))?.outcomeText ?? null)) continue;
+    if (isMemoryRefusal((await ask.drills.newestEnded(dc))?.outcomeText ?? null)) continue;
     const said = {
       severity: "warning",
       title: `No restore or drill of ${formatDatacenterInCluster(dc)} has succeeded since ${formatUtcTimestamp(lastProven.at)}.`,

@@ -1,11 +1,11 @@
-import { openRepairsOf, type RestoreRecord } from "#core/restore/full/index.ts";
+import { parseOpenRepairs, type RestoreRecord } from "#core/restore/full/index.ts";
 import { uncheckedRepairsText } from "#core/restore/full/names.ts";
-import { leadingNodeTrouble } from "#core/restore/new-servers/names.ts";
+import { findLeadingNodeProblem } from "#core/restore/new-servers/names.ts";
 import type { AlertFinding, ConditionContext, Said } from "./condition.ts";
 import { createLinkAction, formatDatacenterInCluster } from "./condition-words.ts";
 
 function describeRepairAlert(row: RestoreRecord): Said {
-  const open = openRepairsOf(row);
+  const open = parseOpenRepairs(row);
   const name = formatDatacenterInCluster(row);
   const href = `/restores/${row.id}`;
   if (open?.hasOtherServers)
@@ -15,7 +15,7 @@ function describeRepairAlert(row: RestoreRecord): Said {
       detail: uncheckedRepairsText,
       action: createLinkAction("View", href),
     };
-  const nodes = open && leadingNodeTrouble(open);
+  const nodes = open && findLeadingNodeProblem(open);
   const words =
     nodes !== null
       ? { title: `${nodes.title} in the catalog of ${name}.`, detail: nodes.detail }

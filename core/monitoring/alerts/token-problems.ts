@@ -1,7 +1,7 @@
 import { toScopeKey } from "#core/kernel/scope.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
-import { openRepairsOf } from "#core/restore/full/index.ts";
+import { parseOpenRepairs } from "#core/restore/full/index.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
 import { createLinkAction, findExpiryAlerts, judgeEachDatacenter } from "./condition-words.ts";
 
@@ -15,7 +15,7 @@ export async function findTokenProblems(context: ConditionContext): Promise<Aler
   const restored = new Set([
     ...(await ask.restores.busyDatacenters()),
     ...(await ask.restores.withOpenRepairs())
-      .filter((row) => !openRepairsOf(row)?.hasOtherServers)
+      .filter((row) => !parseOpenRepairs(row)?.hasOtherServers)
       .map(toScopeKey),
   ]);
   const open = new Map((await ask.alerts.openAlerts()).map(({ key, since }) => [key, since.getTime()]));

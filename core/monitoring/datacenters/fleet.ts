@@ -2,7 +2,7 @@ import { toScopeKey } from "#core/kernel/scope.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { UnreachedCluster } from "#core/platform/clusters/contract.ts";
 import { assessDatacenterCondition } from "#core/platform/clusters/names.ts";
-import { suggestedOf } from "#core/restore/full/choice/index.ts";
+import { getSuggestedSnapshot } from "#core/restore/full/choice/index.ts";
 import { groupAlerts } from "./alert-groups.ts";
 import type { FleetRow, VerdictList } from "./contract.ts";
 import type { FullSituation } from "./situations.ts";
@@ -27,7 +27,7 @@ function toFleetRow(situation: FullSituation): FleetRow {
     verdict: { kind, tone, isInTrouble, label, headline, headlineParts },
     facts: situation.facts.map(({ name, state, title, short, at }) => ({ name, state, title, short, at })),
     lastGoodAt: situation.lastVerifiedAt,
-    suggestedAt: situation.toRestore && suggestedOf(situation.toRestore).takenAt,
+    suggestedAt: situation.toRestore && getSuggestedSnapshot(situation.toRestore).takenAt,
   };
 }
 

@@ -1,6 +1,6 @@
 import { formatLossCounts, type Loss } from "#core/inspect/changes/contract.ts";
 import type { LargeLoss } from "#core/inspect/changes/index.ts";
-import { suggestedOf } from "#core/restore/full/choice/index.ts";
+import { getSuggestedSnapshot } from "#core/restore/full/choice/index.ts";
 import { newRestoreHref } from "#core/restore/full/names.ts";
 import type { DatacenterAction } from "./contract.ts";
 import { pickNewerStaleSnapshot } from "./outages/standing.ts";
@@ -39,7 +39,7 @@ export function findStaleCandidate(situation: Situation): { id: string; takenAt:
       : null;
   const stale = (outage && pickNewerStaleSnapshot(outage)) ?? offered;
   // Once the new servers have data and a snapshot of their own, a full restore of the stale one would lose writes.
-  const otherwise = findRebuild(situation)?.snapshot ?? (toRestore && suggestedOf(toRestore));
+  const otherwise = findRebuild(situation)?.snapshot ?? (toRestore && getSuggestedSnapshot(toRestore));
   return stale !== null && stale.takenAt > (otherwise?.takenAt ?? "") ? stale : null;
 }
 
@@ -54,7 +54,7 @@ export function describeNewerStale(situation: Pick<Situation, "newerStale" | "no
 
 /** Opens the form of a restore, which first asks how to reach the servers. null: there is nothing to restore. */
 export function connectAndRestore({ toRestore, newerStale, health }: Situation): DatacenterAction | null {
-  const good = toRestore && (toRestore.pick === "none" ? health : suggestedOf(toRestore).id);
+  const good = toRestore && (toRestore.pick === "none" ? health : getSuggestedSnapshot(toRestore).id);
   const from = newerStale?.isComplete ? newerStale.id : good;
   return from === null ? null : { kind: "link", label: restoreOntoLabel, href: newRestoreHref(from, true) };
 }
@@ -69,7 +69,7 @@ export function findRebuildPreferringStale(situation: Situation): Rebuild | null
 function findRebuild(situation: Situation): Rebuild | null {
   const { health, alerts, toRestore } = situation;
   if (health.state !== "ok" || health.movedAddress !== undefined || toRestore === null) return null;
-  const { id, takenAt } = suggestedOf(toRestore);
+  const { id, takenAt } = getSuggestedSnapshot(toRestore);
   const snapshot = { snapshotId: id, takenAt };
   if (health.tokenProblem === undefined) {
     const newServersSince = findEmptyLeaderTime(situation) ?? health.newServersSince;

@@ -2,7 +2,7 @@ import type { z } from "zod";
 import type { Losses } from "#core/inspect/changes/index.ts";
 import type { Rights } from "#core/kernel/operation.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
-import { suggestedOf } from "#core/restore/full/choice/index.ts";
+import { getSuggestedSnapshot } from "#core/restore/full/choice/index.ts";
 import type {
   CardList,
   DatacenterCard,
@@ -54,7 +54,7 @@ function buildDatacenterPage(situation: FullSituation, serverBuild: string | nul
   const offered = [offer, situation.nextOffer].find((candidate) => !candidate?.proof?.showsAccident);
   const isLossLater = ofLoss !== undefined && ofLoss.takenAt > (offered?.takenAt ?? "");
   const needed = findRebuildPreferringStale(situation)?.snapshot ?? (isLossLater ? ofLoss : offered);
-  const pickedId = needed?.snapshotId ?? (toRestore && suggestedOf(toRestore).id);
+  const pickedId = needed?.snapshotId ?? (toRestore && getSuggestedSnapshot(toRestore).id);
   const steps = buildOutageSteps(situation, connectAndRestore(situation));
   const now = buildLiveState(situation, serverBuild);
   return { ...toDatacenterRow(situation), now, steps, pickedId, toRestore, newerStale, offer };

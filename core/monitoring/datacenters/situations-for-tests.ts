@@ -1,6 +1,6 @@
 import type { Loss, MissingPart } from "#core/inspect/changes/contract.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
-import { onlyLatest } from "#core/restore/full/choice/index.ts";
+import { createLatestOnlyChoice } from "#core/restore/full/choice/index.ts";
 import type { Situation } from "./situation.ts";
 
 export const toTestTime = (time: string) => `2026-07-23T${time}:00.000Z`;
@@ -25,7 +25,7 @@ export const fine: Situation = {
     removal: null,
   },
   lastGood: { id: "s-1", takenAt: toTestTime("02:32") },
-  toRestore: onlyLatest({ id: "s-1", takenAt: toTestTime("02:32") }),
+  toRestore: createLatestOnlyChoice({ id: "s-1", takenAt: toTestTime("02:32") }),
   denial: null,
   live: {
     check: { state: "checked", checkedAt: toTestTime("03:14"), keys: 4_812, problem: null, notChecked: [] },

@@ -12,7 +12,7 @@ import type { Fact } from "#core/monitoring/protection/contract.ts";
 import type { ProtectionService } from "#core/monitoring/protection/index.ts";
 import { computeReach, isPartlyInReach } from "#core/platform/access/contract.ts";
 import type { HealthMonitor } from "#core/platform/clusters/index.ts";
-import { onlyLatest, suggestedOf } from "#core/restore/full/choice/index.ts";
+import { createLatestOnlyChoice, getSuggestedSnapshot } from "#core/restore/full/choice/index.ts";
 import type { FindToRestore } from "#core/restore/full/index.ts";
 import type { DatacenterRow } from "./contract.ts";
 import { findLastGood, type LastGoodDeps } from "./last-good.ts";
@@ -127,7 +127,7 @@ export function createSituations(deps: SituationDeps) {
         lastGood,
         lastGoodForPrograms: null,
         laterCopy: latest?.id === lastGood?.id ? undefined : latest,
-        toRestore: latest === undefined ? null : onlyLatest(latest),
+        toRestore: latest === undefined ? null : createLatestOnlyChoice(latest),
         awaitsSearch: (lastGood?.seenAt ?? "") > (searchedUntil.get(toScopeKey(health)) ?? ""),
         lastVerifiedAt: verified.get(toScopeKey(health))?.takenAt ?? null,
         denial: denial ?? health.tokenProblem ?? null,
@@ -167,7 +167,10 @@ export function createSituations(deps: SituationDeps) {
     // The counts of a new snapshot can show a wipe before the search does. The verdict must not be green meanwhile.
     if (awaitsSearch && toRestore?.complete && live.check.problem === null)
       situation.live = { ...live, check: { ...live.check, state: "waiting" } };
-    else if (toRestore?.pick === "complete" && (await isUnsearched(suggestedOf(toRestore).id, live))) {
+    else if (
+      toRestore?.pick === "complete" &&
+      (await isUnsearched(getSuggestedSnapshot(toRestore).id, live))
+    ) {
       const problem = `${toRestore.reason} An archive that was found or imported has more, so compare it with the datacenter.`;
       situation.live = { ...live, check: { ...live.check, state: "partial", problem } };
     }

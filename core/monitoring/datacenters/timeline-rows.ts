@@ -5,7 +5,7 @@ import { parseRestoreNote } from "#core/kernel/restore-note.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatUtcShort } from "#core/kernel/time-words.ts";
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
-import { parseFacts, parseSelections, selectionNames } from "#core/restore/partial/index.ts";
+import { formatSelectionNames, parseFacts, parseSelections } from "#core/restore/partial/index.ts";
 import type { TimelineRow } from "./contract.ts";
 import {
   buildLossPhrase,
@@ -233,7 +233,7 @@ const undoneWords: Partial<Record<PartialRestoreEntry["state"], string>> = {
 
 export function buildPartialRestoreRow(partialRestore: PartialRestoreEntry): TimelineRow {
   const selections = parseSelections(partialRestore);
-  const selected = selectionNames(selections);
+  const selected = formatSelectionNames(selections);
   const noun = selections.some((selection) => "kind" in selection) ? "record" : "key";
   const { applied, delete: deleted } = parseFacts(partialRestore).counts;
   const byName = partialRestore.approval?.requestedBy ?? partialRestore.byName;
@@ -257,7 +257,7 @@ export function buildPartialRestoreRow(partialRestore: PartialRestoreEntry): Tim
 }
 
 export function toUndoRow(undo: UndoEntry): TimelineRow {
-  const what = toNamePhrase(formatShortList(selectionNames(parseSelections(undo)), namedMax));
+  const what = toNamePhrase(formatShortList(formatSelectionNames(parseSelections(undo)), namedMax));
   const isComplete = undo.isLast && undo.state === "undone";
   const byName = undo.byName ?? "Someone";
   return createTimelineRow({

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { Loss, MissingPart } from "#core/inspect/changes/contract.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
-import { onlyLatest } from "#core/restore/full/choice/index.ts";
+import { createLatestOnlyChoice } from "#core/restore/full/choice/index.ts";
 import { buildFleetOverview } from "./fleet.ts";
 import { verdictKinds } from "./names.ts";
 import { buildLiveState } from "./now.ts";
@@ -241,7 +241,7 @@ it.each<[string, Situation, boolean]>([
     "are new and empty in the latest snapshot, too",
     withLiveState(
       { large },
-      { ...replaced, toRestore: onlyLatest({ id: "s-empty", takenAt: toTestTime("03:12") }) },
+      { ...replaced, toRestore: createLatestOnlyChoice({ id: "s-empty", takenAt: toTestTime("03:12") }) },
     ),
     true,
   ],
@@ -307,7 +307,7 @@ it.each([
 );
 
 it("offers empty new servers the latest snapshot of the old ones, not that of an earlier loss", () => {
-  const toRestore = onlyLatest({ id: "s-2", takenAt: toTestTime("03:00") });
+  const toRestore = createLatestOnlyChoice({ id: "s-2", takenAt: toTestTime("03:00") });
   expect(
     judgeDatacenterStatus(withLiveState({ large }, { ...replaced, toRestore })).actions[0],
   ).toMatchObject({

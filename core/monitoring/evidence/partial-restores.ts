@@ -1,6 +1,6 @@
 import { groupBy } from "#core/kernel/group-by.ts";
 import { withoutKeyNames } from "#core/platform/audit/names.ts";
-import { parseSelections, selectionNames } from "#core/restore/partial/index.ts";
+import { formatSelectionNames, parseSelections } from "#core/restore/partial/index.ts";
 import type { Evidence } from "./contract.ts";
 import type { Span } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
@@ -25,7 +25,7 @@ export function listPartialRestores({ entries, plans, approvalOf }: Stored, { fr
         at: intent.at.toISOString(),
         action: intent.action === "recovery.undo" ? "undo" : "apply",
         snapshotId: intent.snapshotId,
-        selected: plan === undefined ? [] : selectionNames(parseSelections(plan)),
+        selected: plan === undefined ? [] : formatSelectionNames(parseSelections(plan)),
         outcome: end?.outcome ?? null,
         text: end?.detail == null ? null : withoutKeyNames(end.detail),
         byName: approval?.requestedBy ?? actorName,

@@ -2,10 +2,10 @@ import { expect, it } from "vitest";
 import { findRecordOwner, type RecordFields } from "#core/engine/archive/index.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import type { DifferenceGroup, DifferenceSelection, LeftOutReason } from "./contract.ts";
-import { focusOn, isPreselected, parseWithin, toWithin } from "./focus.ts";
+import { createSelectionFocus, isPreselected, parseWithin, toWithin } from "./focus.ts";
 import { createFolders } from "./folders.ts";
 import type { LaterChangeOf } from "./later-changes.ts";
-import { whyLeftOut } from "./left-out.ts";
+import { findLeftOutReason } from "./left-out.ts";
 import type { RecordFacts } from "./record-facts.ts";
 import { collectChoice, selectFrom } from "./select.ts";
 
@@ -53,7 +53,7 @@ it.each<[string, LeftOutReason | null, Partial<DifferenceLine> & { fields?: Reco
 ])("the reason to leave out %s is %s", (_, reason, { fields = {}, ...more }) => {
   const line = { ...changedKey, ...more };
   const owner = line.kind === "kv" ? null : findRecordOwner({ kind: line.kind, identity: line.id, fields });
-  expect(whyLeftOut(line, { vaults: ["safe/"], owner })).toBe(reason);
+  expect(findLeftOutReason(line, { vaults: ["safe/"], owner })).toBe(reason);
 });
 
 const within = toWithin(
@@ -87,8 +87,8 @@ it.each<[string, boolean, Partial<DifferenceLine & RecordFacts>]>([
   ["a removed policy", false, { kind: "acl-policy", change: "removed" }],
 ])("%s is preselected: %s", (_, expected, more) => {
   const one = { ...changedKey, identityNow: null, deletesItems: false, ...more };
-  expect(isPreselected(one, one, focusOn(parseWithin(within), laterChangeOf))).toBe(expected);
-  expect(isPreselected(one, one, focusOn(parseWithin(), laterChangeOf))).toBe(false);
+  expect(isPreselected(one, one, createSelectionFocus(parseWithin(within), laterChangeOf))).toBe(expected);
+  expect(isPreselected(one, one, createSelectionFocus(parseWithin(), laterChangeOf))).toBe(false);
 });
 
 it.each<[string, boolean, Partial<DifferenceLine & RecordFacts>]>([
@@ -102,7 +102,10 @@ it.each<[string, boolean, Partial<DifferenceLine & RecordFacts>]>([
   ["a key that was deleted later", false, { id: keyId("app/new"), change: "removed" }],
 ])("%s stands apart as rewritten: %s", (_, isRewritten, more) => {
   const line = { ...changedKey, ...more };
-  const fate = focusOn(parseWithin(within), laterChangeOf).fateOf(line, line.identityNow);
+  const fate = createSelectionFocus(parseWithin(within), laterChangeOf).classifyDifference(
+    line,
+    line.identityNow,
+  );
   expect(fate).toBe(isRewritten ? "rewritten" : undefined);
 });
 
@@ -168,7 +171,7 @@ it("keeps the list short if each key has its own folder", () => {
   const keys = Array.from({ length: 1_000 }, (_, n) => [`jobs/${n}/state`, `${n}/state`]).flat();
   const folders = createFolders();
   for (const key of keys) folders.add(key);
-  expect(new Set(keys.map(folders.titleOf)).size).toBe(101);
+  expect(new Set(keys.map(folders.getGroupTitle)).size).toBe(101);
 });
 
 it("a focus with too many parts is refused", () => {

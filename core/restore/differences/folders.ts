@@ -1,7 +1,7 @@
 const topFoldersMax = 100;
 const subfoldersMax = 8;
 
-function foldersOf(key: string): { top: string; sub: string } {
+function getTopAndSubfolder(key: string): { top: string; sub: string } {
   const top = key.slice(0, key.indexOf("/") + 1);
   return { top, sub: key.slice(0, key.indexOf("/", top.length) + 1) || top };
 }
@@ -11,14 +11,14 @@ export function createFolders() {
   const subfolders = new Map<string, Set<string>>();
   return {
     add(key: string): void {
-      const { top, sub } = foldersOf(key);
+      const { top, sub } = getTopAndSubfolder(key);
       if (!subfolders.has(top) && subfolders.size < topFoldersMax) subfolders.set(top, new Set());
       const siblings = subfolders.get(top);
       if (siblings !== undefined && siblings.size <= subfoldersMax) siblings.add(sub);
     },
     /** Call it after all keys were added. */
-    titleOf(key: string): string {
-      const { top, sub } = foldersOf(key);
+    getGroupTitle(key: string): string {
+      const { top, sub } = getTopAndSubfolder(key);
       if (top === "") return "Keys without a folder";
       const siblings = subfolders.get(top);
       if (siblings === undefined) return "Other folders";

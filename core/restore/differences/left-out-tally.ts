@@ -1,7 +1,7 @@
 import { getRecordKindLabels } from "#core/engine/archive/names.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import type { DifferenceList, LeftOutReason } from "./contract.ts";
-import { keyTextOf, restorableKindOf } from "./left-out.ts";
+import { decodeDifferenceKey, toRestorableKind } from "./left-out.ts";
 import { createReturnedRecords } from "./returned-records.ts";
 
 /** `lostLine`: the datacenter went back, and this difference may be one of its lost writes. */
@@ -15,7 +15,7 @@ const accessorId = /^[\da-f-]{36}$/i;
 /** Whether its owner writes it again. Nobody does that for an external service. */
 function isSelfHealing(reason: LeftOutReason, line: DifferenceLine): boolean {
   if (reason === "catalog") return line.kind !== "service" || line.id.endsWith("/consul");
-  if (reason === "vault") return /(^|\/)core\/(leader\/|lock$)/.test(keyTextOf(line));
+  if (reason === "vault") return /(^|\/)core\/(leader\/|lock$)/.test(decodeDifferenceKey(line));
   return reason === "locks" || reason === "replicated";
 }
 
@@ -39,7 +39,7 @@ export function createLeftOutTally(labelOf: (line: DifferenceLine) => string, sh
         returnedTokens.push({ label: labelOf(line), command: `consul acl token delete -id ${line.id}` });
         return;
       }
-      const hasName = reason === "catalog" || restorableKindOf(line) !== undefined;
+      const hasName = reason === "catalog" || toRestorableKind(line) !== undefined;
       const name = hasName ? labelOf(line) : getRecordKindLabels(line.kind, line.typeName).title;
       entry.lost ??= { count: 0, names: [] };
       entry.lost.count += 1;

@@ -5,7 +5,7 @@ import { cleanText } from "#core/kernel/clean-text.ts";
 import { toKindAndIdentity } from "#core/restore/partial/index.ts";
 import type { DifferenceGroup, DifferenceList } from "./contract.ts";
 import { type Focus, isPreselected } from "./focus.ts";
-import { keyTextOf, restorableKindOf, whyLeftOut } from "./left-out.ts";
+import { decodeDifferenceKey, findLeftOutReason, toRestorableKind } from "./left-out.ts";
 import { createLeftOutTally, type LeftOutDifference } from "./left-out-tally.ts";
 import type { DifferenceSurvey } from "./survey.ts";
 
@@ -27,14 +27,14 @@ export function createSorter(survey: DifferenceSurvey, focus: Focus) {
   return (compared: DifferenceLine): SortedDifference | null => {
     const facts = survey.records.get(toKindAndIdentity(compared.kind, compared.id));
     if (facts?.isListed === false) return null;
-    const line = facts?.identityNow ? pairedWith(facts.identityNow, compared, survey) : compared;
-    const fate = focus.fateOf(line, facts?.identityNow);
+    const line = facts?.identityNow ? pairWithRecreatedRecord(facts.identityNow, compared, survey) : compared;
+    const fate = focus.classifyDifference(line, facts?.identityNow);
     if (fate === "newer") return { reason: fate };
     const isReturned = focus.showsAccident && line.change === "added";
     const reason = isReturned
       ? "returned"
-      : whyLeftOut(line, { vaults: survey.vaults, owner: facts?.owner ?? null });
-    const kind = restorableKindOf(line);
+      : findLeftOutReason(line, { vaults: survey.vaults, owner: facts?.owner ?? null });
+    const kind = toRestorableKind(line);
     if (reason !== null || kind === undefined) {
       return {
         reason: reason ?? "unsupported",
@@ -61,7 +61,7 @@ export function createSorter(survey: DifferenceSurvey, focus: Focus) {
 
 /** The folder of a key, or the type of another record. */
 export const findGroupTitle = (line: DifferenceLine, { folders }: DifferenceSurvey): string =>
-  line.kind === "kv" ? folders.titleOf(keyTextOf(line)) : formatKindTitle(line);
+  line.kind === "kv" ? folders.getGroupTitle(decodeDifferenceKey(line)) : formatKindTitle(line);
 
 export async function* sortDifferences(
   lines: AsyncIterable<DifferenceLine>,
@@ -75,7 +75,11 @@ export async function* sortDifferences(
   }
 }
 
-function pairedWith(identityNow: string, line: DifferenceLine, { added }: DifferenceSurvey): DifferenceLine {
+function pairWithRecreatedRecord(
+  identityNow: string,
+  line: DifferenceLine,
+  { added }: DifferenceSurvey,
+): DifferenceLine {
   const after = line.after ?? added.get(toKindAndIdentity(line.kind, identityNow)) ?? null;
   return { ...line, change: "changed", after };
 }
@@ -97,14 +101,14 @@ export async function toDifferenceList(
   showsAccident = false,
 ): Promise<DifferenceList> {
   const groups: DifferenceGroup[] = [];
-  const labelOf = (line: DifferenceLine): string =>
+  const formatDifferenceLabel = (line: DifferenceLine): string =>
     cleanText(
       line.kind === "kv"
-        ? keyTextOf(line)
+        ? decodeDifferenceKey(line)
         : (records.get(toKindAndIdentity(line.kind, line.id))?.label ?? line.id),
       labelCharsMax,
     );
-  const leftOut = createLeftOutTally(labelOf, showsAccident);
+  const leftOut = createLeftOutTally(formatDifferenceLabel, showsAccident);
   for await (const difference of sorted) {
     if ("reason" in difference) {
       leftOut.add(difference);
@@ -123,10 +127,10 @@ export async function toDifferenceList(
     if (group.items.length < itemsPerGroupMax)
       group.items.push({
         id,
-        label: labelOf(line),
+        label: formatDifferenceLabel(line),
         ...(line.kind === "kv" && { keyId: toShortName(line.id).keyId }),
       });
-    if (group.kind === "kv" && group.fate !== undefined) addFirstKey(group, line, labelOf);
+    if (group.kind === "kv" && group.fate !== undefined) addFirstKey(group, line, formatDifferenceLabel);
   }
   const share = Math.ceil(itemsMax / groups.length);
   return {

@@ -27,7 +27,7 @@ async function judge(snapshotWrites: Write[], liveWrites: Write[], survivorIndex
   return differencesOf(snapshot, live).map((difference) => ({
     ...difference,
     focus,
-    fate: focus.fateOf(difference.line),
+    fate: focus.classifyDifference(difference.line),
     isSelected: isPreselected(difference.line, undefined, focus),
   }));
 }
@@ -168,6 +168,14 @@ it("a file from before the index fell brings back old values, and only later wri
   const old = [idle, idle, idle, key("a", 1), key("b", 1)];
   const [snapshot, live] = [replay([key("a", 2), key("b", 2)]), replay([...old, key("b", 3)])];
   const abandoned = await toHistory(replay(old));
-  const { fateOf } = await findLostWrites(await toHistory(snapshot), await toHistory(live), null, abandoned);
-  expect(differencesOf(snapshot, live).map(({ line }) => fateOf(line))).toEqual(["unsure", "rewritten"]);
+  const { classifyDifference } = await findLostWrites(
+    await toHistory(snapshot),
+    await toHistory(live),
+    null,
+    abandoned,
+  );
+  expect(differencesOf(snapshot, live).map(({ line }) => classifyDifference(line))).toEqual([
+    "unsure",
+    "rewritten",
+  ]);
 });

@@ -14,7 +14,7 @@ import { restorableKinds } from "#core/restore/partial/contract.ts";
 import { toKindAndIdentity } from "#core/restore/partial/index.ts";
 import type { Fate } from "./contract.ts";
 import type { Focus } from "./focus.ts";
-import { restorableKindOf } from "./left-out.ts";
+import { toRestorableKind } from "./left-out.ts";
 
 /**
  * @param survivorIndex the highest raft index of the servers that came back from an outage, if all are known
@@ -36,7 +36,7 @@ export async function findLostWrites(
   const wasCreatedLater = await findCreatedAfter(high, [snapshot, live]);
 
   /** `newer`: the snapshot has nothing that the datacenter has missed. */
-  function fateOf(line: DifferenceLine): Fate | "newer" {
+  function classifyDifference(line: DifferenceLine): Fate | "newer" {
     const { kind, before, after } = line;
     if (before === null) {
       if (wasCreatedLater(line)) return "newer";
@@ -56,8 +56,8 @@ export async function findLostWrites(
   }
   // Without a fork, nothing is meant: a manual restore is usually deliberate.
   const isMeant = (line: DifferenceLine): boolean =>
-    hasFork && fateOf(line) === "lost" && !line.before?.lockIndex && !line.after?.lockIndex;
-  return { fateOf, isMeant };
+    hasFork && classifyDifference(line) === "lost" && !line.before?.lockIndex && !line.after?.lockIndex;
+  return { classifyDifference, isMeant };
 }
 
 /** @returns a test for a record that only one side has */
@@ -75,7 +75,7 @@ async function findCreatedAfter(raftIndex: number, sides: readonly History[]) {
   return (line: DifferenceLine): boolean => {
     const { kind, id, before, after } = line;
     if (kind === "kv") return keys.has(Buffer.from(id, "base64url"));
-    if (restorableKindOf(line) !== undefined) return records.has(toKindAndIdentity(kind, id));
+    if (toRestorableKind(line) !== undefined) return records.has(toKindAndIdentity(kind, id));
     // The list only names these, so their last write is close enough.
     return ((before ?? after)?.modifyIndex ?? Number.POSITIVE_INFINITY) > raftIndex;
   };

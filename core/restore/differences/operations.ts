@@ -6,7 +6,7 @@ import { evaluateAccess } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
 import { partialRestoreRef } from "#core/restore/partial/contract.ts";
-import { labelOf, type PartialRestoreService } from "#core/restore/partial/index.ts";
+import { formatPartialRestoreLabel, type PartialRestoreService } from "#core/restore/partial/index.ts";
 import {
   differenceList,
   differenceListInput,
@@ -27,10 +27,10 @@ export function createDifferenceOperations(deps: {
 }) {
   const { differences, comparisons, partialRestores, snapshots } = deps;
   const restoreTarget = createRestoreTarget(deps, (aim) =>
-    labelOf({ ...aim, selections: [{ differences: "what differs" }] }),
+    formatPartialRestoreLabel({ ...aim, selections: [{ differences: "what differs" }] }),
   );
 
-  function snapshotOf(id: string): string {
+  function requireSideASnapshotId(id: string): string {
     const { snapshotId } = comparisons.get(id).a;
     if (snapshotId === null)
       throw createConflictError("A plan restores side A. Compare again with a snapshot on that side.");
@@ -89,18 +89,21 @@ export function createDifferenceOperations(deps: {
         // A comparison that the caller can't see must get the same error as an unknown one.
         if (caller.kind !== "system" && !evaluateAccess(caller, "snapshot.read", compared.scopes).allowed)
           return compared;
-        const target = await restoreTarget(context, { ...input, snapshotId: snapshotOf(input.id) });
+        const target = await restoreTarget(context, {
+          ...input,
+          snapshotId: requireSideASnapshotId(input.id),
+        });
         // The plan also reveals what side B contains.
         return { ...target, scopes: [...target.scopes, ...compared.scopes] };
       },
       before: async (input) => {
-        await snapshots.checkArchive(snapshotOf(input.id));
+        await snapshots.checkArchive(requireSideASnapshotId(input.id));
         // Creating the list inside the transaction would block other writers.
         await differences.list(input);
       },
       run: async (context, input) => {
         const selected = await differences.select(input);
-        const request = { ...input, ...selected, snapshotId: snapshotOf(input.id) };
+        const request = { ...input, ...selected, snapshotId: requireSideASnapshotId(input.id) };
         return beginAfterCommit(
           context,
           await partialRestores.preparePlan(request, toStartedBy(context), context.tx),

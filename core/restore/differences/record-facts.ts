@@ -42,8 +42,8 @@ type Side = {
 type Links = { names: LinkNames; idsNow: ReadonlySet<string> };
 
 const noLinks: Links = { names: { before: new Map(), after: new Map() }, idsNow: new Set() };
-const keyOf = ({ kind, identity }: WantedRecord): string => toKindAndIdentity(kind, identity);
-const nameKeyOf = ({ kind, fields }: WantedRecord): string =>
+const toIdentityKey = ({ kind, identity }: WantedRecord): string => toKindAndIdentity(kind, identity);
+const toNameKey = ({ kind, fields }: WantedRecord): string =>
   toKindAndIdentity(kind, toRecordName(kind, fields));
 
 /**
@@ -66,22 +66,22 @@ async function readRecordFacts(a: Side, b: Side): Promise<Map<string, RecordFact
   const [before, after] = [await readSide(a, facts), await readSide(b, facts)];
   const links = [...after.values()].some(({ kind }) => isAclKind(kind)) ? await readLinks(a, b) : noLinks;
   const added = groupBy(
-    [...after.values()].filter((record) => !before.has(keyOf(record))),
-    nameKeyOf,
+    [...after.values()].filter((record) => !before.has(toIdentityKey(record))),
+    toNameKey,
   );
   for (const [key, record] of before) {
     const { kind, identity, fields } = record;
     const now =
       after.get(key) ??
-      added.get(nameKeyOf(record))?.find((candidate) => hasSameName(kind, fields, candidate.fields));
+      added.get(toNameKey(record))?.find((candidate) => hasSameName(kind, fields, candidate.fields));
     if (now === undefined) continue;
     const { isEqual, deletesItems } = compareStored(record, now.fields, links.names);
     // An index leaves out very large fields.
     const isUnknown = hasCutValue(JSON.stringify([fields, now.fields]));
     const lacksLinks = now.identity !== identity && links.idsNow.has(identity);
-    facts.set(keyOf(now), { ...factsOf(now), isListed: false });
+    facts.set(toIdentityKey(now), { ...toRecordFacts(now), isListed: false });
     facts.set(key, {
-      ...factsOf(record),
+      ...toRecordFacts(record),
       identityNow: now.identity,
       isListed: !isEqual || isUnknown || lacksLinks,
       deletesItems: deletesItems || isUnknown,
@@ -90,7 +90,7 @@ async function readRecordFacts(a: Side, b: Side): Promise<Map<string, RecordFact
   return facts;
 }
 
-function factsOf(record: WantedRecord): RecordFacts {
+function toRecordFacts(record: WantedRecord): RecordFacts {
   const { kind, fields } = record;
   const description =
     kind === "acl-token" ? getTextField(fields, "Name") || getTextField(fields, "Description") : "";
@@ -112,22 +112,23 @@ async function readSide({ identities, open }: Side, facts: Map<string, RecordFac
     for await (const stored of readIndexRecords(await open(), kind)) {
       const record = wanted.has(stored.identity) ? toWantedRecord(stored) : null;
       if (record === null) continue;
-      const recordFacts = factsOf(record);
-      if (recordFacts.owner === null) records.set(keyOf(record), record);
+      const recordFacts = toRecordFacts(record);
+      if (recordFacts.owner === null) records.set(toIdentityKey(record), record);
       // A record has an owner if it has one on either side.
-      if (recordFacts.owner !== null || !facts.has(keyOf(record))) facts.set(keyOf(record), recordFacts);
+      if (recordFacts.owner !== null || !facts.has(toIdentityKey(record)))
+        facts.set(toIdentityKey(record), recordFacts);
     }
   return records;
 }
 
 async function readLinks(a: Side, b: Side): Promise<Links> {
   const index = await b.open();
-  const [before, after] = [await linkableNames(await a.open()), await linkableNames(index)];
+  const [before, after] = [await readPolicyAndRoleNames(await a.open()), await readPolicyAndRoleNames(index)];
   // A link to a renamed record hasn't changed.
   return { names: { before: new Map([...before, ...after]), after }, idsNow: await readLinkedAclIds(index) };
 }
 
-async function linkableNames(index: ContentsIndex): Promise<Map<string, string>> {
+async function readPolicyAndRoleNames(index: ContentsIndex): Promise<Map<string, string>> {
   const names = new Map<string, string>();
   for (const kind of ["acl-policy", "acl-role"] as const)
     for await (const { identity, fields } of readIndexRecords(index, kind))

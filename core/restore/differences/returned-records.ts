@@ -1,6 +1,6 @@
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import type { ReturnedRecords } from "./contract.ts";
-import { restorableKindOf } from "./left-out.ts";
+import { toRestorableKind } from "./left-out.ts";
 
 const namesMax = 200;
 
@@ -8,7 +8,7 @@ const namesMax = 200;
 export function createReturnedRecords(labelOf: (line: DifferenceLine) => string) {
   const result: ReturnedRecords = { tokens: [], others: [], unnamedCount: 0 };
   function add(line: DifferenceLine): void {
-    const kind = restorableKindOf(line);
+    const kind = toRestorableKind(line);
     if (kind === undefined || kind === "kv") return;
     const { tokens, others } = result;
     if ((kind === "acl-token" ? tokens : others).length >= namesMax) result.unnamedCount += 1;

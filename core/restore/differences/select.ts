@@ -1,12 +1,16 @@
 import { AppError } from "#core/kernel/errors.ts";
 import { type PlannedSelection, plannedKeysMax, type Selection } from "#core/restore/partial/contract.ts";
-import { toBulkChoice, toKindAndIdentity, tooMuch } from "#core/restore/partial/index.ts";
+import {
+  createSelectionTooLargeError,
+  toBulkChoice,
+  toKindAndIdentity,
+} from "#core/restore/partial/index.ts";
 import type { DifferenceGroup, DifferenceList, DifferenceSelection } from "./contract.ts";
 import type { SortedDifference } from "./list.ts";
 
 type IsSelected = (groupId: number, itemId: number) => boolean;
 
-const invalid = (userMessage: string) =>
+const createInvalidGroupsError = (userMessage: string) =>
   new AppError({ code: "invalid_input", field: "groups", userMessage });
 
 /**
@@ -26,12 +30,12 @@ export function selectFrom(list: DifferenceList, input: DifferenceSelection, isO
     [...groups].some((id) => id >= list.groups.length) ||
     [...items, ...except].some((id) => !listed.has(id))
   )
-    throw invalid("The selected group or item isn't in this comparison. Reload the list.");
+    throw createInvalidGroupsError("The selected group or item isn't in this comparison. Reload the list.");
   const selected = list.groups.filter(
     (group) => groups.has(group.id) || group.items.some(({ id }) => items.has(id)),
   );
   if (!isOwnDatacenter && selected.some(({ action }) => action === "delete"))
-    throw invalid(
+    throw createInvalidGroupsError(
       "To delete what was added, both sides of the comparison must be from the target datacenter.",
     );
   const isSelected: IsSelected = (group, item) => (groups.has(group) || items.has(item)) && !except.has(item);
@@ -61,7 +65,7 @@ export async function collectChoice(
   const configEntries: string[] = [];
   for await (const difference of sorted) {
     if ("reason" in difference || !isSelected(difference.group.id, difference.id)) continue;
-    if (restored.length + keys.length >= plannedKeysMax) throw tooMuch();
+    if (restored.length + keys.length >= plannedKeysMax) throw createSelectionTooLargeError();
     const { kind, action } = difference.group;
     const { id, after } = difference.line;
     const index = after === null ? 0 : after.modifyIndex;

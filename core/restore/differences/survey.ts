@@ -4,7 +4,7 @@ import { parseVaultStoragePath } from "#core/engine/archive/index.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { toKindAndIdentity } from "#core/restore/partial/index.ts";
 import { createFolders } from "./folders.ts";
-import { keyTextOf, restorableKindOf } from "./left-out.ts";
+import { decodeDifferenceKey, toRestorableKind } from "./left-out.ts";
 import { createRecordSurvey } from "./record-facts.ts";
 
 export type DifferenceSurvey = Awaited<ReturnType<typeof surveyDifferences>>;
@@ -25,13 +25,13 @@ export async function surveyDifferences(
   const added = new Map<string, DifferenceLine["after"]>();
   for await (const line of lines) {
     if (line.kind === "kv") {
-      const key = keyTextOf(line);
+      const key = decodeDifferenceKey(line);
       folders.add(key);
       const vault = parseVaultStoragePath(key);
       if (vault !== null) vaults.add(vault);
     } else {
       records.add(line.kind, line.id, line.change);
-      if (line.change === "added" && restorableKindOf(line) !== undefined)
+      if (line.change === "added" && toRestorableKind(line) !== undefined)
         added.set(toKindAndIdentity(line.kind, line.id), line.after);
     }
   }

@@ -29,7 +29,7 @@ export function createDrillOperations(deps: {
 }) {
   const { drills } = deps;
   const reading = { permission: "snapshot.read" as const, audit: "none" as const };
-  const targetOf = async (id: string) => {
+  const loadDrillTarget = async (id: string) => {
     const { snapshotId, clusterId, datacenter } = await drills.get(id);
     const label = formatSnapshotAuditLabel(datacenter, snapshotId);
     return { kind: "drill", id, label, snapshotId, scopes: [{ clusterId, datacenter }] };
@@ -51,7 +51,7 @@ export function createDrillOperations(deps: {
       ...reading,
       auditAction: "drill.get",
       seenWith: "snapshot.read",
-      target: (_, input) => targetOf(input.id),
+      target: (_, input) => loadDrillTarget(input.id),
       run: (_, input) => drills.get(input.id),
     }),
     "drills.ability": defineOperation({
@@ -89,7 +89,7 @@ export function createDrillOperations(deps: {
       audit: "act",
       auditAction: "drill.cancel",
       seenWith: "snapshot.read",
-      target: (_, input) => targetOf(input.id),
+      target: (_, input) => loadDrillTarget(input.id),
       run: async (context, input) => {
         await drills.cancel(input.id, context.caller.name);
         return { id: input.id };

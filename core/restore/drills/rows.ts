@@ -1,6 +1,6 @@
 import { toJson } from "#core/engine/db/index.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { catalogVersion } from "#core/restore/temp-consul/index.ts";
+import { stripVersionSuffix } from "#core/restore/temp-consul/index.ts";
 import { type DrillPhase, type DrillRow, drillReport, drillRow } from "./contract.ts";
 import type { DrillRecord } from "./store.ts";
 
@@ -11,17 +11,17 @@ export function toDrillRow(row: DrillRecord, livePhase: DrillPhase | null): Dril
   return toJson(drillRow, {
     ...row,
     phase: livePhase ?? row.phase,
-    sameVersion: sameVersion(row.consulVersion, row.snapshotVersion),
+    sameVersion: isSameConsulVersion(row.consulVersion, row.snapshotVersion),
     report: toReport(row.reportJson),
     // While its files are removed, there is nothing left to cancel.
     cancellable: livePhase !== null && livePhase !== "removing" && livePhase !== "done",
   });
 }
 
-export function sameVersion(version: string | null, otherVersion: string | null): boolean | null {
+export function isSameConsulVersion(version: string | null, otherVersion: string | null): boolean | null {
   return version === null || otherVersion === null
     ? null
-    : catalogVersion(version) === catalogVersion(otherVersion);
+    : stripVersionSuffix(version) === stripVersionSuffix(otherVersion);
 }
 
 /** Another version of Snapkeep may have saved the report in another format. */

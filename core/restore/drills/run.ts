@@ -14,7 +14,7 @@ import {
   type WhereConsulIs,
 } from "#core/restore/temp-consul/index.ts";
 import type { DrillPhase, DrillState } from "./contract.ts";
-import { sameVersion } from "./rows.ts";
+import { isSameConsulVersion } from "./rows.ts";
 import type { DrillRecord, DrillStore } from "./store.ts";
 
 export type DrillDeps = {
@@ -65,7 +65,7 @@ export async function runDrill(
     await deps.snapshots.recheckArchive(row.snapshotId);
   const durationMs = Math.round(deps.clock.monotonicMs() - startedMs);
   deps.log.info({ drillId: row.id, state: outcome.state, durationMs }, "drill ended");
-  await job.end(endOf(deps, { row, outcome, durationMs, subject }));
+  await job.end(buildDrillEnd(deps, { row, outcome, durationMs, subject }));
 }
 
 async function attemptDrill(deps: DrillDeps, row: DrillRecord, job: DrillJob): Promise<Outcome> {
@@ -96,7 +96,7 @@ async function attemptDrill(deps: DrillDeps, row: DrillRecord, job: DrillJob): P
     const { outcome: state, text, isProof } = result;
     return { state, text, result, consulVersion, isProof };
   } catch (error) {
-    if (!signal.aborted) return withoutProof("failed", failureText(error));
+    if (!signal.aborted) return withoutProof("failed", describeFailure(error));
     const reason: unknown = signal.reason;
     const isCancelled = isAppError(reason) && reason.code === "cancelled";
     return withoutProof(
@@ -106,7 +106,7 @@ async function attemptDrill(deps: DrillDeps, row: DrillRecord, job: DrillJob): P
   }
 }
 
-function failureText(error: unknown): string {
+function describeFailure(error: unknown): string {
   const failure = toAppError(error);
   return failure.code === "internal" ? failure.message : failure.userMessage;
 }
@@ -122,9 +122,9 @@ function enterPhase(deps: DrillDeps, { id, progress }: DrillJob, phase: DrillPha
 type Ended = { row: DrillRecord; outcome: Outcome; durationMs: number | null; subject: AuditSubject };
 
 /** Writes the row, the snapshot's result and the audit outcome together. */
-function endOf(deps: DrillDeps, { row, outcome, durationMs, subject }: Ended): JobEnd {
+function buildDrillEnd(deps: DrillDeps, { row, outcome, durationMs, subject }: Ended): JobEnd {
   const { state, result, consulVersion } = outcome;
-  const snapshotVersion = row.snapshotVersion ?? singleVersion(result?.archiveVersions ?? []);
+  const snapshotVersion = row.snapshotVersion ?? getSoleVersion(result?.archiveVersions ?? []);
   const text = withVersions(outcome.text, consulVersion, snapshotVersion);
   const finishedAt = new Date(deps.clock.nowMs());
   const finalFields = {
@@ -156,17 +156,17 @@ function endOf(deps: DrillDeps, { row, outcome, durationMs, subject }: Ended): J
   };
 }
 
-const singleVersion = (versions: readonly string[]): string | null =>
+const getSoleVersion = (versions: readonly string[]): string | null =>
   versions.length === 1 ? (versions[0] ?? null) : null;
 
 function withVersions(text: string, drilledOn: string | null, takenBy: string | null): string {
-  if (sameVersion(drilledOn, takenBy) !== false) return text;
+  if (isSameConsulVersion(drilledOn, takenBy) !== false) return text;
   const sentence = /[.…]$/.test(text) ? text : `${text}.`;
   return `${sentence} The drill used Consul ${drilledOn}; the snapshot was taken by ${takenBy}.`;
 }
 
 /** Ends the drills of a killed process, without a result for their snapshots. @returns how many there were. */
-export async function endInterrupted(
+export async function endInterruptedDrills(
   deps: DrillDeps,
   settle: (end: JobEnd) => Promise<void>,
 ): Promise<number> {
@@ -179,12 +179,14 @@ export async function endInterrupted(
       consulVersion: row.consulVersion,
       isProof: false,
     };
-    await settle(endOf(deps, { row, outcome, durationMs: null, subject: subjectOfInterrupted(row) }));
+    await settle(
+      buildDrillEnd(deps, { row, outcome, durationMs: null, subject: createInterruptedDrillSubject(row) }),
+    );
   }
   return interruptedDrills.length;
 }
 
-function subjectOfInterrupted(row: DrillRecord): AuditSubject {
+function createInterruptedDrillSubject(row: DrillRecord): AuditSubject {
   const { id, clusterId, datacenter, snapshotId, correlationId } = row;
   const label = formatSnapshotAuditLabel(datacenter, snapshotId);
   const target = { id, label, snapshotId, scopes: [{ clusterId, datacenter }] };

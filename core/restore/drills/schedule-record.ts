@@ -9,7 +9,7 @@ export async function toScheduleRecord(
   input: Pick<ScheduleRecord, "clusterId" | "datacenter" | "cron" | "timeZone" | "enabled">,
   { byName, nowMs, tx }: { byName: string; nowMs: number; tx: Tx },
 ): Promise<{ before: ScheduleRecord | null; after: ScheduleRecord }> {
-  const before = await store.findScheduleAt(input.clusterId, input.datacenter, tx);
+  const before = await store.findScheduleByDatacenter(input.clusterId, input.datacenter, tx);
   const now = new Date(nowMs);
   const after: ScheduleRecord = {
     id: before?.id ?? newDrillScheduleId(),
@@ -27,7 +27,7 @@ export async function toScheduleRecord(
   return { before, after };
 }
 
-export async function scheduleOf(store: DrillStore, id: string): Promise<ScheduleRecord> {
+export async function loadDrillSchedule(store: DrillStore, id: string): Promise<ScheduleRecord> {
   const schedule = await store.findSchedule(id);
   if (schedule === null) throw createNotFoundError("drill schedule");
   return schedule;

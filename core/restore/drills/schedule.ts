@@ -54,7 +54,7 @@ export function createDrillSchedule(deps: DrillScheduleDeps) {
       // The clock was set back, so the same times come again. They count as new ones, unless the last drill was just
       // now.
       if (clock.seenMs() - (lastSeenAt?.getTime() ?? 0) > repeatGuardMs)
-        await store.beginAgainAt(schedule.id, due);
+        await store.rewindSchedule(schedule.id, due);
       return;
     }
     // A newly saved schedule starts with the next time.

@@ -23,9 +23,9 @@ import type {
   saveDrillScheduleInput,
 } from "./contract.ts";
 import { toDrillRow } from "./rows.ts";
-import { type DrillDeps, type DrillProgress, endInterrupted, runDrill, stoppedText } from "./run.ts";
-import { scheduleOf, toScheduleRecord } from "./schedule-record.ts";
-import { type DrillRecord, type ScheduleRecord, slotName } from "./store.ts";
+import { type DrillDeps, type DrillProgress, endInterruptedDrills, runDrill, stoppedText } from "./run.ts";
+import { loadDrillSchedule, toScheduleRecord } from "./schedule-record.ts";
+import { type DrillRecord, formatDrillSlotName, type ScheduleRecord } from "./store.ts";
 
 export type DrillService = ReturnType<typeof createDrillService>;
 type Slot = Extract<Cause, { kind: "slot" }>;
@@ -54,7 +54,7 @@ export function createDrillService(deps: DrillDeps) {
       throw createConflictError(
         `A drill of ${runningDrill.snapshotId} is already running. Wait until it finishes.`,
       );
-    if (slot !== null && (await store.isTaken(slotName(slot.scheduleId, slot.due), tx)))
+    if (slot !== null && (await store.isTaken(formatDrillSlotName(slot.scheduleId, slot.due), tx)))
       throw createConflictError("This scheduled drill has already run.");
   }
 
@@ -124,7 +124,7 @@ export function createDrillService(deps: DrillDeps) {
           datacenter: snapshot.datacenter,
           trigger: slot === null ? "manual" : "schedule",
           scheduleId: slot?.scheduleId ?? null,
-          slot: slot === null ? null : slotName(slot.scheduleId, slot.due),
+          slot: slot === null ? null : formatDrillSlotName(slot.scheduleId, slot.due),
           byUserId: starter.userId,
           byName: starter.name,
           startedAt: now,
@@ -161,7 +161,7 @@ export function createDrillService(deps: DrillDeps) {
 
     schedules: async (reach: Reach): Promise<DrillSchedule[]> =>
       Promise.all((await store.schedules(reach)).map(toScheduleView)),
-    schedule: (id: string) => scheduleOf(store, id),
+    schedule: (id: string) => loadDrillSchedule(store, id),
     async saveSchedule(input: z.output<typeof saveDrillScheduleInput>, byName: string, tx: Tx) {
       assertTimetable(input, new Date(clock.nowMs()));
       const { before, after } = await toScheduleRecord(store, input, { byName, nowMs: clock.nowMs(), tx });
@@ -170,7 +170,7 @@ export function createDrillService(deps: DrillDeps) {
       return { before, after };
     },
     async removeSchedule(id: string, tx: Tx): Promise<ScheduleRecord> {
-      const schedule = await scheduleOf(store, id);
+      const schedule = await loadDrillSchedule(store, id);
       await store.removeSchedule(id, tx);
       return schedule;
     },
@@ -184,7 +184,7 @@ export function createDrillService(deps: DrillDeps) {
         // Not a reason to stop: users need the console in an outage, not drills.
         log.error({ err: error, folder: deps.folder }, "cleanup after an interrupted drill failed");
       }
-      return endInterrupted(deps, jobs.saveEnd);
+      return endInterruptedDrills(deps, jobs.saveEnd);
     },
 
     /** Ends the running drill and waits until its files are removed. */

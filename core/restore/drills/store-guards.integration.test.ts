@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import { daysAgo, dc1 } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
-import { createDrillStore, type DrillRecord, type ScheduleRecord, slotName } from "./store.ts";
+import { createDrillStore, type DrillRecord, formatDrillSlotName, type ScheduleRecord } from "./store.ts";
 
 const newFixture = prepareRetentionFixtures();
 const now = daysAgo(0);
@@ -89,9 +89,9 @@ it.each([
 ])(
   "after the clock was set back, %s still counts as already run: %s",
   async (_, isTaken, scheduleId, due) => {
-    const slot = slotName(scheduleId, due);
+    const slot = formatDrillSlotName(scheduleId, due);
     const { store } = await fixtureWith({ scheduleId, slot });
-    await store.beginAgainAt("daily", now);
+    await store.rewindSchedule("daily", now);
     expect(await store.isTaken(slot)).toBe(isTaken);
   },
 );

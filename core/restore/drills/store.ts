@@ -11,7 +11,8 @@ export type ScheduleRecord = DrillSchedule;
 export type DrillStore = ReturnType<typeof createDrillStore>;
 
 /** Names one scheduled run. The column `slot` is unique, so the same run can't start twice. */
-export const slotName = (scheduleId: string, due: Date): string => `${scheduleId}@${due.toISOString()}`;
+export const formatDrillSlotName = (scheduleId: string, due: Date): string =>
+  `${scheduleId}@${due.toISOString()}`;
 
 const newestFirst = [{ startedAt: "desc" as const }, { id: "desc" as const }];
 
@@ -56,7 +57,7 @@ export function createDrillStore(db: Database) {
     isScheduled: async ({ clusterId, datacenter }: Datacenter): Promise<boolean> =>
       (await prisma.drillSchedule.count({ where: { clusterId, datacenter, enabled: true } })) > 0,
     findSchedule: (id: string, tx: Tx = prisma) => tx.drillSchedule.findUnique({ where: { id } }),
-    findScheduleAt: (clusterId: string, datacenter: string, tx: Tx = prisma) =>
+    findScheduleByDatacenter: (clusterId: string, datacenter: string, tx: Tx = prisma) =>
       tx.drillSchedule.findUnique({ where: { clusterId_datacenter: { clusterId, datacenter } } }),
     putSchedule: (row: ScheduleRecord, tx: Tx) =>
       tx.drillSchedule.upsert({ where: { id: row.id }, create: row, update: row }),
@@ -68,10 +69,10 @@ export function createDrillStore(db: Database) {
         data: { lastSlotAt, lastSeenAt: new Date(clock.seenMs()) },
       }),
     /** Makes the times after `lastSlotAt` due again, even if a wrong clock already ran drills for them. */
-    beginAgainAt: (id: string, lastSlotAt: Date) =>
+    rewindSchedule: (id: string, lastSlotAt: Date) =>
       db.transaction(async (tx) => {
         await tx.drill.updateMany({
-          where: { scheduleId: id, slot: { gt: slotName(id, lastSlotAt) } },
+          where: { scheduleId: id, slot: { gt: formatDrillSlotName(id, lastSlotAt) } },
           data: { slot: null },
         });
         await tx.drillSchedule.updateMany({ where: { id }, data: { lastSlotAt } });

@@ -7,9 +7,9 @@ import { approvalValidMs } from "./contract.ts";
 import type { RestoreJobs } from "./jobs.ts";
 import type { RestoreState } from "./names.ts";
 import type { createNewRows, NewRowDeps } from "./new-row.ts";
-import { whyNotApprove } from "./rows.ts";
+import { explainApprovalRefusal } from "./rows.ts";
 import type { RestoreRecord, RestoreStore } from "./store.ts";
-import { restoreSubject } from "./system-subject.ts";
+import { createRestoreSubject } from "./system-subject.ts";
 
 /** If the clock was set back further than this, the age of a request is unknown. */
 const clockSlackMs = 60_000;
@@ -29,7 +29,7 @@ export function createRestoreApprovals(deps: Deps) {
   async function assertApprovable(request: RestoreRecord, approver: Caller): Promise<void> {
     const isWaiting = request.state === "waiting";
     const whyNot = isWaiting
-      ? whyNotApprove(request, approver)
+      ? explainApprovalRefusal(request, approver)
       : "This restore is no longer waiting for approval.";
     if (whyNot !== null) throw createConflictError(whyNot);
     if (isExpired(request)) throw createConflictError("The request has expired. Submit a new one.");
@@ -51,12 +51,12 @@ export function createRestoreApprovals(deps: Deps) {
   }
 
   /** No user did this, so the log names Snapkeep itself. */
-  async function expireOne(request: RestoreRecord): Promise<void> {
+  async function expireRequest(request: RestoreRecord): Promise<void> {
     const text = "Nobody approved the request in time. Nothing was sent to Consul.";
     await db.transaction(async (tx) => {
-      if (await end(request.id, "expired", text, tx))
+      if (await endWaitingRequest(request.id, "expired", text, tx))
         await audit.write(
-          restoreSubject(request, { action: "restore.request", by: "expiry" }),
+          createRestoreSubject(request, { action: "restore.request", by: "expiry" }),
           "failed",
           text,
           tx,
@@ -65,7 +65,7 @@ export function createRestoreApprovals(deps: Deps) {
   }
 
   /** Ends a request without anything having been sent. */
-  async function end(id: string, state: RestoreState, text: string, tx?: Tx): Promise<boolean> {
+  async function endWaitingRequest(id: string, state: RestoreState, text: string, tx?: Tx): Promise<boolean> {
     const finishedAt = new Date(clock.nowMs());
     const data = { state, phase: "done", outcomeText: text, finishedAt, runner: null } as const;
     if (!(await store.updateIf(id, "waiting", data, tx))) return false;
@@ -92,24 +92,24 @@ export function createRestoreApprovals(deps: Deps) {
       const text = `${approver.name} approved the request by ${request.byName}`;
       await store.addEvent({ restoreId: request.id, at: now, kind: "step", step: "approval", text }, tx);
       const secrets = jobs.typedSecrets.get(request.id) ?? { token: undefined, tokenAfter: undefined };
-      return { id: request.id, start: jobs.startOf({ ...request, ...data }, secrets) };
+      return { id: request.id, start: jobs.createStarter({ ...request, ...data }, secrets) };
     },
 
     async decline(id: string, approver: Caller, reason: string, tx: Tx): Promise<void> {
       const text = `${approver.name} declined the request: ${reason}. Nothing was sent to Consul.`;
-      if (!(await end(id, "declined", text, tx)))
+      if (!(await endWaitingRequest(id, "declined", text, tx)))
         throw createConflictError("This restore is no longer waiting for approval.");
     },
 
     async cancel(id: string, byName: string): Promise<void> {
       const text = `Cancelled by ${byName}. Nothing was sent to Consul.`;
-      if (!(await end(id, "cancelled", text)))
+      if (!(await endWaitingRequest(id, "cancelled", text)))
         throw createConflictError("This restore is no longer waiting for approval.");
     },
 
     async expire(): Promise<void> {
       for (const request of await store.waiting()) {
-        if (isExpired(request)) await expireOne(request);
+        if (isExpired(request)) await expireRequest(request);
       }
     },
   };

@@ -3,7 +3,7 @@ export { createChoiceStore } from "./choice/store.ts";
 export { createRestoreOperations } from "./operations.ts";
 export { createPreflightChecks } from "./preflight/preflight.ts";
 export { createPreflights } from "./preflights.ts";
-export { openRepairsOf } from "./repairs/service.ts";
+export { parseOpenRepairs } from "./repairs/service.ts";
 export type { RestoreNews } from "./run/deps.ts";
 export { createRestoreService } from "./service.ts";
 export { createRestoreStore, type RestoreRecord, type RestoreStore } from "./store.ts";

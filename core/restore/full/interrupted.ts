@@ -3,9 +3,9 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { RestoreJobs } from "./jobs.ts";
-import { markInterrupted, snapkeepStopped, unsentEnd } from "./run/interruption.ts";
+import { buildUnsentRestoreEnd, markInterrupted, snapkeepStopped } from "./run/interruption.ts";
 import type { RestoreRecord, RestoreStore } from "./store.ts";
-import { restoreSubject } from "./system-subject.ts";
+import { createRestoreSubject } from "./system-subject.ts";
 
 export type InterruptedDeps = {
   store: RestoreStore;
@@ -23,7 +23,7 @@ const secrets = { token: undefined, tokenAfter: undefined, areLost: true };
  * datacenter's data is compared, however long that takes.
  * @returns how many ended immediately, and the correlation IDs of the running ones.
  */
-export async function resumeInterrupted(
+export async function resumeInterruptedRestores(
   deps: InterruptedDeps,
 ): Promise<{ settled: number; openIntents: Set<string> }> {
   const { store, checks, jobs } = deps;
@@ -34,7 +34,9 @@ export async function resumeInterrupted(
   for (const row of await store.busy()) {
     await store.endOpenSteps(row.id);
     if (row.firstByteSentAt === null) {
-      await jobs.saveEnd(unsentEnd(deps, { row, why: snapkeepStopped, subject: restartSubject(row) }));
+      await jobs.saveEnd(
+        buildUnsentRestoreEnd(deps, { row, why: snapkeepStopped, subject: createRestartSubject(row) }),
+      );
       settled += 1;
       continue;
     }
@@ -44,15 +46,19 @@ export async function resumeInterrupted(
     const at = new Date(deps.clock.nowMs());
     await store.addEvent({ restoreId: row.id, at, kind: "log", text: snapkeepStopped.line });
     const interrupted = await markInterrupted(deps, row, snapkeepStopped, deps.runner);
-    jobs.begin("comparing", { row: interrupted, secrets, subject: restartSubject(interrupted, isAgain) });
+    jobs.begin("comparing", {
+      row: interrupted,
+      secrets,
+      subject: createRestartSubject(interrupted, isAgain),
+    });
   }
   for (const row of await store.watching())
-    jobs.begin("watching", { row, secrets, subject: restartSubject(row) });
+    jobs.begin("watching", { row, secrets, subject: createRestartSubject(row) });
   return { settled, openIntents };
 }
 
-function restartSubject(row: RestoreRecord, isCheck = false): AuditSubject {
+function createRestartSubject(row: RestoreRecord, isCheck = false): AuditSubject {
   return isCheck
-    ? restoreSubject(row, { action: "restore.check", by: "restart", correlationId: newCorrelationId() })
-    : restoreSubject(row, { action: "restore.run", by: "restart" });
+    ? createRestoreSubject(row, { action: "restore.check", by: "restart", correlationId: newCorrelationId() })
+    : createRestoreSubject(row, { action: "restore.run", by: "restart" });
 }

@@ -46,8 +46,8 @@ export function createRestoreJobs(deps: RunDeps) {
 
   /** A new restore ends the monitoring of earlier ones, because later changes aren't theirs. */
   async function endEarlierMonitoring(restore: RestoreRecord): Promise<void> {
-    for (const other of await store.watchingIn(restore.clusterId ?? "", restore.datacenter))
-      if (other.id !== restore.id) jobs.get(other.id)?.progress.watching.abort(overtaken(other));
+    for (const other of await store.listMonitored(restore.clusterId ?? "", restore.datacenter))
+      if (other.id !== restore.id) jobs.get(other.id)?.progress.watching.abort(createOvertakenError(other));
   }
 
   return {
@@ -57,7 +57,7 @@ export function createRestoreJobs(deps: RunDeps) {
     assertNotStopping: jobs.assertNotStopping,
     typedSecrets,
     /** Returns the function that starts a run after its row and first audit entry are committed. */
-    startOf(row: RestoreRecord, secrets: Secrets): (subject: AuditSubject) => void {
+    createStarter(row: RestoreRecord, secrets: Secrets): (subject: AuditSubject) => void {
       return (subject) => {
         endEarlierMonitoring(row).catch((error: unknown) =>
           log.warn({ err: error }, "monitoring of an earlier restore could not be ended"),
@@ -70,7 +70,7 @@ export function createRestoreJobs(deps: RunDeps) {
   };
 }
 
-const overtaken = ({ datacenter }: RestoreRecord) =>
+const createOvertakenError = ({ datacenter }: RestoreRecord) =>
   new AppError({ code: "conflict", userMessage: `Another restore of ${datacenter} has started.` });
 
 const isSending = ({ phase, firstByteSent }: RestoreProgress): boolean =>

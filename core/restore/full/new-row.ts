@@ -23,7 +23,7 @@ export type NewRowDeps = {
   /** Identifies this process in its rows. */
   runner: string;
   /** The number of partial restores that are currently writing to a datacenter. */
-  partialRestoresIn: (clusterId: string, datacenter: string) => Promise<number>;
+  countWritingPartialRestores: (clusterId: string, datacenter: string) => Promise<number>;
 };
 
 export type NewRow = {
@@ -59,9 +59,9 @@ export function createNewRows(deps: NewRowDeps) {
 
     /** @throws AppError `conflict` while something else writes there. */
     async assertNoOtherWriter(clusterId: string, datacenter: string, tx: Tx): Promise<void> {
-      if ((await store.busyIn(clusterId, datacenter, tx)) > 0)
+      if ((await store.countBusyRestores(clusterId, datacenter, tx)) > 0)
         throw createConflictError(`Another restore of ${datacenter} is running. Wait until it finishes.`);
-      if ((await deps.partialRestoresIn(clusterId, datacenter)) > 0)
+      if ((await deps.countWritingPartialRestores(clusterId, datacenter)) > 0)
         throw createConflictError(`A partial restore of ${datacenter} is running. Wait until it finishes.`);
     },
 
@@ -123,7 +123,7 @@ export function createNewRows(deps: NewRowDeps) {
 }
 
 type Tokens = { token?: string | undefined; tokenAfter?: string | undefined };
-export const secretsFrom = ({ token, tokenAfter }: Tokens): Secrets => ({
+export const toRestoreSecrets = ({ token, tokenAfter }: Tokens): Secrets => ({
   token: token === "" ? undefined : token,
   tokenAfter: tokenAfter === "" ? undefined : tokenAfter,
 });

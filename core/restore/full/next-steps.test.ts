@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { type PreflightName, restoreStates } from "./contract.ts";
-import { nextStepsOf } from "./next-steps.ts";
-import { pass, warning } from "./preflight/line.ts";
+import { buildRestoreNextSteps } from "./next-steps.ts";
+import { createPreflightWarning, pass } from "./preflight/line.ts";
 import { otherTrustDomain } from "./preflight/origin-line.ts";
 
 const restored = {
@@ -14,11 +14,11 @@ const restored = {
   hasMetOtherServers: false,
 } as const;
 const warned = (name: PreflightName, reason = "") =>
-  warning(name, "", { reason, detail: "", todo: "", accept: "" });
+  createPreflightWarning(name, "", { reason, detail: "", todo: "", accept: "" });
 const watchers = "If an application still has a value from before the restore, restart it";
 /** Without the step that every restore has. */
-const titlesOf = (...about: Parameters<typeof nextStepsOf>) =>
-  nextStepsOf(...about)
+const titlesOf = (...about: Parameters<typeof buildRestoreNextSteps>) =>
+  buildRestoreNextSteps(...about)
     .map(({ title }) => title)
     .filter((title) => title !== watchers);
 const titles = (...names: PreflightName[]) =>
@@ -65,7 +65,9 @@ describe("steps after a restore", () => {
 
   it("begin with the command for clients that can't find the servers", () => {
     const nodes = { ...warned("nodes"), stranded: ["10.0.0.7", "10.0.0.8"] };
-    expect(nextStepsOf(restored, [warned("vault"), nodes])[0]?.command).toBe("consul join 10.0.0.7 10.0.0.8");
+    expect(buildRestoreNextSteps(restored, [warned("vault"), nodes])[0]?.command).toBe(
+      "consul join 10.0.0.7 10.0.0.8",
+    );
   });
 
   it("name Snapkeep's token while Consul rejects it, or may", () => {
@@ -78,9 +80,11 @@ describe("steps after a restore", () => {
   it("are only listed if data was, or may have been, replaced", () => {
     for (const state of restoreStates) {
       const isTold = state === "succeeded" || state === "unknown";
-      const steps = nextStepsOf({ ...restored, state }, [warned("vault")]);
+      const steps = buildRestoreNextSteps({ ...restored, state }, [warned("vault")]);
       expect(steps.map(({ title }) => title)).toEqual(isTold ? ["Start Vault again", watchers] : []);
     }
-    expect(nextStepsOf({ ...restored, state: "unknown", verdict: "safety" }, [warned("vault")])).toEqual([]);
+    expect(
+      buildRestoreNextSteps({ ...restored, state: "unknown", verdict: "safety" }, [warned("vault")]),
+    ).toEqual([]);
   });
 });

@@ -2,12 +2,12 @@ import { joinSteps, toNextSteps } from "#core/restore/verdict/index.ts";
 import type { PreflightName, RestoreDetail } from "./contract.ts";
 import type { CopyRole } from "./copy/role.ts";
 import { copiedTokensStep, copiedVaultStep, copyRollbackStep, copyStep } from "./copy/steps.ts";
-import { deletedTokenSteps } from "./preflight/deleted-tokens-line.ts";
+import { buildDeletedTokenSteps } from "./preflight/deleted-tokens-line.ts";
 import { type CheckResult, isWithoutAcls } from "./preflight/line.ts";
 import { otherTrustDomain } from "./preflight/origin-line.ts";
-import { outsideSteps } from "./preflight/outside-lines.ts";
+import { decidePeeringAndCaSteps } from "./preflight/outside-lines.ts";
 import type { WorkloadImpact } from "./preflight/workloads.ts";
-import { workloadSteps } from "./preflight/workloads-line.ts";
+import { buildWorkloadSteps } from "./preflight/workloads-line.ts";
 
 type Ended = Pick<
   RestoreDetail,
@@ -19,7 +19,7 @@ type Ended = Pick<
  * was last seen with its previous data.
  * @param lines the checks of its preflight, also those whose warnings the caller didn't have to accept.
  */
-export function nextStepsOf(
+export function buildRestoreNextSteps(
   ended: Ended,
   lines: readonly CheckResult[],
   workloads?: WorkloadImpact,
@@ -36,7 +36,7 @@ export function nextStepsOf(
   // The checks of a rollback are those of the restore that it undoes, so they don't tell what it has restored.
   const hasVault = returnOf === null ? has("vault") : (ended.hasVault ?? null);
   const needed = {
-    ...outsideSteps(warnings),
+    ...decidePeeringAndCaSteps(warnings),
     // The rollback has removed the copied peerings.
     ...(copyRole === "rollback" && { copiedPeering: false }),
     leader: has("primary"),
@@ -62,5 +62,11 @@ export function nextStepsOf(
   const joining = returnOf === null ? joinSteps(lines, { isOriginUnknown: origin?.kind === "unknown" }) : [];
   // Tokens follow the leader's restart, with which a secondary datacenter replicates their deletion again. Workloads come
   // last, because they need agents and Vault to start.
-  return [...replacing, ...joining, ...steps, ...deletedTokenSteps(warnings), ...workloadSteps(workloads)];
+  return [
+    ...replacing,
+    ...joining,
+    ...steps,
+    ...buildDeletedTokenSteps(warnings),
+    ...buildWorkloadSteps(workloads),
+  ];
 }

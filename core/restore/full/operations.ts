@@ -18,14 +18,14 @@ import {
   writeAuthMethodsInput,
   writtenAuthMethods,
 } from "./contract.ts";
-import { labelOf } from "./label.ts";
+import { formatRestoreLabel } from "./label.ts";
 import { createPreflightOperations } from "./preflight-operations.ts";
 import type { Preflights } from "./preflights.ts";
 import { createRepairOperations } from "./repairs/operations.ts";
 import type { RestoreService } from "./service.ts";
 
 const allRestores = { kind: "restore", id: null, label: "restores" };
-const requesterOf = (context: ActContext) => ({ ...toStartedBy(context), subject: context.subject });
+const toRequester = (context: ActContext) => ({ ...toStartedBy(context), subject: context.subject });
 
 export function createRestoreOperations(
   deps: OriginDeps & {
@@ -36,22 +36,28 @@ export function createRestoreOperations(
   },
 ) {
   const { restores, clusters, snapshots, audit } = deps;
-  const targetOf = async (id: string) => {
+  const loadRestoreTarget = async (id: string) => {
     const row = await restores.row(id);
     const { snapshotId, clusterId, datacenter } = row;
-    return { kind: "restore", id, label: labelOf(row), snapshotId, scopes: [{ clusterId, datacenter }] };
+    return {
+      kind: "restore",
+      id,
+      label: formatRestoreLabel(row),
+      snapshotId,
+      scopes: [{ clusterId, datacenter }],
+    };
   };
   /** A rollback restores the safety snapshot, not the snapshot of the original restore. */
-  const returnTarget = async (id: string) => {
+  const loadRollbackTarget = async (id: string) => {
     const { safetySnapshotId, ...row } = await restores.row(id);
     const snapshotId = safetySnapshotId ?? row.snapshotId;
     return {
-      ...(await targetOf(id)),
-      label: `${labelOf({ ...row, snapshotId })} (rollback of ${id})`,
+      ...(await loadRestoreTarget(id)),
+      label: `${formatRestoreLabel({ ...row, snapshotId })} (rollback of ${id})`,
       snapshotId,
     };
   };
-  const newTarget = createRestoreTarget({ clusters, snapshots }, labelOf);
+  const newTarget = createRestoreTarget({ clusters, snapshots }, formatRestoreLabel);
   const before = async (input: z.output<typeof startRestoreInput>): Promise<void> => {
     await snapshots.checkArchive(input.snapshotId);
     await restores.assertTokenAfter(input);
@@ -81,7 +87,7 @@ export function createRestoreOperations(
       audit: "none",
       auditAction: "restore.get",
       seenWith: "restore.read",
-      target: (_, input) => targetOf(input.id),
+      target: (_, input) => loadRestoreTarget(input.id),
       run: (context, input) => restores.get(input.id, context.caller, context.reach),
     }),
     ...createPreflightOperations(deps),
@@ -98,7 +104,7 @@ export function createRestoreOperations(
       reason: (input) => input.reason,
       before,
       run: async (context, input) =>
-        beginAfterCommit(context, await restores.prepare(input, requesterOf(context), context.tx)),
+        beginAfterCommit(context, await restores.prepare(input, toRequester(context), context.tx)),
     }),
     "restores.request": defineOperation({
       api: ["POST /restores/requests", "Request a restore that requires approval"],
@@ -112,7 +118,7 @@ export function createRestoreOperations(
       reason: (input) => input.reason,
       before,
       run: async (context, input) => {
-        const { id } = await restores.request(input, requesterOf(context), context.tx);
+        const { id } = await restores.request(input, toRequester(context), context.tx);
         context.subject.target = { ...context.subject.target, id };
         return { id };
       },
@@ -126,7 +132,7 @@ export function createRestoreOperations(
       audit: "change",
       signIn: "recent",
       auditAction: "restore.approve",
-      target: (_, input) => targetOf(input.id),
+      target: (_, input) => loadRestoreTarget(input.id),
       run: async (context, input) => {
         const { correlationId, reason } = await restores.row(input.id);
         const { start } = await restores.approve(input.id, context.caller, context.tx);
@@ -144,7 +150,7 @@ export function createRestoreOperations(
       permission: "restore.approve",
       audit: "change",
       auditAction: "restore.decline",
-      target: (_, input) => targetOf(input.id),
+      target: (_, input) => loadRestoreTarget(input.id),
       reason: (input) => input.reason,
       run: async (context, input) => {
         await restores.decline(input.id, context.caller, input.reason, context.tx);
@@ -158,10 +164,10 @@ export function createRestoreOperations(
       ...running,
       audit: "long-act",
       auditAction: "restore.run",
-      target: (_, input) => returnTarget(input.id),
+      target: (_, input) => loadRollbackTarget(input.id),
       reason: (input) => input.reason,
       run: async (context, input) =>
-        beginAfterCommit(context, await restores.prepareReturn(input, requesterOf(context), context.tx)),
+        beginAfterCommit(context, await restores.prepareReturn(input, toRequester(context), context.tx)),
     }),
     "restores.checkAgain": defineOperation({
       api: ["POST /restores/{id}/check", "Compare the datacenter with the snapshot again", { status: 202 }],
@@ -170,7 +176,7 @@ export function createRestoreOperations(
       ...running,
       audit: "long-act",
       auditAction: "restore.check",
-      target: (_, input) => targetOf(input.id),
+      target: (_, input) => loadRestoreTarget(input.id),
       run: async (context, { id, token, saveToken }) => {
         const saveTokenFor = saveToken ? context.subject : undefined;
         return beginAfterCommit(context, await restores.prepareCheck(id, token, context.tx, saveTokenFor));
@@ -188,7 +194,7 @@ export function createRestoreOperations(
       audit: "none",
       auditAction: "restore.get",
       seenWith: "restore.read",
-      target: (_, input) => targetOf(input.id),
+      target: (_, input) => loadRestoreTarget(input.id),
       run: (_, input) => restores.checkAuthMethods(input.id),
     }),
     "restores.writeAuthMethods": defineOperation({
@@ -200,17 +206,17 @@ export function createRestoreOperations(
       audit: "act",
       auditAction: "restore.auth_methods",
       seenWith: "restore.read",
-      target: (_, input) => targetOf(input.id),
+      target: (_, input) => loadRestoreTarget(input.id),
       run: (_, input) => restores.writeAuthMethods(input.id, input.token),
     }),
-    ...createRepairOperations(restores, targetOf),
+    ...createRepairOperations(restores, loadRestoreTarget),
     "restores.finishWatch": defineOperation({
       api: ["POST /restores/{id}/finish", "End monitoring after a restore"],
       input: restoreRef,
       ...running,
       audit: "act",
       auditAction: "restore.finish_watch",
-      target: (_, input) => targetOf(input.id),
+      target: (_, input) => loadRestoreTarget(input.id),
       run: async (_, input) => {
         await restores.finishWatch(input.id);
         return { id: input.id };
@@ -222,7 +228,7 @@ export function createRestoreOperations(
       ...running,
       audit: "act",
       auditAction: "restore.cancel",
-      target: (_, input) => targetOf(input.id),
+      target: (_, input) => loadRestoreTarget(input.id),
       run: async (context, input) => {
         await restores.cancel(input.id, context.caller.name);
         return { id: input.id };

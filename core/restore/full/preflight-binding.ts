@@ -10,8 +10,8 @@ import {
   preflightValidMs,
   type WithoutSafety,
 } from "./contract.ts";
-import { storedLines, warningText, wasAccepted } from "./preflight/line.ts";
-import { originIn } from "./preflight/origin-line.ts";
+import { formatWarningWithName, parsePreflightChecks, wasAccepted } from "./preflight/line.ts";
+import { findOriginInChecks } from "./preflight/origin-line.ts";
 import type { createPreflightChecks } from "./preflight/preflight.ts";
 import type { PreflightRecord, RestoreStore } from "./store.ts";
 import { maySkipSafety } from "./without-safety.ts";
@@ -84,7 +84,7 @@ export function createPreflightBinding(deps: {
       // too.
       if (ageMs > preflightValidMs || ageMs < -60_000)
         throw createConflictError("The preflight is out of date. Run the checks again.");
-      const lines = storedLines(preflight);
+      const lines = parsePreflightChecks(preflight);
       const blocks = lines.filter(({ result }) => result === "block");
       if (blocks.length > 0)
         throw createConflictError(
@@ -98,11 +98,11 @@ export function createPreflightBinding(deps: {
         throw new AppError({
           code: "invalid_input",
           field: "accepted",
-          userMessage: `Accept all warnings first. Missing: ${missing.map(warningText).join("; ")}.`,
+          userMessage: `Accept all warnings first. Missing: ${missing.map(formatWarningWithName).join("; ")}.`,
         });
       const accepted = warnings.map(({ name }) => name).filter((name) => wanted.accepted.includes(name));
       const withoutSafety = await maySkipSafety(deps, preflight, lines);
-      return { liveIndex: preflight.liveIndex, accepted, withoutSafety, origin: originIn(lines) };
+      return { liveIndex: preflight.liveIndex, accepted, withoutSafety, origin: findOriginInChecks(lines) };
     },
 
     assertCurrent,
@@ -120,7 +120,7 @@ export function createPreflightBinding(deps: {
       const lines = await checks.repeatQuickChecks(target, token);
       const blocks = lines.filter(({ result }) => result === "block");
       if (preflightId === null) return blocks;
-      const earlierLines = storedLines(await row(preflightId));
+      const earlierLines = parsePreflightChecks(await row(preflightId));
       return [
         ...blocks,
         ...lines.filter((line) => line.result === "warning" && !wasAccepted(line, earlierLines)),

@@ -4,9 +4,9 @@ import { type ActContext, defineOperation } from "#core/engine/db/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
 import { origin } from "#core/restore/origin/contract.ts";
-import { findOrigin, type OriginDeps, originWithin } from "#core/restore/origin/index.ts";
+import { findOrigin, type OriginDeps, redactHiddenOrigin } from "#core/restore/origin/index.ts";
 import { checkTokenInput, preflight, restoreRef, startPreflightInput, tokenCheck } from "./contract.ts";
-import { labelOf } from "./label.ts";
+import { formatRestoreLabel } from "./label.ts";
 import type { Preflights } from "./preflights.ts";
 
 export function createPreflightOperations(
@@ -16,13 +16,13 @@ export function createPreflightOperations(
   },
 ) {
   const { preflights, clusters, snapshots } = deps;
-  const newTarget = createRestoreTarget({ clusters, snapshots }, labelOf);
-  const preflightTarget = async (_: ActContext, { id }: { id: string }) => {
+  const newTarget = createRestoreTarget({ clusters, snapshots }, formatRestoreLabel);
+  const loadPreflightTarget = async (_: ActContext, { id }: { id: string }) => {
     const row = await preflights.row(id);
     const { snapshotId, clusterId, datacenter } = row;
     const from = await snapshots.readScope(snapshotId);
     const scopes = [{ clusterId, datacenter }, from];
-    return { kind: "preflight", id, label: labelOf(row), snapshotId, scopes };
+    return { kind: "preflight", id, label: formatRestoreLabel(row), snapshotId, scopes };
   };
 
   return {
@@ -41,7 +41,7 @@ export function createPreflightOperations(
       target: (_, { id }) => loadSnapshotTarget(snapshots, id),
       run: async ({ reach }, { id }) => {
         const snapshot = await snapshots.get(id);
-        return originWithin(await findOrigin(deps, snapshot, snapshot), reach);
+        return redactHiddenOrigin(await findOrigin(deps, snapshot, snapshot), reach);
       },
     }),
     "restores.startPreflight": defineOperation({
@@ -66,7 +66,7 @@ export function createPreflightOperations(
       audit: "none",
       auditAction: "restore.preflight",
       seenWith: "restore.read",
-      target: preflightTarget,
+      target: loadPreflightTarget,
       run: ({ reach }, input) => preflights.get(input.id, reach),
     }),
     "restores.checkToken": defineOperation({
@@ -82,7 +82,7 @@ export function createPreflightOperations(
       audit: "read",
       auditAction: "restore.check_token",
       seenWith: "restore.read",
-      target: preflightTarget,
+      target: loadPreflightTarget,
       run: (_, input) => preflights.checkToken(input.id, input.token),
     }),
   };

@@ -5,15 +5,16 @@ import type { PreflightRecord } from "./store.ts";
 
 const storedImpact = defineStoredJson("the impact of a restore", impactSchema);
 
-export function impactOf(row: PreflightRecord): Impact | null {
+export function parsePreflightImpact(row: PreflightRecord): Impact | null {
   return row.impactJson === null ? null : storedImpact.read(row.impactJson);
 }
 
-export function validUntil(finishedAt: Date): string {
+export function computePreflightExpiry(finishedAt: Date): string {
   return new Date(finishedAt.getTime() + preflightValidMs).toISOString();
 }
 
-export function summaryOf(lines: readonly PreflightLine[]): string {
-  const number = (result: PreflightLine["result"]) => lines.filter((line) => line.result === result).length;
-  return `${number("pass")} passed, ${pluralize(number("warning"), "warning")}, ${pluralize(number("block"), "blocker")}`;
+export function formatPreflightSummary(lines: readonly PreflightLine[]): string {
+  const countByResult = (result: PreflightLine["result"]) =>
+    lines.filter((line) => line.result === result).length;
+  return `${countByResult("pass")} passed, ${pluralize(countByResult("warning"), "warning")}, ${pluralize(countByResult("block"), "blocker")}`;
 }

@@ -16,20 +16,20 @@ import {
   type Prepared,
   type StartedBy,
 } from "#core/platform/jobs/index.ts";
-import { originWithin, storedLabelOf, warningsWithin } from "#core/restore/origin/index.ts";
+import { redactHiddenOrigin, redactHiddenSourceWarnings, storedLabelOf } from "#core/restore/origin/index.ts";
 import { isCopy } from "#core/restore/origin/names.ts";
 import { type Preflight, preflightLine, type startPreflightInput, type TokenCheck } from "./contract.ts";
-import { copyWords, foldForCopy } from "./copy/lines.ts";
-import { type CopyRole, copyRoleOf } from "./copy/role.ts";
+import { describeCopyWarning, foldForCopy } from "./copy/lines.ts";
+import { type CopyRole, resolveCopyRole } from "./copy/role.ts";
 import type { PreflightFindings } from "./preflight/deps.ts";
-import { type CheckResult, isWithoutAcls, storedLines } from "./preflight/line.ts";
-import { originIn } from "./preflight/origin-line.ts";
+import { type CheckResult, isWithoutAcls, parsePreflightChecks } from "./preflight/line.ts";
+import { findOriginInChecks } from "./preflight/origin-line.ts";
 import type { createPreflightChecks } from "./preflight/preflight.ts";
 import { createTargetFacts } from "./preflight/target-facts.ts";
 import { createPreflightBinding } from "./preflight-binding.ts";
-import { impactOf, summaryOf, validUntil } from "./preflight-row.ts";
+import { computePreflightExpiry, formatPreflightSummary, parsePreflightImpact } from "./preflight-row.ts";
 import type { PreflightRecord, RestoreStore } from "./store.ts";
-import { restoreSubject } from "./system-subject.ts";
+import { createRestoreSubject } from "./system-subject.ts";
 
 export type PreflightsDeps = {
   db: Database;
@@ -60,7 +60,7 @@ export function createPreflights(deps: PreflightsDeps) {
   const targetFacts = createTargetFacts(deps);
   const jobs = createJobs<Progress>({ ...deps, noun: "preflight" });
 
-  function endOf(
+  function buildPreflightEnd(
     row: PreflightRecord,
     data: Partial<PreflightFindings> & { failureText?: string },
     subject: AuditSubject,
@@ -80,7 +80,7 @@ export function createPreflights(deps: PreflightsDeps) {
     return {
       subject,
       outcome: failureText === null ? "ok" : "failed",
-      text: failureText ?? summaryOf(lines),
+      text: failureText ?? formatPreflightSummary(lines),
       row: (tx) => store.updatePreflight(row.id, ended, tx),
     };
   }
@@ -92,7 +92,7 @@ export function createPreflights(deps: PreflightsDeps) {
   ): Promise<void> {
     const { snapshotId, clusterId, datacenter } = row;
     const fold = (lines: readonly CheckResult[]) =>
-      foldForCopy(lines, isCopy(originIn(lines)) ? "copy" : copyRole, storedLabelOf(row));
+      foldForCopy(lines, isCopy(findOriginInChecks(lines)) ? "copy" : copyRole, storedLabelOf(row));
     const context = {
       token,
       signal,
@@ -111,12 +111,12 @@ export function createPreflights(deps: PreflightsDeps) {
     };
     const findings = await checks
       .runAll({ snapshotId, clusterId, datacenter }, context)
-      .then((found) => ({ ...found, lines: fold(found.lines) }))
+      .then((rawFindings) => ({ ...rawFindings, lines: fold(rawFindings.lines) }))
       .catch((error: unknown) => {
         log.warn({ preflightId: row.id, err: error }, "a preflight failed");
         return { failureText: toAppError(error).userMessage };
       });
-    await end(endOf(row, findings, subject));
+    await end(buildPreflightEnd(row, findings, subject));
   }
 
   async function row(id: string): Promise<PreflightRecord> {
@@ -126,7 +126,7 @@ export function createPreflights(deps: PreflightsDeps) {
   }
 
   /** The progress of a running comparison, from 0 to 1. */
-  function progressOf(live: Progress | null): Pick<Preflight, "phase" | "progress"> {
+  function getPhaseAndProgress(live: Progress | null): Pick<Preflight, "phase" | "progress"> {
     if (live === null) return { phase: "done", progress: null };
     if (live.comparisonId === null) return { phase: live.phase, progress: null };
     try {
@@ -162,7 +162,7 @@ export function createPreflights(deps: PreflightsDeps) {
         },
         tx,
       );
-      const copyRole = await copyRoleOf(store, { ...created, sendNumber: null, originJson: null });
+      const copyRole = await resolveCopyRole(store, { ...created, sendNumber: null, originJson: null });
       const start = (subject: AuditSubject) =>
         jobs.start(id, {
           progress: { lines: [], phase: "target", comparisonId: null },
@@ -178,25 +178,27 @@ export function createPreflights(deps: PreflightsDeps) {
       const live = jobs.get(id)?.progress ?? null;
       const snapshot = await snapshots.get(preflight.snapshotId);
       const finishedAt = preflight.finishedAt?.toISOString() ?? null;
-      const results = live?.lines ?? storedLines(preflight);
-      const origin = originIn(results);
-      const impact = impactOf(preflight);
-      const lines = warningsWithin(
+      const results = live?.lines ?? parsePreflightChecks(preflight);
+      const origin = findOriginInChecks(results);
+      const impact = parsePreflightImpact(preflight);
+      const lines = redactHiddenSourceWarnings(
         preflightLine.array().parse(results),
         origin,
         reach,
-        isCopy(origin) ? copyWords("another datacenter", storedLabelOf(preflight), origin) : undefined,
+        isCopy(origin)
+          ? describeCopyWarning("another datacenter", storedLabelOf(preflight), origin)
+          : undefined,
       );
       return {
         id,
         state: preflight.state,
-        ...progressOf(live),
+        ...getPhaseAndProgress(live),
         snapshot,
         target: await targetFacts(preflight.clusterId, preflight.datacenter, {
           lines,
           archiveBytes: snapshot.archiveBytes,
         }),
-        origin: originWithin(origin, reach),
+        origin: redactHiddenOrigin(origin, reach),
         isCopy: isCopy(origin),
         byName: preflight.byName,
         startedAt: preflight.startedAt.toISOString(),
@@ -204,7 +206,7 @@ export function createPreflights(deps: PreflightsDeps) {
         validUntil:
           preflight.state !== "ready" || preflight.finishedAt === null
             ? null
-            : validUntil(preflight.finishedAt),
+            : computePreflightExpiry(preflight.finishedAt),
         lines,
         isWithoutAcls: isWithoutAcls(results),
         impact,
@@ -225,8 +227,8 @@ export function createPreflights(deps: PreflightsDeps) {
       const interrupted = await store.runningPreflights();
       for (const preflight of interrupted) {
         const failureText = "Snapkeep stopped during the preflight. Run the checks again.";
-        const subject = restoreSubject(preflight, { action: "restore.preflight", by: "restart" });
-        await jobs.saveEnd(endOf(preflight, { failureText }, subject));
+        const subject = createRestoreSubject(preflight, { action: "restore.preflight", by: "restart" });
+        await jobs.saveEnd(buildPreflightEnd(preflight, { failureText }, subject));
       }
       return interrupted.length;
     },

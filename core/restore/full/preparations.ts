@@ -6,9 +6,9 @@ import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { Prepared, StartedBy } from "#core/platform/jobs/index.ts";
 import { approvalValidMs, type returnInput, type startRestoreInput } from "./contract.ts";
 import type { RestoreJobs } from "./jobs.ts";
-import { type createNewRows, secretsFrom } from "./new-row.ts";
+import { type createNewRows, toRestoreSecrets } from "./new-row.ts";
 import { isOtherConsul } from "./other-consul.ts";
-import { whyNoComparison, whyNoRollback } from "./rows.ts";
+import { findComparisonObstacle, findRollbackObstacle } from "./rows.ts";
 import type { RunDeps } from "./run/deps.ts";
 import type { RestoreRecord } from "./store.ts";
 import { assertMaySkipSafety, maySkipSafety } from "./without-safety.ts";
@@ -18,14 +18,14 @@ type Deps = Pick<RunDeps, "store" | "snapshots" | "clusters" | "clock" | "watchM
   jobs: RestoreJobs;
   newRows: ReturnType<typeof createNewRows>;
   row: (id: string) => Promise<RestoreRecord>;
-  safetyOf: (restore: RestoreRecord) => Promise<SnapshotDetail | null>;
+  findSafetySnapshot: (restore: RestoreRecord) => Promise<SnapshotDetail | null>;
 };
 
 type Requester = StartedBy & { subject?: AuditSubject };
 
 /** Decides whether a restore, a rollback or another comparison can start, and returns the work for after the commit. */
 export function createPreparations(deps: Deps) {
-  const { store, clusters, clock, jobs, newRows, row, safetyOf } = deps;
+  const { store, clusters, clock, jobs, newRows, row, findSafetySnapshot } = deps;
 
   const needsApproval = async (clusterId: string) =>
     (await clusters.get(clusterId)).restoreApproval === "second-person";
@@ -62,7 +62,7 @@ export function createPreparations(deps: Deps) {
     const binding = await newRows.bindToPreflight(input);
     await newRows.assertNoOtherWriter(input.clusterId, input.datacenter, tx);
     const secrets = {
-      ...secretsFrom(input),
+      ...toRestoreSecrets(input),
       repairFor: input.repair ? by.subject : undefined,
       saveTokenFor: input.saveTokenAfter ? by.subject : undefined,
     };
@@ -71,7 +71,7 @@ export function createPreparations(deps: Deps) {
     const wanted = { ...input, ...binding, returnOf: null, approvalExpiresAt, hasTypedToken };
     const created = await newRows.create(wanted, by, tx);
     if (isRequest) jobs.typedSecrets.set(created.id, secrets);
-    return { id: created.id, start: jobs.startOf(created, secrets) };
+    return { id: created.id, start: jobs.createStarter(created, secrets) };
   }
 
   /** Whether a rollback needs no further approval: during the monitoring, and for as long if the outcome is unknown. */
@@ -103,7 +103,7 @@ export function createPreparations(deps: Deps) {
         isOtherConsul: await isOtherConsul(clusters, restore),
         nowMs: clock.nowMs(),
       };
-      const whyNot = whyNoRollback(restore, await safetyOf(restore), parts);
+      const whyNot = findRollbackObstacle(restore, await findSafetySnapshot(restore), parts);
       if (whyNot !== null || safetySnapshotId === null || clusterId === null)
         throw createConflictError(whyNot ?? "This restore can't be rolled back.");
       if (!(await mayRollBackWithoutApproval(restore, clusterId)))
@@ -131,8 +131,8 @@ export function createPreparations(deps: Deps) {
         by,
         tx,
       );
-      const secrets = { ...secretsFrom(input), repairFor: input.repair ? by.subject : undefined };
-      return { id: created.id, start: jobs.startOf(created, secrets) };
+      const secrets = { ...toRestoreSecrets(input), repairFor: input.repair ? by.subject : undefined };
+      return { id: created.id, start: jobs.createStarter(created, secrets) };
     },
 
     /**
@@ -147,7 +147,7 @@ export function createPreparations(deps: Deps) {
     ): Promise<Prepared> {
       jobs.assertNotStopping();
       const restore = await row(id);
-      const whyNot = whyNoComparison(restore, {
+      const whyNot = findComparisonObstacle(restore, {
         sentLater: await store.sentLater(restore, tx),
         isOtherConsul: await isOtherConsul(clusters, restore),
         nowMs: clock.nowMs(),
@@ -157,7 +157,7 @@ export function createPreparations(deps: Deps) {
       const data = { state: "interrupted", phase: "comparing", runner: deps.runner } as const;
       if (!(await store.updateIf(id, restore.state, data, tx)))
         throw createConflictError("A comparison is already running.");
-      const secrets = { ...secretsFrom({ tokenAfter: token }), saveTokenFor };
+      const secrets = { ...toRestoreSecrets({ tokenAfter: token }), saveTokenFor };
       const claimed = { ...restore, ...data };
       const start = (subject: AuditSubject) => jobs.begin("comparing", { row: claimed, secrets, subject });
       return { id, start };

@@ -1,12 +1,14 @@
 import { expect, it } from "vitest";
-import { removedOf } from "./run/removed.ts";
+import { summarizeRemovedRecords } from "./run/removed.ts";
 
 it.each([
   ["restore", null],
   ["rollback", "r-1"],
 ])("says that the %s removed the records", (action, returnOf) => {
   const verdictJson = JSON.stringify({ replaced: [{ kind: "kv", removed: 1, changed: 0 }] });
-  expect(removedOf({ originJson: null, verdictJson, returnOf })?.text).toBe(`The ${action} removed 1 key.`);
+  expect(summarizeRemovedRecords({ originJson: null, verdictJson, returnOf })?.text).toBe(
+    `The ${action} removed 1 key.`,
+  );
 });
 
 it.each([
@@ -19,5 +21,5 @@ it.each([
   [2, 0, "The rollback removed 2 keys, and added 1 key."],
 ])("counts the added records beside %i removed and %i reverted ones", (removed, changed, text) => {
   const verdictJson = JSON.stringify({ replaced: [{ kind: "kv", removed, changed, added: 1 }] });
-  expect(removedOf({ originJson: null, verdictJson, returnOf: "r-1" })?.text).toBe(text);
+  expect(summarizeRemovedRecords({ originJson: null, verdictJson, returnOf: "r-1" })?.text).toBe(text);
 });

@@ -5,7 +5,7 @@ import type { Caller } from "#core/kernel/operation.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { evaluateAccess, type Reach } from "#core/platform/access/contract.ts";
 import { identityView } from "#core/restore/drills/contract.ts";
-import { originWithin, snapshotDatacenterWithin } from "#core/restore/origin/index.ts";
+import { redactHiddenDatacenter, redactHiddenOrigin } from "#core/restore/origin/index.ts";
 import { isCopy } from "#core/restore/origin/names.ts";
 import {
   type IdentityView,
@@ -18,26 +18,26 @@ import {
   type WithoutSafety,
 } from "./contract.ts";
 import type { CopyRole } from "./copy/role.ts";
-import { nextStepsOf } from "./next-steps.ts";
+import { buildRestoreNextSteps } from "./next-steps.ts";
 import { otherConsulText } from "./other-consul.ts";
 import { withDeletedTokens } from "./preflight/late-impact.ts";
-import { type CheckResult, unacceptedWarnings } from "./preflight/line.ts";
-import { nodeSourceOf } from "./preflight/new-servers-lines.ts";
+import { type CheckResult, findUnacceptedWarnings } from "./preflight/line.ts";
+import { findNodeRepairSource } from "./preflight/new-servers-lines.ts";
 import type { RestoreProgress } from "./run/deps.ts";
-import { doubtsOf } from "./run/doubts.ts";
-import { lateImpactOf } from "./run/late-impact.ts";
-import { acceptedOf, mayServersDiffer } from "./run/outcome-words.ts";
-import { removedOf } from "./run/removed.ts";
+import { parseRestoreDoubts } from "./run/doubts.ts";
+import { resolveLateImpact } from "./run/late-impact.ts";
+import { mayServersDiffer, parseAcceptedWarningNames } from "./run/outcome-words.ts";
+import { summarizeRemovedRecords } from "./run/removed.ts";
 import { toStep } from "./step-titles.ts";
 import type { EventRecord, RestoreRecord, SampleRecord, SentLater } from "./store.ts";
-import { originOfRestore } from "./stored-origin.ts";
+import { parseRestoreOrigin } from "./stored-origin.ts";
 
 const storedFindings = defineStoredJson(
   "the comparison after a restore",
   z.object({ snapshot: identityView.nullable(), safety: identityView.nullable() }),
 );
 
-const iso = (date: Date | null): string | null => date?.toISOString() ?? null;
+const toIsoOrNull = (date: Date | null): string | null => date?.toISOString() ?? null;
 
 type RowParts = { isRolledBack: boolean; reach: Reach };
 
@@ -46,11 +46,11 @@ export function toRow(
   live: RestoreProgress | null,
   { isRolledBack, reach }: RowParts,
 ): RestoreRow {
-  const origin = originOfRestore(row);
+  const origin = parseRestoreOrigin(row);
   return toJson(restoreRow, {
     ...row,
-    snapshotDatacenter: snapshotDatacenterWithin(row, origin, reach),
-    origin: originWithin(origin, reach),
+    snapshotDatacenter: redactHiddenDatacenter(row, origin, reach),
+    origin: redactHiddenOrigin(origin, reach),
     isRolledBack,
     phase: live?.phase ?? row.phase,
     bytesSent: live !== null && live.bytesSent > 0 ? live.bytesSent : row.bytesSent,
@@ -88,15 +88,15 @@ export function toDetail(
   parts: DetailParts,
   viewer: Caller,
 ): RestoreDetail {
-  const shown = toRow(row, live, parts);
-  const findings = findingsOf(row);
-  const { hasMetOtherServers = false } = doubtsOf(row);
+  const listRow = toRow(row, live, parts);
+  const findings = parseFindings(row);
+  const { hasMetOtherServers = false } = parseRestoreDoubts(row);
   const samples = parts.samples.map((sample) => toJson(restoreSample, sample));
-  const { workloads, deletedTokens } = lateImpactOf(row, parts.lines);
-  const whyNoReturn = whyNoRollback(row, parts.safety, parts);
+  const { workloads, deletedTokens } = resolveLateImpact(row, parts.lines);
+  const whyNoReturn = findRollbackObstacle(row, parts.safety, parts);
   const { openRepairs, copyRole, hasVault } = parts;
   return {
-    ...shown,
+    ...listRow,
     steps: parts.steps.flatMap(toStep),
     log: parts.log.lines.map(({ at, text }) => ({ at: at.toISOString(), text })),
     logTotal: parts.log.total,
@@ -104,49 +104,51 @@ export function toDetail(
     withoutSafetyReason: row.withoutSafetyReason,
     withoutSafety: parts.withoutSafety,
     approval: toApproval(row, viewer),
-    accepted: acceptedOf(row),
+    accepted: parseAcceptedWarningNames(row),
     folded: parts.lines.filter(({ isFolded }) => isFolded).map(({ name }) => name),
     tokenPlan: parts.tokenPlan,
-    unaccepted: unacceptedWarnings(parts.lines, acceptedOf(row)).map(({ name, title }) => ({ name, title })),
-    nodeSource: nodeSourceOf(parts.lines),
+    unaccepted: findUnacceptedWarnings(parts.lines, parseAcceptedWarningNames(row)).map(
+      ({ name, title }) => ({ name, title }),
+    ),
+    nodeSource: findNodeRepairSource(parts.lines),
     openRepairs: parts.isRolledBack ? null : parts.openRepairs,
     preflightId: row.preflightId,
     againstSnapshot: findings.snapshot,
     againstSafety: findings.safety,
     mayServersDiffer: mayServersDiffer(row),
     hasMetOtherServers,
-    removed: removedOf(row),
-    checkedAt: iso(row.checkedAt),
+    removed: summarizeRemovedRecords(row),
+    checkedAt: toIsoOrNull(row.checkedAt),
     samples,
     leaderName: parts.safety?.leader === samples.at(-1)?.leader ? (parts.safety?.leaderName ?? null) : null,
-    leaderChanges: leaderChanges(samples),
-    outages: outagesOf(samples.filter(({ at }) => at >= (shown.finishedAt ?? ""))),
-    watch: watchOf(row, samples),
-    nextSteps: nextStepsOf(
-      { ...shown, hasMetOtherServers, openRepairs, copyRole, hasVault },
+    leaderChanges: countLeaderChanges(samples),
+    outages: findLeaderOutages(samples.filter(({ at }) => at >= (listRow.finishedAt ?? ""))),
+    watch: assessMonitoringResult(row, samples),
+    nextSteps: buildRestoreNextSteps(
+      { ...listRow, hasMetOtherServers, openRepairs, copyRole, hasVault },
       withDeletedTokens(parts.undoneLines ?? parts.lines, deletedTokens),
       workloads,
     ),
-    isCopy: isCopy(originOfRestore(row)),
+    isCopy: isCopy(parseRestoreOrigin(row)),
     canReturn: whyNoReturn === null,
     whyNoReturn,
     returnedBy: parts.returns.map(({ id }) => id),
-    canCheckAgain: whyNoComparison(row, parts) === null,
+    canCheckAgain: findComparisonObstacle(row, parts) === null,
     authMethods: parts.authMethods,
   };
 }
 
-function findingsOf(row: RestoreRecord): { snapshot: IdentityView | null; safety: IdentityView | null } {
+function parseFindings(row: RestoreRecord): { snapshot: IdentityView | null; safety: IdentityView | null } {
   return storedFindings.readOr(row.verdictJson, { snapshot: null, safety: null });
 }
 
-function leaderChanges(samples: readonly RestoreSample[]): number {
+function countLeaderChanges(samples: readonly RestoreSample[]): number {
   const leaders = samples.map(({ leader }) => leader).filter((leader) => leader !== null);
   return leaders.filter((leader, at) => at > 0 && leader !== leaders[at - 1]).length;
 }
 
 /** From the first check without a leader to the next one with a leader. */
-export function outagesOf(samples: readonly RestoreSample[]): RestoreDetail["outages"] {
+export function findLeaderOutages(samples: readonly RestoreSample[]): RestoreDetail["outages"] {
   const outages: RestoreDetail["outages"] = [];
   for (const { at, problem } of samples) {
     const last = outages.at(-1);
@@ -161,11 +163,14 @@ export function outagesOf(samples: readonly RestoreSample[]): RestoreDetail["out
  * Steady if the latest check finds a leader, the same number of servers, all of them healthy, and an index that has not
  * decreased, because Consul continues from the higher one. null: unknown.
  */
-function watchOf(row: RestoreRecord, samples: readonly RestoreSample[]): RestoreDetail["watch"] {
+function assessMonitoringResult(
+  row: RestoreRecord,
+  samples: readonly RestoreSample[],
+): RestoreDetail["watch"] {
   const last = samples.at(-1);
   if (row.state !== "succeeded" || last === undefined) return null;
   // The first sample is from before the restore.
-  if (row.phase === "done" && last.at < (iso(row.finishedAt) ?? "")) return null;
+  if (row.phase === "done" && last.at < (toIsoOrNull(row.finishedAt) ?? "")) return null;
   if (last.problem !== null) return "unsettled";
   if (last.serversTotal === null) return null;
   const firstIndex = samples.find(({ raftIndex }) => raftIndex !== null)?.raftIndex ?? 0;
@@ -186,7 +191,7 @@ type SinceThen = Pick<DetailParts, "sentLater" | "isOtherConsul" | "nowMs">;
 const checkForMs = 7 * 24 * 3_600_000;
 
 /** Why it can't be compared again, or null. A failed restore that had sent data can still have been applied later. */
-export function whyNoComparison(
+export function findComparisonObstacle(
   row: RestoreRecord,
   { sentLater, isOtherConsul, nowMs }: SinceThen,
 ): string | null {
@@ -196,13 +201,13 @@ export function whyNoComparison(
     return "Another restore has run since then, so the current data doesn't show the result of this one.";
   if (isOtherConsul)
     return `${otherConsulText}, so the current data doesn't show the result of this restore.`;
-  if (sinceSentMs(row, nowMs) > checkForMs)
+  if (computeMsSinceSent(row, nowMs) > checkForMs)
     return "This restore is more than a week old, so the current data no longer shows its result.";
   return null;
 }
 
 /** Measured from the first byte, so that a later comparison doesn't make a restore look recent. */
-export function sinceSentMs({ firstByteSentAt }: RestoreRecord, nowMs: number): number {
+export function computeMsSinceSent({ firstByteSentAt }: RestoreRecord, nowMs: number): number {
   return firstByteSentAt === null ? 0 : Math.abs(nowMs - firstByteSentAt.getTime());
 }
 
@@ -210,7 +215,7 @@ export function sinceSentMs({ firstByteSentAt }: RestoreRecord, nowMs: number): 
 const returnForMs = 24 * 3_600_000;
 
 /** Why a direct rollback isn't possible, or null. */
-export function whyNoRollback(
+export function findRollbackObstacle(
   row: RestoreRecord,
   safety: SnapshotDetail | null,
   { sentLater, isOtherConsul, nowMs }: SinceThen,
@@ -227,7 +232,7 @@ export function whyNoRollback(
     return "Another restore has run since then. Start a new restore of the safety snapshot to review the impact first.";
   if (isOtherConsul)
     return `${otherConsulText}. Start a new restore of the safety snapshot to review the impact first.`;
-  if (sinceSentMs(row, nowMs) <= returnForMs) return null;
+  if (computeMsSinceSent(row, nowMs) <= returnForMs) return null;
   return "This restore is more than a day old. Start a new restore of the safety snapshot to review the impact first.";
 }
 
@@ -240,19 +245,21 @@ function toApproval(row: RestoreRecord, viewer: Caller): RestoreDetail["approval
         ? row.state
         : "approved";
   const whyNot =
-    row.state === "waiting" ? whyNotApprove(row, viewer) : "This request is no longer waiting for approval.";
+    row.state === "waiting"
+      ? explainApprovalRefusal(row, viewer)
+      : "This request is no longer waiting for approval.";
   return {
     state: row.state === "cancelled" && row.approvedAt === null ? "declined" : state,
-    expiresAt: iso(row.approvalExpiresAt),
+    expiresAt: toIsoOrNull(row.approvalExpiresAt),
     byName: row.approvedByName,
-    at: iso(row.approvedAt),
+    at: toIsoOrNull(row.approvedAt),
     mayApprove: whyNot === null,
     whyNot,
   };
 }
 
 /** Why this caller can't approve the restore, or null. */
-export function whyNotApprove(row: RestoreRecord, viewer: Caller): string | null {
+export function explainApprovalRefusal(row: RestoreRecord, viewer: Caller): string | null {
   if (viewer.kind !== "person") return "Only a user can approve this, not an API token.";
   if (row.byUserId === viewer.userId) return "You can't approve your own request.";
   const dc = { clusterId: row.clusterId, datacenter: row.datacenter };

@@ -11,7 +11,7 @@ import {
   readAnsweringServers,
   withAddressCheck,
 } from "#core/platform/clusters/index.ts";
-import { serversOfSnapshot } from "#core/restore/origin/index.ts";
+import { readSnapshotServers } from "#core/restore/origin/index.ts";
 import type { RestoreRecord, RestoreStore } from "./store.ts";
 
 export type SameServersDeps = {
@@ -24,28 +24,31 @@ export type SameServersDeps = {
 const storedServers = defineStoredJson("the servers of a preflight", serverList);
 
 /** A rollback has no preflight. It is meant for the servers of the safety snapshot that it restores. */
-async function checkedServersOf({ store, snapshots }: SameServersDeps, row: RestoreRecord): Promise<Servers> {
-  if (row.returnOf !== null) return serversOfSnapshot(snapshots, row.snapshotId);
+async function readCheckedServers(
+  { store, snapshots }: SameServersDeps,
+  row: RestoreRecord,
+): Promise<Servers> {
+  if (row.returnOf !== null) return readSnapshotServers(snapshots, row.snapshotId);
   const preflight = await store.findPreflight(row.preflightId ?? "");
   return storedServers.readOr(preflight?.serversJson ?? null, []);
 }
 
 /** The row of a running restore can be older than its safety snapshot. */
-async function safetyServersOf(
+async function readSafetyServers(
   { store, snapshots }: SameServersDeps,
   { id }: RestoreRecord,
 ): Promise<Servers> {
-  return serversOfSnapshot(snapshots, (await store.find(id))?.safetySnapshotId ?? null);
+  return readSnapshotServers(snapshots, (await store.find(id))?.safetySnapshotId ?? null);
 }
 
 async function areOthers(deps: SameServersDeps, row: RestoreRecord, answering: Servers): Promise<boolean> {
   const dc = { clusterId: row.clusterId ?? "", datacenter: row.datacenter };
-  for (const servers of [await checkedServersOf(deps, row), await safetyServersOf(deps, row)])
+  for (const servers of [await readCheckedServers(deps, row), await readSafetyServers(deps, row)])
     if (await areOtherThanChecked(deps.health, { ...dc, servers }, answering)) return true;
   return false;
 }
 
-const refusalOf = ({ returnOf }: RestoreRecord): OtherServersError =>
+const createOtherServersError = ({ returnOf }: RestoreRecord): OtherServersError =>
   new OtherServersError(
     returnOf === null ? "start a new restore" : "restore the safety snapshot like any other snapshot",
   );
@@ -56,16 +59,16 @@ export async function assertSameServers(
   row: RestoreRecord,
   servers: Servers,
 ): Promise<void> {
-  if (await areOthers(deps, row, servers)) throw refusalOf(row);
+  if (await areOthers(deps, row, servers)) throw createOtherServersError(row);
 }
 
 /** An archive names its servers even if the token can't list them. @throws AppError `conflict`. */
 export async function assertSafetyOfSameServers(deps: SameServersDeps, row: RestoreRecord): Promise<void> {
-  await assertSameServers(deps, row, await safetyServersOf(deps, row));
+  await assertSameServers(deps, row, await readSafetyServers(deps, row));
 }
 
 /** Whether the servers that answer now are known not to be those of the restore. */
-export async function doOtherServersAnswer(
+export async function areOtherServersAnswering(
   deps: SameServersDeps,
   row: RestoreRecord,
   token: string | undefined,
@@ -86,11 +89,11 @@ export async function assertSameServersAnswer(
   token: string | undefined,
   address?: string,
 ): Promise<void> {
-  if (await doOtherServersAnswer(deps, row, token, address)) throw refusalOf(row);
+  if (await areOtherServersAnswering(deps, row, token, address)) throw createOtherServersError(row);
 }
 
 /** A client whose changes only go to the servers of the restore. @throws AppError `conflict` if others answer now. */
-export async function clientForRepair(
+export async function createRepairClient(
   deps: SameServersDeps & { clock: Clock },
   row: RestoreRecord,
   token: string | undefined,

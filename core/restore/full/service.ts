@@ -21,11 +21,11 @@ import type {
   restoreListInput,
   WrittenAuthMethods,
 } from "./contract.ts";
-import { copyRoleOf } from "./copy/role.ts";
-import { tokenPlanOf } from "./copy/token-plan.ts";
-import { resumeInterrupted } from "./interrupted.ts";
+import { resolveCopyRole } from "./copy/role.ts";
+import { decideTokenPlan } from "./copy/token-plan.ts";
+import { resumeInterruptedRestores } from "./interrupted.ts";
 import { createRestoreJobs } from "./jobs.ts";
-import { createNewRows, type NewRowDeps, secretsFrom } from "./new-row.ts";
+import { createNewRows, type NewRowDeps, toRestoreSecrets } from "./new-row.ts";
 import { isOtherConsul } from "./other-consul.ts";
 import { createPreparations } from "./preparations.ts";
 import { createRepairs } from "./repairs/service.ts";
@@ -36,7 +36,7 @@ import type { RestoreRecord } from "./store.ts";
 import { maySkipSafety } from "./without-safety.ts";
 
 export type RestoreServiceDeps = Omit<RunDeps, "saveAuthMethods" | "repairs"> &
-  Pick<NewRowDeps, "runner" | "partialRestoresIn"> & { box: SecretBox };
+  Pick<NewRowDeps, "runner" | "countWritingPartialRestores"> & { box: SecretBox };
 export type RestoreService = ReturnType<typeof createRestoreService>;
 
 const logLines = 200;
@@ -68,7 +68,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
       : null,
   );
   snapshots.addChangeGuard(async (snapshotId) => {
-    const [user] = await store.usersOf(snapshotId, new Date(clock.nowMs() - unknownHoldsMs));
+    const [user] = await store.listNeedingSnapshot(snapshotId, new Date(clock.nowMs() - unknownHoldsMs));
     if (user === undefined) return null;
     const what = user.snapshotId === snapshotId ? "the source" : "the safety snapshot";
     return `This snapshot is ${what} of restore ${user.id}, which hasn't finished yet.`;
@@ -81,9 +81,9 @@ export function createRestoreService(deps: RestoreServiceDeps) {
   }
 
   /** The restore that a chain of rollbacks began with. Only that has a preflight. */
-  const firstOf = async (restore: RestoreRecord): Promise<RestoreRecord> =>
-    restore.returnOf === null ? restore : firstOf(await row(restore.returnOf));
-  const safetyOf = async ({ safetySnapshotId }: RestoreRecord) =>
+  const loadOriginalRestore = async (restore: RestoreRecord): Promise<RestoreRecord> =>
+    restore.returnOf === null ? restore : loadOriginalRestore(await row(restore.returnOf));
+  const findSafetySnapshot = async ({ safetySnapshotId }: RestoreRecord) =>
     safetySnapshotId === null ? null : snapshots.get(safetySnapshotId).catch(nullIfExpected);
 
   return {
@@ -108,7 +108,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     async get(id: string, viewer: Caller, reach: Reach = null): Promise<RestoreDetail> {
       const restore = await row(id);
       const lines = await store.linesToShow(restore);
-      const copyRole = await copyRoleOf(store, restore);
+      const copyRole = await resolveCopyRole(store, restore);
       const isWaitingCopy = restore.state === "waiting" && copyRole === "copy";
       const cluster = isWaitingCopy
         ? await clusters.get(restore.clusterId ?? "").catch(nullIfNotFound)
@@ -119,18 +119,19 @@ export function createRestoreService(deps: RestoreServiceDeps) {
         steps: await store.steps(id),
         log: await store.log(id, logLines),
         samples: await store.samples(id),
-        safety: await safetyOf(restore),
-        returns: await store.returnsOf(id),
+        safety: await findSafetySnapshot(restore),
+        returns: await store.listRollbacks(id),
         sentLater: await store.sentLater(restore),
         isOtherConsul: await isOtherConsul(clusters, restore),
         withoutSafety: await maySkipSafety(deps, restore, []),
         authMethods: await authMethods.of(restore),
         lines,
-        undoneLines: restore.returnOf === null ? null : await store.linesToShow(await firstOf(restore)),
+        undoneLines:
+          restore.returnOf === null ? null : await store.linesToShow(await loadOriginalRestore(restore)),
         hasVault: await hasRestoredVault(deps, restore),
         copyRole,
-        tokenPlan: cluster && tokenPlanOf({ cluster, lines, secrets: jobs.typedSecrets.get(id) }),
-        openRepairs: await repairs.openOf(restore),
+        tokenPlan: cluster && decideTokenPlan({ cluster, lines, secrets: jobs.typedSecrets.get(id) }),
+        openRepairs: await repairs.readOpenRepairs(restore),
         nowMs: clock.nowMs(),
       };
       return toDetail(restore, jobs.get(id)?.progress ?? null, parts, viewer);
@@ -138,7 +139,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
 
     /** Takes too long for a transaction. @throws AppError `invalid_input`. */
     assertTokenAfter: newRows.assertTokenAfter,
-    ...createPreparations({ ...deps, jobs, newRows, row, safetyOf }),
+    ...createPreparations({ ...deps, jobs, newRows, row, findSafetySnapshot }),
 
     async approve(id: string, approver: Caller, tx: Tx): Promise<Prepared> {
       jobs.assertNotStopping();
@@ -161,7 +162,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
 
     /** Creates auth methods from before the restore that neither snapshot may contain. */
     writeAuthMethods: async (id: string, token: string | undefined): Promise<WrittenAuthMethods> =>
-      authMethods.writeBack(await row(id), secretsFrom({ token }).token),
+      authMethods.writeBack(await row(id), toRestoreSecrets({ token }).token),
     checkAuthMethods: async (id: string): Promise<AuthMethodsCheck> => authMethods.check(await row(id)),
 
     /** Ends the monitoring early. */
@@ -175,7 +176,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
 
     /** Runs once at start. */
     async cleanUpAfterCrash(): Promise<{ settled: number; openIntents: Set<string> }> {
-      const resumed = await resumeInterrupted({ ...deps, jobs });
+      const resumed = await resumeInterruptedRestores({ ...deps, jobs });
       return { ...resumed, settled: resumed.settled + (await preflights.cleanUpAfterCrash()) };
     },
 

@@ -15,7 +15,7 @@ import type { SnapshotChange } from "#testing/fixtures/deletion-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { createKeptMethods } from "./auth-methods/kept.ts";
 import { preflightValidMs, startRestoreInput } from "./contract.ts";
-import { storedLines } from "./preflight/line.ts";
+import { parsePreflightChecks } from "./preflight/line.ts";
 import { createPreflightBinding } from "./preflight-binding.ts";
 import { createRepairs } from "./repairs/service.ts";
 import { assertSafetySnapshot } from "./run/final-checks.ts";
@@ -266,7 +266,7 @@ it.each([
   await start({ preflight: check("token", "warning") });
   const binding = createPreflightBinding({
     ...fixture.services,
-    checks: { ...fixture.services.preflightChecks, repeatQuickChecks: async () => storedLines(now) },
+    checks: { ...fixture.services.preflightChecks, repeatQuickChecks: async () => parsePreflightChecks(now) },
     row: (id) => fixture.prisma.restorePreflight.findUniqueOrThrow({ where: { id } }),
   });
   expect(

@@ -4,5 +4,5 @@ import type { RestoreRecord } from "./store.ts";
 
 const storedOrigin = defineStoredJson("the origin of a restored snapshot", origin);
 
-export const originOfRestore = ({ originJson }: Pick<RestoreRecord, "originJson">): Origin | null =>
+export const parseRestoreOrigin = ({ originJson }: Pick<RestoreRecord, "originJson">): Origin | null =>
   storedOrigin.readOr(originJson, null);

@@ -13,7 +13,7 @@ type Act = {
 };
 
 /** The audit subject of a restore or preflight that Snapkeep itself continues or ends. */
-export function restoreSubject(row: Own & { reason?: string }, act: Act): AuditSubject {
+export function createRestoreSubject(row: Own & { reason?: string }, act: Act): AuditSubject {
   const { id, clusterId, clusterName, datacenter, snapshotId, correlationId, reason = null } = row;
   const label = `${datacenter} in ${clusterName} from ${snapshotId}`;
   const target = { id, label, scopes: [{ clusterId, datacenter }], snapshotId };

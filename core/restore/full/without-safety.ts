@@ -30,7 +30,7 @@ export async function maySkipSafety(
 ): Promise<WithoutSafety> {
   const unread = lines.find(({ name, result }) => name === "impact" && result !== "pass");
   if (unread !== undefined) return { allowed: true, why: `${unread.title}.` };
-  const failed = await lastSafetyFailed(deps, dc);
+  const failed = await findRestoreWithFailedSafety(deps, dc);
   if (failed !== null) return { allowed: true, why: `The safety snapshot of restore ${failed} failed.` };
   return {
     allowed: false,
@@ -39,7 +39,10 @@ export async function maySkipSafety(
 }
 
 /** @returns the restore whose safety snapshot failed, if no later one succeeded. */
-async function lastSafetyFailed({ store, snapshots, clock }: Deps, dc: Target): Promise<string | null> {
+async function findRestoreWithFailedSafety(
+  { store, snapshots, clock }: Deps,
+  dc: Target,
+): Promise<string | null> {
   const nowMs = clock.nowMs();
   // A failure in the future is from a wrong clock, and would allow skipping the snapshot until that time.
   const span = { since: new Date(nowMs - preflightValidMs), until: new Date(nowMs) };

@@ -32,25 +32,30 @@ export function createArchived() {
 
   function bind(kind: BoundRecord["kind"], name: FieldValue | undefined, lists: string[][]): void {
     for (const datacenters of lists)
-      if (datacenters.length > 0) bound.push({ kind, name: text(name), datacenters });
+      if (datacenters.length > 0) bound.push({ kind, name: toText(name), datacenters });
   }
 
   return {
     take(kind: RecordKind, { identity, fields }: { identity: string; fields: RecordFields }): void {
       // Records of a peer or of another partition start with brackets.
       if (identity.startsWith("[")) return;
-      const name = text(fields.Node);
-      if (kind === "node" && text(fields.ID) !== "") {
-        const node = { name, id: text(fields.ID), address: text(fields.Address), hasServiceAddress: false };
+      const name = toText(fields.Node);
+      if (kind === "node" && toText(fields.ID) !== "") {
+        const node = {
+          name,
+          id: toText(fields.ID),
+          address: toText(fields.Address),
+          hasServiceAddress: false,
+        };
         nodes.set(name.toLowerCase(), node);
       }
       const node = kind === "service" ? nodes.get(name.toLowerCase()) : undefined;
-      if (node !== undefined && mapOf(fields.Service).Address === node.address) node.hasServiceAddress = true;
-      if (node !== undefined && mapOf(fields.Service).Service === "consul") servers.add(node);
-      if (kind === "session" && ["", "0s"].includes(text(fields.TTL))) sessions.set(text(fields.ID), []);
-      if (kind === "acl-policy") bind("policy", fields.Name, [listOf(fields.Datacenters).map(text)]);
-      if (kind === "acl-role") bind("role", fields.Name, datacentersOfIdentities(fields));
-      if (kind === "acl-token") bind("token", fields.AccessorID, datacentersOfIdentities(fields));
+      if (node !== undefined && toMap(fields.Service).Address === node.address) node.hasServiceAddress = true;
+      if (node !== undefined && toMap(fields.Service).Service === "consul") servers.add(node);
+      if (kind === "session" && ["", "0s"].includes(toText(fields.TTL))) sessions.set(toText(fields.ID), []);
+      if (kind === "acl-policy") bind("policy", fields.Name, [toList(fields.Datacenters).map(toText)]);
+      if (kind === "acl-role") bind("role", fields.Name, getIdentityDatacenters(fields));
+      if (kind === "acl-token") bind("token", fields.AccessorID, getIdentityDatacenters(fields));
     },
     lock({ key, session }: { key: Uint8Array; session: string }): void {
       sessions.get(session)?.push(Buffer.from(key).toString("utf8"));
@@ -59,16 +64,16 @@ export function createArchived() {
   };
 }
 
-function datacentersOfIdentities(fields: RecordFields): string[][] {
-  const withLists = [...listOf(fields.ServiceIdentities), ...listOf(fields.TemplatedPolicies)];
+function getIdentityDatacenters(fields: RecordFields): string[][] {
+  const withLists = [...toList(fields.ServiceIdentities), ...toList(fields.TemplatedPolicies)];
   return [
-    ...withLists.map((identity) => listOf(mapOf(identity).Datacenters).map(text)),
-    ...listOf(fields.NodeIdentities).map((identity) => [text(mapOf(identity).Datacenter)]),
+    ...withLists.map((identity) => toList(toMap(identity).Datacenters).map(toText)),
+    ...toList(fields.NodeIdentities).map((identity) => [toText(toMap(identity).Datacenter)]),
   ];
 }
 
-const text = (value: FieldValue | undefined): string => (typeof value === "string" ? value : "");
-const listOf = (value: FieldValue | undefined): readonly FieldValue[] => (Array.isArray(value) ? value : []);
+const toText = (value: FieldValue | undefined): string => (typeof value === "string" ? value : "");
+const toList = (value: FieldValue | undefined): readonly FieldValue[] => (Array.isArray(value) ? value : []);
 const isMap = (value: FieldValue | undefined): value is RecordFields =>
   typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);
-const mapOf = (value: FieldValue | undefined): RecordFields => (isMap(value) ? value : {});
+const toMap = (value: FieldValue | undefined): RecordFields => (isMap(value) ? value : {});

@@ -12,10 +12,12 @@ export type Where = { client: ConsulClient; datacenter: string; token: string | 
 export type LiveNode = { name: string; id: string; address: string };
 export type Member = Omit<GossipMember, "raftAddress" | "build">;
 
-export const inDatacenter = ({ datacenter }: Where): string => `dc=${encodeURIComponent(datacenter)}`;
+export const formatDatacenterQuery = ({ datacenter }: Where): string =>
+  `dc=${encodeURIComponent(datacenter)}`;
 const texts = z.record(z.string(), z.string()).nullish();
 
-const fromLeader = (where: Where, path: string): string => `${path}?${inDatacenter(where)}&consistent`;
+const fromLeader = (where: Where, path: string): string =>
+  `${path}?${formatDatacenterQuery(where)}&consistent`;
 
 /**
  * The live and failed members. An agent only knows those of its own datacenter.

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { nodeTrouble } from "./names.ts";
+import { findWorstNodeProblem } from "./names.ts";
 
 it.each([
   ["an old address", { staleNodes: 2, sameAddressNodes: 1 }, true],
@@ -8,5 +8,5 @@ it.each([
   ["a failed agent", { unsyncedNodes: 2, absentNodes: 1 }, true],
   ["only agents that haven't joined yet", { unsyncedNodes: 2, absentNodes: 2 }, false],
 ])("decides whether a restore that leaves %s is critical", (_, counts, isCritical) => {
-  expect(nodeTrouble({ staleNodes: 0, unsyncedNodes: 0, ...counts })).toMatchObject({ isCritical });
+  expect(findWorstNodeProblem({ staleNodes: 0, unsyncedNodes: 0, ...counts })).toMatchObject({ isCritical });
 });

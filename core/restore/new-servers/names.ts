@@ -17,7 +17,7 @@ type NodeCounts = {
 };
 
 /** The worst that is wrong with the nodes after a restore, or null. `isCritical`: lookups return dead hosts. */
-export function nodeTrouble({
+export function findWorstNodeProblem({
   staleNodes,
   sameAddressNodes = 0,
   unsyncedNodes,
@@ -44,9 +44,9 @@ export function nodeTrouble({
 }
 
 /** The same for a headline. null also if snapshots fail for a rejected token, and nothing about the nodes is as urgent. */
-export function leadingNodeTrouble(
+export function findLeadingNodeProblem(
   open: NodeCounts & { isTokenRejected: boolean },
-): ReturnType<typeof nodeTrouble> {
-  const trouble = nodeTrouble(open);
+): ReturnType<typeof findWorstNodeProblem> {
+  const trouble = findWorstNodeProblem(open);
   return open.isTokenRejected && !trouble?.isCritical ? null : trouble;
 }

@@ -8,7 +8,7 @@ import { startConsulClient } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";
 import { type Federation, startConsulFederation } from "#testing/consul-wan.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
-import { planRepair, type ReplacedNode, repairNodes, type Where } from "./index.ts";
+import { buildNodeRepairPlan, type ReplacedNode, repairNodes, type Where } from "./index.ts";
 
 // Through an agent of dc1, which doesn't know the members of dc2. So dc2's nodes are those that the preflight found.
 
@@ -73,7 +73,10 @@ it("repairs more nodes than fit into one transaction, and keeps their metadata b
     TaggedAddresses: null,
     Meta: { rack: "a" },
   });
-  expect(await planRepair(where, { archived, replaced })).toMatchObject({ stale: [], members: null });
+  expect(await buildNodeRepairPlan(where, { archived, replaced })).toMatchObject({
+    stale: [],
+    members: null,
+  });
 });
 
 it("leaves a node alone that someone else has replaced since it was read, and repairs the others", async () => {
@@ -113,7 +116,9 @@ it("doesn't touch a failed member, but counts it while Consul returns its old ho
   await client.stop();
   const own = { ...where, datacenter: "dc1" };
   const known = { archived, replaced: [] };
-  await expect.poll(() => planRepair(own, known)).toMatchObject({ stale: [], unsynced: ["client-1"] });
+  await expect
+    .poll(() => buildNodeRepairPlan(own, known))
+    .toMatchObject({ stale: [], unsynced: ["client-1"] });
   expect(await repairNodes(own, known, { endSessions: true })).toEqual({ repaired: [], endedSessions: 0 });
   expect((await node())?.Node).toMatchObject(old);
 });
@@ -131,7 +136,7 @@ it("counts a node of a rebuilt cluster whose agent hasn't joined yet, but no ext
   const waiting = async (replaced: ReplacedNode[]) => {
     const Check = { CheckID: "serfHealth", Name: "Serf Health Status", Status: "passing" };
     await callConsul(dc1, "PUT", "/v1/catalog/register", { Node: "late-1", Address: "192.0.2.1", Check });
-    const { unsynced } = await planRepair(own, { archived, replaced });
+    const { unsynced } = await buildNodeRepairPlan(own, { archived, replaced });
     return unsynced.filter((name) => name !== "client-1");
   };
   await expect.poll(() => waiting(known.replaced)).toEqual(["late-1"]);

@@ -24,10 +24,13 @@ export async function findReplaced(
   const live =
     members ??
     (await readCatalog(where)).map(({ Node, ID, Address }) => ({ name: Node, id: ID, address: Address }));
-  return { replaced: replacedAmong(live, archived), members };
+  return { replaced: matchReplacedNodes(live, archived), members };
 }
 
-export function replacedAmong(live: readonly LiveNode[], { nodes }: Pick<Archived, "nodes">): ReplacedNode[] {
+export function matchReplacedNodes(
+  live: readonly LiveNode[],
+  { nodes }: Pick<Archived, "nodes">,
+): ReplacedNode[] {
   const replaced = live.flatMap(({ name, id, address }) => {
     const old = nodes.get(name.toLowerCase());
     if (old === undefined || id === "" || old.id === id) return [];

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { CatalogNode, Member } from "./consul-nodes.ts";
-import { staleAmong } from "./stale-nodes.ts";
+import { matchStaleNodes } from "./stale-nodes.ts";
 
 const listed = (more: Partial<CatalogNode> = {}): CatalogNode => ({
   ID: "old",
@@ -30,10 +30,10 @@ it.each([
   ["that is external", listed({ Node: "billing" }), member(), 0],
   ["whose member has failed", listed(), member({ isAlive: false }), 0],
 ])("decides whether to repair a node %s", (_, node, live, count) => {
-  expect(staleAmong([node], [live], [])).toHaveLength(count);
+  expect(matchStaleNodes([node], [live], [])).toHaveLength(count);
 });
 
 it("without the members, a node counts only while the catalog has the ID from the archive", () => {
-  expect(staleAmong([listed()], null, [replaced])).toEqual([{ listed: listed(), live: replaced }]);
-  expect(staleAmong([listed({ ID: "even newer" })], null, [replaced])).toEqual([]);
+  expect(matchStaleNodes([listed()], null, [replaced])).toEqual([{ listed: listed(), live: replaced }]);
+  expect(matchStaleNodes([listed({ ID: "even newer" })], null, [replaced])).toEqual([]);
 });

@@ -39,10 +39,10 @@ export async function findStaleNodes(
 ): Promise<StaleNodes | null> {
   const [catalog, members] = await Promise.all([readCatalog(where), readMembers(where)]);
   if (catalog.length === 0) return null;
-  const stale = staleAmong(catalog, members, replaced);
+  const stale = matchStaleNodes(catalog, members, replaced);
   // The leader can't mark such a member as failed, because its name is reserved. So the old host stays healthy.
   const failed = (members ?? []).flatMap((member) => (member.isAlive ? [] : [{ ...member, isAlive: true }]));
-  const unsynced = staleAmong(catalog, failed, []).map(({ live }) => live.name);
+  const unsynced = matchStaleNodes(catalog, failed, []).map(({ live }) => live.name);
   const absent = members !== null && replaced.length > 0 ? await findAbsent(where, catalog, members) : [];
   unsynced.push(...absent);
   const names = new Set([...stale.map(({ live }) => live.name), ...unsynced]);
@@ -75,18 +75,19 @@ async function findAbsent(
   return absent.filter((name) => passing.has(name));
 }
 
-export function staleAmong(
+export function matchStaleNodes(
   catalog: readonly CatalogNode[],
   members: readonly Member[] | null,
   replaced: readonly ReplacedNode[],
 ): StaleNode[] {
   const byName = new Map(catalog.map((node) => [node.Node.toLowerCase(), node]));
-  const listedAs = ({ name }: LiveNode) => byName.get(name.toLowerCase());
+  const findCatalogNode = ({ name }: LiveNode) => byName.get(name.toLowerCase());
   // Older knowledge only counts while the catalog has exactly the node of the archive.
   const liveNodes =
-    members?.filter(({ isAlive }) => isAlive) ?? replaced.filter((node) => listedAs(node)?.ID === node.oldId);
+    members?.filter(({ isAlive }) => isAlive) ??
+    replaced.filter((node) => findCatalogNode(node)?.ID === node.oldId);
   const stale = liveNodes.flatMap((live) => {
-    const listed = listedAs(live);
+    const listed = findCatalogNode(live);
     // Consul itself gives the name of a node without an ID to a member.
     if (listed === undefined || listed.ID === "" || live.id === "") return [];
     return listed.ID === live.id && listed.Address === live.address ? [] : [{ listed, live }];

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
 import { createArchived } from "./archived.ts";
 import type { LiveNode, Member } from "./consul-nodes.ts";
-import { areStillStranded, strandedClients } from "./stranded.ts";
+import { areStillStranded, findStrandedClients } from "./stranded.ts";
 
 const addresses = {
   server: "10.0.0.1",
@@ -28,7 +28,7 @@ it.each<[string, LiveNode[], string[]]>([
   ["a server has an old address", [{ ...server, address: addresses.server }], []],
   ["an old client has joined", [server, { name: "db", id: "old db", address: addresses.db }], []],
 ])("finds the clients to join if %s", (_, members, found) => {
-  expect(strandedClients(members, archived.result(), ["server", "Web", "db", "odd"])).toEqual(found);
+  expect(findStrandedClients(members, archived.result(), ["server", "Web", "db", "odd"])).toEqual(found);
 });
 
 const member = (isServer: boolean): Member => ({ ...server, isServer, isAlive: true, segment: "" });
@@ -47,5 +47,5 @@ it("names at most 20 clients", () => {
   const names = Array.from({ length: 21 }, (_, at) => `web-${at}`);
   for (const [at, Node] of names.entries())
     many.take("node", { identity: Node, fields: { Node, Address: `10.0.2.${at}`, ID: Node } });
-  expect(strandedClients([server], many.result(), names)).toHaveLength(20);
+  expect(findStrandedClients([server], many.result(), names)).toHaveLength(20);
 });

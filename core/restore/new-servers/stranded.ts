@@ -11,7 +11,7 @@ const addressesMax = 20;
  * its start, and afterwards keeps trying the addresses of the members that it knew.
  * @param agentNodes the names of the snapshot's nodes that had an agent.
  */
-export function strandedClients(
+export function findStrandedClients(
   members: readonly LiveNode[],
   { nodes, servers }: Pick<Archived, "nodes" | "servers">,
   agentNodes: readonly string[],

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { createArchived } from "./archived.ts";
-import { otherNameWarning } from "./words.ts";
+import { createDatacenterNameWarning } from "./words.ts";
 
 const archived = createArchived();
 archived.take("acl-policy", { identity: "1", fields: { Name: "only-dc1", Datacenters: ["dc1"] } });
@@ -22,7 +22,7 @@ archived.take("acl-token", {
 const { bound } = archived.result();
 
 it("another datacenter name disables what is limited to the old one", () => {
-  expect(otherNameWarning(bound, { from: "dc1", to: "dc2" })).toEqual({
+  expect(createDatacenterNameWarning(bound, { from: "dc1", to: "dc2" })).toEqual({
     title: "4 ACL records are limited to another datacenter",
     detail:
       "1 policy (only-dc1), 1 role (web), 2 tokens (agent, dns). Permissions that are limited to dc1 don't apply in dc2.",
@@ -30,5 +30,5 @@ it("another datacenter name disables what is limited to the old one", () => {
 });
 
 it("the same name disables nothing", () => {
-  expect(otherNameWarning(bound, { from: "dc1", to: "dc1" })).toBeNull();
+  expect(createDatacenterNameWarning(bound, { from: "dc1", to: "dc1" })).toBeNull();
 });

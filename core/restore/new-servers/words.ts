@@ -6,7 +6,7 @@ import type { ReplacedNode } from "./replaced.ts";
 /** A title without a full stop, and whole sentences about it. */
 export type Warning = { title: string; detail: string };
 
-export function replacedWarning(replaced: readonly ReplacedNode[]): Warning | null {
+export function createReplacedNodesWarning(replaced: readonly ReplacedNode[]): Warning | null {
   if (replaced.length === 0) return null;
   const consequence = replaced.every(({ oldAddress, address }) => oldAddress === address)
     ? oldIdsText
@@ -26,7 +26,7 @@ const kinds = [
 ] as const;
 
 /** Names the ACL records that worked in the snapshot's datacenter, and don't in one with another name. */
-export function otherNameWarning(
+export function createDatacenterNameWarning(
   bound: readonly BoundRecord[],
   { from, to }: { from: string | null; to: string },
 ): Warning | null {

@@ -1,13 +1,13 @@
-export { originOf } from "./origin.ts";
+export { determineSnapshotOrigin } from "./origin.ts";
 export {
   areOfOtherCluster,
   findOrigin,
   findOtherWriter,
   isMislabelled,
   type OriginDeps,
-  serversOfLatest,
-  serversOfSnapshot,
+  readLatestSnapshotServers,
+  readSnapshotServers,
 } from "./service.ts";
 export { storedLabelOf, writeSourceEntry } from "./source-entry.ts";
-export { originWithin, snapshotDatacenterWithin, warningsWithin } from "./within-reach.ts";
-export { originWarning, type Route } from "./words.ts";
+export { redactHiddenDatacenter, redactHiddenOrigin, redactHiddenSourceWarnings } from "./within-reach.ts";
+export { createOriginWarning, type Route } from "./words.ts";

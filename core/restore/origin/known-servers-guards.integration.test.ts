@@ -4,7 +4,7 @@ import { readKnownServers } from "#core/platform/clusters/servers/known.ts";
 import { daysAgo, dc1, type SnapshotChange } from "#testing/fixtures/deletion-fixture.ts";
 import { snapshotOf } from "#testing/fixtures/outage-rows.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
-import { serversOfLatest } from "./service.ts";
+import { readLatestSnapshotServers } from "./service.ts";
 
 const newFixture = prepareRetentionFixtures();
 
@@ -22,7 +22,7 @@ it.each<[string, string[], SnapshotChange, string[]]>([
     b: { ...snapshotOf(["latest"], 1, 20), ...change },
   });
   const [known] = await readKnownServers(
-    { clusters, snapshotServers: (datacenters) => serversOfLatest(snapshots, datacenters) },
+    { clusters, snapshotServers: (datacenters) => readLatestSnapshotServers(snapshots, datacenters) },
     [{ ...dc1, raftServers: seenIds.map((id) => ({ id, address: "127.0.0.1:8300" })) }],
   );
   expect(toServerIds(known?.servers)).toEqual(expectedIds);

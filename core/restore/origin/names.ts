@@ -4,7 +4,7 @@ import type { LabelOf } from "#core/kernel/datacenter-label.ts";
 import type { Origin } from "./contract.ts";
 
 /** What follows "data from" if a snapshot isn't the target's own, such as `production/dc1`. */
-export function sourceName({ kind, source }: Origin, labelOf: LabelOf): string {
+export function describeOriginSource({ kind, source }: Origin, labelOf: LabelOf): string {
   if (kind === "unknown") return "a file of unknown origin";
   if (source === null) return "another datacenter";
   const { clusterName, datacenter } = source;

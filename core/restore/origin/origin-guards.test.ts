@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { extractServerIds } from "#core/kernel/consul-servers.ts";
 import type { Source } from "./contract.ts";
-import { originOf } from "./origin.ts";
+import { determineSnapshotOrigin } from "./origin.ts";
 
 const target = { clusterId: "c-1", clusterName: "staging", datacenter: "dc1" };
 const production = { clusterId: "c-2", clusterName: "production", datacenter: "dc1" };
@@ -39,7 +39,10 @@ it.each<[string, Source, string[], string[], string, Source | null]>([
     null,
   ],
 ])("for a file, %s", (_, label, serverIds, datacenters, kind, source) => {
-  expect(originOf({ label, file: { serverIds, datacenters } }, target, connected)).toEqual({ kind, source });
+  expect(determineSnapshotOrigin({ label, file: { serverIds, datacenters } }, target, connected)).toEqual({
+    kind,
+    source,
+  });
 });
 
 it("an ID that is only an address identifies no server", () => {

@@ -12,7 +12,7 @@ type ConnectedDatacenter = Source & { servers: Servers };
 
 const same: Origin = { kind: "same", source: null };
 const unknown: Origin = { kind: "unknown", source: null };
-const other = ({ clusterId, clusterName, datacenter }: Source): Origin => ({
+const toOtherOrigin = ({ clusterId, clusterName, datacenter }: Source): Origin => ({
   kind: "other",
   source: { clusterId, clusterName, datacenter },
 });
@@ -22,30 +22,32 @@ const other = ({ clusterId, clusterName, datacenter }: Source): Origin => ({
  * ones. Nor does an equal cluster ID, because a restore copies it into the target, or a server ID that two connected
  * datacenters have, because templates and cloned disks copy it.
  */
-export function originOf(
+export function determineSnapshotOrigin(
   { label, file }: SnapshotTraces,
   target: Scope,
   connected: readonly ConnectedDatacenter[],
 ): Origin {
   const isTarget = (scope: Scope): boolean => toScopeKey(scope) === toScopeKey(target);
-  if (file === null) return isTarget(label) ? same : other(label);
+  if (file === null) return isTarget(label) ? same : toOtherOrigin(label);
 
   const owners = file.serverIds.flatMap((id) => {
     const datacenters = connected.filter(({ servers }) => toServerIds(servers).includes(id));
     return datacenters.length === 1 ? datacenters : [];
   });
   if (owners.some(isTarget)) return same;
-  if (owners[0] !== undefined) return other(owners[0]);
+  if (owners[0] !== undefined) return toOtherOrigin(owners[0]);
 
   const [archivedName] = file.datacenters;
-  const contradicts = ({ datacenter }: Scope): boolean =>
+  const isRuledOutByArchive = ({ datacenter }: Scope): boolean =>
     archivedName !== undefined && datacenter !== null && !file.datacenters.includes(datacenter);
-  if (contradicts(target))
-    return other(
-      contradicts(label) ? { clusterId: null, clusterName: "", datacenter: archivedName ?? null } : label,
+  if (isRuledOutByArchive(target))
+    return toOtherOrigin(
+      isRuledOutByArchive(label)
+        ? { clusterId: null, clusterName: "", datacenter: archivedName ?? null }
+        : label,
     );
 
   if (label.clusterId === null) return unknown;
   if (label.clusterId === target.clusterId && label.datacenter === null) return unknown;
-  return isTarget(label) ? same : other(label);
+  return isTarget(label) ? same : toOtherOrigin(label);
 }

@@ -2,7 +2,7 @@ import type { Tx } from "#core/engine/db/index.ts";
 import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { Origin } from "./contract.ts";
-import { sourceName } from "./names.ts";
+import { describeOriginSource } from "./names.ts";
 
 type Transfer = {
   kind: "Restore" | "Partial restore";
@@ -21,7 +21,7 @@ export async function writeSourceEntry(
   tx?: Tx,
 ): Promise<void> {
   if (origin?.source?.clusterId == null) return;
-  const label = `${sourceName(origin, storedLabelOf)} to ${storedLabelOf(row)}`;
+  const label = `${describeOriginSource(origin, storedLabelOf)} to ${storedLabelOf(row)}`;
   // Without a snapshot ID, the entry stays out of the snapshot's activity, whose readers may only see one of the two.
   const target = { id: row.id, label, scopes: [origin.source] };
   const detail = `${kind} ${row.id} of snapshot ${row.snapshotId}, requested by ${row.byName}.`;

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { Origin } from "./contract.ts";
-import { snapshotDatacenterWithin, warningsWithin } from "./within-reach.ts";
+import { redactHiddenDatacenter, redactHiddenSourceWarnings } from "./within-reach.ts";
 
 const source = { clusterId: "c-1", clusterName: "production", datacenter: "east" };
 const target = { clusterId: "c-2", datacenter: "lab" };
@@ -14,13 +14,13 @@ it.each<[string, Origin | null, Reach, stored: string, shown: string | null]>([
   ["but not from a role for all clusters", null, null, "east", "east"],
   ["and not if it has the target's name", null, [target], "lab", "lab"],
 ])("the source's datacenter %s", (_, origin, reach, snapshotDatacenter, shown) => {
-  expect(snapshotDatacenterWithin({ ...target, snapshotDatacenter }, origin, reach)).toBe(shown);
+  expect(redactHiddenDatacenter({ ...target, snapshotDatacenter }, origin, reach)).toBe(shown);
 });
 
 it("the warning about a datacenter's name only has that name for a role there", () => {
   const words = { title: "limited to east", detail: "east", todo: "Restore into east", accept: "" };
   const shownTo = (reach: Reach) =>
-    JSON.stringify(warningsWithin([{ name: "datacenter_name", ...words }], copy, reach));
+    JSON.stringify(redactHiddenSourceWarnings([{ name: "datacenter_name", ...words }], copy, reach));
   expect(shownTo([source, target])).toContain("east");
   expect(shownTo([target])).not.toContain("east");
 });

@@ -4,11 +4,13 @@ import type { Origin } from "./contract.ts";
 const isHidden = (origin: Origin | null, reach: Reach): boolean =>
   origin?.source?.clusterId != null && !isPartlyInReach(reach, origin.source);
 
-export const originWithin = <Known extends Origin | null>(origin: Known, reach: Reach): Known | Origin =>
-  isHidden(origin, reach) ? { ...origin, kind: "other", source: null } : origin;
+export const redactHiddenOrigin = <Known extends Origin | null>(
+  origin: Known,
+  reach: Reach,
+): Known | Origin => (isHidden(origin, reach) ? { ...origin, kind: "other", source: null } : origin);
 
 /** Without an origin, the snapshot's cluster is unknown. Another name than the target's then needs a role for all clusters. */
-export function snapshotDatacenterWithin(
+export function redactHiddenDatacenter(
   { snapshotDatacenter, datacenter }: { snapshotDatacenter: string | null; datacenter: string },
   origin: Origin | null,
   reach: Reach,
@@ -29,7 +31,7 @@ const hiddenNameWords = {
 };
 
 /** Replaces the words of the warnings that name a hidden source. */
-export function warningsWithin<Warning extends { name: string; detail: string; accept: string }>(
+export function redactHiddenSourceWarnings<Warning extends { name: string; detail: string; accept: string }>(
   warnings: readonly Warning[],
   origin: Origin | null,
   reach: Reach,

@@ -1,7 +1,7 @@
 import type { LabelOf } from "#core/kernel/datacenter-label.ts";
 import type { Scope } from "#core/kernel/scope.ts";
 import type { Origin, Source } from "./contract.ts";
-import { sourceName } from "./names.ts";
+import { describeOriginSource } from "./names.ts";
 
 /** A snapshot's origin, with all that a warning about it needs. */
 export type Route = {
@@ -13,12 +13,12 @@ export type Route = {
 type OriginWarning = { name: "same_cluster" | "origin"; title: string; detail: string; sourceName: string };
 
 /** null if the snapshot is from the target. */
-export function originWarning({ origin, label, target, labelOf }: Route): OriginWarning | null {
+export function createOriginWarning({ origin, label, target, labelOf }: Route): OriginWarning | null {
   if (origin.kind === "same") return null;
   // Scripts have to accept `same_cluster`, so a warning that doesn't follow from the label has another name.
   const isLabelOther =
     label.datacenter !== target.datacenter || (label.clusterId ?? target.clusterId) !== target.clusterId;
-  const from = sourceName(origin, labelOf);
+  const from = describeOriginSource(origin, labelOf);
   const common = { name: isLabelOther ? "same_cluster" : "origin", sourceName: from } as const;
   if (origin.kind === "unknown")
     return {

@@ -6,7 +6,7 @@ import type { AuditService } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { shareWithoutApproval } from "./contract.ts";
 import { assertReadable, parseFacts, parseSelections } from "./rows.ts";
-import { selectsAcls } from "./selection/selection.ts";
+import { hasAclSelection } from "./selection/selection.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 
 /** Whether a partial restore needs approval like a full one: if it deletes, or changes permissions or many keys. */
@@ -20,7 +20,7 @@ export function createApprovalCheck(deps: {
   const { store, clusters, snapshots, audit, clock } = deps;
 
   /** The number of keys in the datacenter's latest snapshot. */
-  async function keysIn(clusterId: string, datacenter: string): Promise<number | null> {
+  async function readLatestKeyCount(clusterId: string, datacenter: string): Promise<number | null> {
     const newest = await snapshots.newestVerified(clusterId, datacenter);
     if (newest === null) return null;
     return (await snapshots.get(newest)).records.find(({ name }) => name === "KVS")?.count ?? 0;
@@ -41,7 +41,7 @@ export function createApprovalCheck(deps: {
     const { clusterId, datacenter } = plan;
     if (clusterId === null || (await clusters.get(clusterId)).restoreApproval !== "second-person")
       return null;
-    if (selectsAcls(parseSelections(plan))) return "can change ACL records";
+    if (hasAclSelection(parseSelections(plan))) return "can change ACL records";
     const { keys, counts } = parseFacts(plan);
     if (counts.delete > 0) return "deletes keys or records";
     if (keys === null) return "was created by an older version";
@@ -52,7 +52,7 @@ export function createApprovalCheck(deps: {
     const others = applied.filter(({ id }) => findApproval(id) === null);
     for (const other of others) assertReadable(other);
     const before = others.reduce((sum, other) => sum + (parseFacts(other).keys?.written ?? 0), 0);
-    const keyCount = Math.min(keys.all, (await keysIn(clusterId, datacenter)) ?? keys.all);
+    const keyCount = Math.min(keys.all, (await readLatestKeyCount(clusterId, datacenter)) ?? keys.all);
     if (keys.written + before <= keyCount * shareWithoutApproval) return null;
     const together =
       before === 0 ? "" : `, together with what ${userName} restored there in the last 24 hours`;

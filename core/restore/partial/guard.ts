@@ -6,7 +6,7 @@ import type { PartialRestoreRecord } from "./store.ts";
 /** What partial restores need to know about full restores. */
 export type RestoresThere = {
   /** The number of running or interrupted restores in a datacenter. */
-  busyIn: (clusterId: string, datacenter: string, tx: Tx) => Promise<number>;
+  countBusyRestores: (clusterId: string, datacenter: string, tx: Tx) => Promise<number>;
   /** The number of the latest restore that has sent data. */
   sendsSoFar: (tx: Tx) => Promise<number>;
   /** How many restores have sent data to the datacenter since then. */
@@ -24,7 +24,7 @@ type PlannedTarget = Pick<
 /** Checks outside of a plan that can prevent planning, applying or undoing. Each throws an AppError `conflict`. */
 export function createGuard({ clusters, restores }: { clusters: ClusterService; restores: RestoresThere }) {
   async function assertNoRestore({ clusterId, datacenter }: PlannedTarget, tx: Tx): Promise<void> {
-    if (clusterId !== null && (await restores.busyIn(clusterId, datacenter, tx)) > 0)
+    if (clusterId !== null && (await restores.countBusyRestores(clusterId, datacenter, tx)) > 0)
       throw createConflictError(`A restore of ${datacenter} is running. Wait until it finishes.`);
   }
 

@@ -11,26 +11,26 @@ import { findOrigin, type OriginDeps } from "#core/restore/origin/index.ts";
 import { readEarlierPlans } from "./acl/earlier-plans.ts";
 import { readLiveAcls, type SnapshotTimeouts } from "./acl/live-acls.ts";
 import { countWrites } from "./contract.ts";
-import { endOf } from "./outcome/end.ts";
+import { buildPartialRestoreEnd } from "./outcome/end.ts";
 import {
   activeStates,
-  outcomeOfInterrupted,
+  createInterruptedPlanSubject,
   type ReadingFor,
   readTransactionResult,
-  subjectOfInterrupted,
+  resolveInterruptedPartialRestore,
 } from "./outcome/interrupted.ts";
 import { withLeftToDo } from "./outcome/left-to-do.ts";
 import { type RunEnd, toApplyOutcome, toUndoOutcome } from "./outcome/outcome.ts";
 import type { PartialRestoreFiles } from "./plan-files/files.ts";
 import type { PlanCleanup } from "./plan-files/plan-cleanup.ts";
-import { firstRefusalIn, type Journal } from "./plan-files/results.ts";
+import { findFirstRefusal, type Journal } from "./plan-files/results.ts";
 import { updateOlderPlan } from "./planning/older-plan.ts";
 import { createPlan } from "./planning/plan.ts";
 import { type PartialRestoreProgress, parseFacts, parseSelections, toFactsJson } from "./rows.ts";
 import type { Choice } from "./selection/selection.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 import { applyPlan } from "./writing/apply.ts";
-import { clientForPlan } from "./writing/planned-servers.ts";
+import { createPlanClient } from "./writing/planned-servers.ts";
 import { createRetryingClient } from "./writing/rate-limits.ts";
 import { countResults, noCounts } from "./writing/run.ts";
 import { undoPlan } from "./writing/undo.ts";
@@ -75,7 +75,7 @@ export function createPartialRestoreJobs(deps: Deps) {
       // The row may already have its outcome.
       if (row === null || !activeStates.includes(row.state)) return;
       await job.end(
-        await outcomeOfInterrupted(
+        await resolveInterruptedPartialRestore(
           interruptedDeps,
           { ...act, row },
           { isStop: false, stopping: job.stopping },
@@ -85,14 +85,14 @@ export function createPartialRestoreJobs(deps: Deps) {
     return jobs.start(id, { progress, run, resume }).done;
   }
 
-  async function plan(
+  async function runPlanningJob(
     { row, token, subject }: Act,
     choose: () => Promise<Choice>,
     job: PartialRestoreJob,
   ): Promise<void> {
     const facts = parseFacts(row);
     const { signal, stopping, progress } = job;
-    const planned = async (): Promise<JobEnd> => {
+    const buildPlan = async (): Promise<JobEnd> => {
       const reading = await readingFor(row, { token, signal, stopping, progress });
       const servers = await readAnsweringServers(reading);
       await deps.health.assertOwnServers({ ...row, clusterId: row.clusterId ?? "" }, { servers });
@@ -119,14 +119,24 @@ export function createPartialRestoreJobs(deps: Deps) {
       const deleted = counts.delete > 0 ? `${counts.delete} to delete, ` : "";
       const text = `${create} to create, ${update} to update, ${deleted}${unchanged} unchanged`;
       const outcome = { state: "planned", text, audit: "ok" } as const;
-      return endOf(deps, { row, outcome, facts: { ...facts, ...newPlan, counts, origin, servers }, subject });
+      return buildPartialRestoreEnd(deps, {
+        row,
+        outcome,
+        facts: { ...facts, ...newPlan, counts, origin, servers },
+        subject,
+      });
     };
-    const end = await planned().catch(async (error: unknown) => {
+    const end = await buildPlan().catch(async (error: unknown) => {
       const { code, message, userMessage } = toAppError(error);
       const text = `${ensureFullStop(code === "internal" ? message : userMessage)} No data was changed.`;
       if (code === "internal") log.error({ err: error, recoveryId: row.id }, "a plan failed");
       await files.remove(row.id);
-      return endOf(deps, { row, outcome: { state: "failed", text, audit: "failed" }, facts, subject });
+      return buildPartialRestoreEnd(deps, {
+        row,
+        outcome: { state: "failed", text, audit: "failed" },
+        facts,
+        subject,
+      });
     });
     await job.end(end);
   }
@@ -143,10 +153,10 @@ export function createPartialRestoreJobs(deps: Deps) {
       progress.counts = countResults(facts.counts, results.of.values());
       latest = results;
     };
-    const sent = async (): Promise<RunEnd> => {
+    const sendChanges = async (): Promise<RunEnd> => {
       // Sent requests aren't aborted, so that their responses arrive.
       const { signal } = new AbortController();
-      const client = await clientForPlan(deps, row, { token, isUndo });
+      const client = await createPlanClient(deps, row, { token, isUndo });
       const reading = await readingFor(row, { client, token, signal, stopping, progress });
       if (!isUndo && facts.created === null) {
         const older = { files, id: row.id, reading, archive: () => snapshots.stored(row.snapshotId) };
@@ -162,9 +172,9 @@ export function createPartialRestoreJobs(deps: Deps) {
       };
       const run = { files, id: row.id, reading, isStopping, onProgress };
       const ended = isUndo ? await undoPlan(run, count) : await applyPlan(run, count);
-      return { ...ended, stopped: isStopping(), firstRefusal: latest && firstRefusalIn(latest) };
+      return { ...ended, stopped: isStopping(), firstRefusal: latest && findFirstRefusal(latest) };
     };
-    const runEnd = await sent().catch(async (error: unknown): Promise<RunEnd> => {
+    const runEnd = await sendChanges().catch(async (error: unknown): Promise<RunEnd> => {
       const { code, message, userMessage } = toAppError(error);
       log.error({ err: error, recoveryId: row.id }, "partial restore ended early");
       await readTransactionResult(interruptedDeps, { row, token }, stopping);
@@ -176,13 +186,13 @@ export function createPartialRestoreJobs(deps: Deps) {
       : toApplyOutcome(counts, runEnd, facts.missing.count);
     log.info({ recoveryId: row.id, state: outcome.state, counts }, "partial restore finished");
     if (!isUndo) facts = await withLeftToDo(files, row.id, facts);
-    await job.end(await endOf(deps, { row, outcome, facts: { ...facts, counts }, subject }));
+    await job.end(await buildPartialRestoreEnd(deps, { row, outcome, facts: { ...facts, counts }, subject }));
   }
 
   return {
     get: jobs.get,
     assertNotStopping: jobs.assertNotStopping,
-    plan: (act: Act, choose: () => Promise<Choice>) => begin(act, (job) => plan(act, choose, job)),
+    plan: (act: Act, choose: () => Promise<Choice>) => begin(act, (job) => runPlanningJob(act, choose, job)),
     apply: (act: Act) => begin(act, (job) => write(act, false, job)),
     undo: (act: Act) => begin(act, (job) => write(act, true, job)),
 
@@ -195,8 +205,8 @@ export function createPartialRestoreJobs(deps: Deps) {
       const interrupted = await store.inStates(activeStates);
       const options = { isStop: true, stopping: new AbortController().signal };
       for (const row of interrupted) {
-        const act = { row, token: undefined, subject: subjectOfInterrupted(row) };
-        await jobs.saveEnd(await outcomeOfInterrupted(interruptedDeps, act, options));
+        const act = { row, token: undefined, subject: createInterruptedPlanSubject(row) };
+        await jobs.saveEnd(await resolveInterruptedPartialRestore(interruptedDeps, act, options));
       }
       return interrupted.length;
     },

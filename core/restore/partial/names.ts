@@ -77,5 +77,5 @@ export const partialRestoreResults = [
 ] as const;
 
 /** Whether a plan shows the values of an item. It stores none for an item that it doesn't write. */
-export const showsValues = ({ kind, action }: { kind: string; action: string }): boolean =>
+export const canShowItemValues = ({ kind, action }: { kind: string; action: string }): boolean =>
   action !== "unchanged" && ["kv", "config-entry", "acl-policy"].includes(kind);

@@ -26,8 +26,8 @@ import {
 } from "./contract.ts";
 import { type RequestDeps, readRequests } from "./requests.ts";
 import { assertNotIntended, type FindLoss, readLosses } from "./selection/loss-records.ts";
-import { selectsAcls, toChoice } from "./selection/selection.ts";
-import { labelOf } from "./selection/selection-names.ts";
+import { hasAclSelection, toChoice } from "./selection/selection.ts";
+import { formatPartialRestoreLabel } from "./selection/selection-names.ts";
 import type { PartialRestoreService } from "./service.ts";
 import { createTargets } from "./targets.ts";
 import { createValueOperations } from "./values/operations.ts";
@@ -44,7 +44,7 @@ export function createPartialRestoreOperations(deps: {
 }) {
   const { partialRestores, clusters, snapshots, approvals } = deps;
   const { loadTarget, bothTarget, valuesTarget } = createTargets(deps);
-  async function whyWithoutValues({ caller }: ActContext, id: string): Promise<string | null> {
+  async function findValuesObstacle({ caller }: ActContext, id: string): Promise<string | null> {
     const obstacle = await partialRestores.values.whyUnavailable(await partialRestores.row(id));
     if (obstacle !== null || caller.kind === "system") return obstacle;
     if (evaluateAccess(caller, "snapshot.values", (await valuesTarget(id)).scopes).allowed) return null;
@@ -93,7 +93,7 @@ export function createPartialRestoreOperations(deps: {
           ...plan,
           requestState: request?.state,
           request: request && { ...request, whyText },
-          withoutValuesText: await whyWithoutValues(context, id),
+          withoutValuesText: await findValuesObstacle(context, id),
         };
       },
     }),
@@ -128,7 +128,9 @@ export function createPartialRestoreOperations(deps: {
       auditAction: "recovery.plan",
       seenWith: "cluster.read",
       target: (context, input) =>
-        createRestoreTarget({ clusters, snapshots }, (aim) => labelOf({ ...input, ...aim }))(context, input),
+        createRestoreTarget({ clusters, snapshots }, (aim) =>
+          formatPartialRestoreLabel({ ...input, ...aim }),
+        )(context, input),
       before: ({ snapshotId }) => snapshots.checkArchive(snapshotId),
       run: async (context, input) => {
         const request = { ...input, choose: () => choose(input) };
@@ -155,7 +157,7 @@ export function createPartialRestoreOperations(deps: {
       before: async ({ id }) => snapshots.checkArchive((await partialRestores.row(id)).snapshotId),
       run: async (context, { id, token }) => {
         const request = await partialRestores.withFolders(id, choose);
-        context.subject.target = { ...context.subject.target, label: labelOf(request) };
+        context.subject.target = { ...context.subject.target, label: formatPartialRestoreLabel(request) };
         return beginAfterCommit(
           context,
           await partialRestores.preparePlan({ ...request, token }, toStartedBy(context), context.tx),
@@ -203,7 +205,7 @@ export function createPartialRestoreOperations(deps: {
         const written = countWrites(counts);
         const changes = written === 1 ? "1 key or record" : `${written} keys and records`;
         // The approver may only see this sentence.
-        const acls = selectsAcls(plan.selections) ? ", including ACL records" : "";
+        const acls = hasAclSelection(plan.selections) ? ", including ACL records" : "";
         const deleted = counts.delete > 0 ? `, deleting ${counts.delete} of them` : "";
         const titles = plan.warnings.map(({ title }) => `"${title}"`).join(" and ");
         const snapshot =

@@ -4,7 +4,11 @@ import { serverList } from "#core/kernel/consul-servers.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
-import { originWithin, snapshotDatacenterWithin, warningsWithin } from "#core/restore/origin/index.ts";
+import {
+  redactHiddenDatacenter,
+  redactHiddenOrigin,
+  redactHiddenSourceWarnings,
+} from "#core/restore/origin/index.ts";
 import { nextStepNames, toNextSteps } from "#core/restore/verdict/index.ts";
 import {
   type PartialRestore,
@@ -78,7 +82,7 @@ export function toFactsJson({ counts, ...rest }: Facts): string {
 }
 
 /** Without a write, there is nothing to undo, so the values are deleted earlier. */
-export function valuesKeptUntilMs({
+export function computeValuesExpiryMs({
   plannedAt,
   appliedAt,
 }: Pick<PartialRestoreRecord, "plannedAt" | "appliedAt">): number {
@@ -110,7 +114,7 @@ export function toPartialRestore(
   } = parseFacts(row);
   const counts = live?.counts ?? stored;
   const { state } = row;
-  const isKept = valuesKeptUntilMs(row) > nowMs;
+  const isKept = computeValuesExpiryMs(row) > nowMs;
   const couldUndo = undoableStates.includes(state) && counts.applied + counts.unknown > 0;
   const neededSteps = {
     ...Object.fromEntries(steps.map((name) => [name, true])),
@@ -122,20 +126,20 @@ export function toPartialRestore(
     progress: live?.progress ?? null,
     waitingText: live?.waitingText ?? null,
     snapshotTakenAt,
-    snapshotDatacenter: snapshotDatacenterWithin({ ...row, snapshotDatacenter }, origin, reach),
+    snapshotDatacenter: redactHiddenDatacenter({ ...row, snapshotDatacenter }, origin, reach),
     selections: parseSelections(row),
     undos: [],
     counts,
     notes,
     missing,
     nextSteps: row.undoneAt === null ? toNextSteps(neededSteps) : [],
-    origin: originWithin(origin, reach),
-    warnings: warningsWithin(warnings, origin, reach),
+    origin: redactHiddenOrigin(origin, reach),
+    warnings: redactHiddenSourceWarnings(warnings, origin, reach),
     canApply: state === "planned" && isKept,
     canUndo: couldUndo && isKept,
     withoutUndoText:
       couldUndo && !isKept ? `The previous values were deleted after ${valuesKeptDays} days.` : null,
-    valuesKeptUntil: new Date(valuesKeptUntilMs(row)),
+    valuesKeptUntil: new Date(computeValuesExpiryMs(row)),
   });
 }
 

@@ -37,12 +37,12 @@ import { readCreatedAcls, readItems } from "./plan-files/items.ts";
 import { createPlanCleanup } from "./plan-files/plan-cleanup.ts";
 import {
   assertReadable,
+  computeValuesExpiryMs,
   type Facts,
   parseFacts,
   toFactsJson,
   toPartialRestore,
   undoableStates,
-  valuesKeptUntilMs,
 } from "./rows.ts";
 import type { Choice } from "./selection/selection.ts";
 import { type Choose, withFolders } from "./selection/with-folders.ts";
@@ -88,7 +88,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
     return stored;
   }
 
-  const view = (stored: PartialRestoreRecord, reach: Reach = null): PartialRestore =>
+  const toCurrentView = (stored: PartialRestoreRecord, reach: Reach = null): PartialRestore =>
     toPartialRestore(stored, jobs.get(stored.id)?.progress ?? null, clock.nowMs(), reach);
 
   /** Adds the users whom only the audit log names. */
@@ -99,15 +99,18 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
     const findUndos = await approvals.readUndos(
       rows.filter(({ undoneAt }) => undoneAt !== null).map(({ id }) => id),
     );
-    return (shown: PartialRestore): PartialRestore => ({
-      ...shown,
-      requestedBy: approvalOf(shown.id)?.requestedBy,
-      undos: listUndos(shown.undoneAt === null ? null : new Date(shown.undoneAt), findUndos(shown.id)),
+    return (partialRestore: PartialRestore): PartialRestore => ({
+      ...partialRestore,
+      requestedBy: approvalOf(partialRestore.id)?.requestedBy,
+      undos: listUndos(
+        partialRestore.undoneAt === null ? null : new Date(partialRestore.undoneAt),
+        findUndos(partialRestore.id),
+      ),
     });
   }
 
   /** Changes the row's state if it currently has one of the given states and nothing else writes to the datacenter. */
-  async function claim(
+  async function claimForWriting(
     id: string,
     from: readonly PartialRestoreState[],
     to: Partial<PartialRestoreRecord> & { state: PartialRestoreState },
@@ -115,16 +118,17 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
   ): Promise<PartialRestoreRecord> {
     jobs.assertNotStopping();
     const stored = await row(id, tx);
-    if ((await store.writingIn(stored.clusterId, stored.datacenter, tx)) > 0) {
+    if ((await store.countWriting(stored.clusterId, stored.datacenter, tx)) > 0) {
       const userMessage = `Another partial restore of ${stored.datacenter} is running. Wait until it finishes.`;
       throw new AppError({ code: "conflict", userMessage });
     }
-    const { canApply, canUndo } = view(stored);
+    const { canApply, canUndo } = toCurrentView(stored);
     const isUndo = to.state === "undoing";
     const may = isUndo ? canUndo : canApply;
     if (may) await (isUndo ? guard.assertMayUndo(stored, tx) : guard.assertMayApply(stored, tx));
     const data = { ...to, runner: deps.runner, heartbeatAt: new Date(clock.nowMs()) };
-    if (!may || !(await store.updateIf(id, from, data, tx))) throw toStateConflict(to.state, view(stored));
+    if (!may || !(await store.updateIf(id, from, data, tx)))
+      throw toStateConflict(to.state, toCurrentView(stored));
     return stored;
   }
 
@@ -136,15 +140,21 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       const { snapshotId, limit } = input;
       const storedRows = await store.page({ snapshotId, before: readTimeCursor(input.cursor), limit }, reach);
       const { rows, nextCursor } = toTimePage(storedRows, limit, ({ plannedAt }) => plannedAt);
-      return { rows: rows.map((stored) => view(stored, reach)).map(await readUsers(rows)), nextCursor };
+      return {
+        rows: rows.map((stored) => toCurrentView(stored, reach)).map(await readUsers(rows)),
+        nextCursor,
+      };
     },
 
     async get(id: string, reach: Reach = null): Promise<OnePartialRestore> {
       const stored = await row(id);
       const isPlanned = stored.state === "planned";
-      const shown = view(stored, reach);
+      const partialRestore = toCurrentView(stored, reach);
       const withUsers = await readUsers([stored]);
-      return { ...withUsers(shown), approvalText: isPlanned ? await approval.whyNeeded(stored) : null };
+      return {
+        ...withUsers(partialRestore),
+        approvalText: isPlanned ? await approval.whyNeeded(stored) : null,
+      };
     },
     items: (input: z.output<typeof partialRestoreItemsInput>): Promise<PartialRestoreItemsPage> =>
       readItems(files, input),
@@ -159,7 +169,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       const target = { clusterId: plan.clusterId, datacenter: plan.datacenter };
       return {
         scopes: source === null ? [target] : [target, source],
-        expiresAt: new Date(valuesKeptUntilMs(plan)),
+        expiresAt: new Date(computeValuesExpiryMs(plan)),
       };
     },
     values: createPlanValues({ ...deps, files, guard }),
@@ -226,7 +236,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       const appliedAt = new Date(clock.nowMs());
       const sendsBefore = await deps.restores.sendsSoFar(tx);
       const to = { state: "applying" as const, reason, correlationId, byUserId, byName, appliedAt };
-      const claimed = await claim(id, ["planned"], to, tx);
+      const claimed = await claimForWriting(id, ["planned"], to, tx);
       assertReadable(claimed);
       const facts = parseFacts(claimed);
       const countsJson = toFactsJson({ ...facts, unacceptedText: checkAccepted(facts.warnings, input) });
@@ -242,7 +252,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       const { id, token } = input;
       const undoneAt = new Date(clock.nowMs());
       const to = { state: "undoing" as const, correlationId: by.correlationId, undoneAt };
-      const row = await claim(id, undoableStates, to, tx);
+      const row = await claimForWriting(id, undoableStates, to, tx);
       return { id, start: (subject) => jobs.undo({ row, token, subject }) };
     },
 

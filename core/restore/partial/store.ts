@@ -38,19 +38,19 @@ export function createPartialRestoreStore(db: Database) {
         select: { id: true, countsJson: true, selectionJson: true },
       }),
     /** The partial restores undone in a datacenter in this period. */
-    undoneIn: ({ clusterId, datacenter }: Datacenter, since: Date, until: Date) =>
+    listUndone: ({ clusterId, datacenter }: Datacenter, since: Date, until: Date) =>
       prisma.recovery.findMany({
         where: { clusterId, datacenter, undoneAt: { gte: since, lte: until } },
         select: { undoneAt: true, countsJson: true, selectionJson: true },
       }),
     /** The partial restores that were applied in a datacenter in this period, and not undone. */
-    inEffectIn: ({ clusterId, datacenter }: Datacenter, since: Date, until: Date) =>
+    listInEffect: ({ clusterId, datacenter }: Datacenter, since: Date, until: Date) =>
       prisma.recovery.findMany({
         where: { clusterId, datacenter, appliedAt: { gte: since, lte: until }, state: { not: "undone" } },
         select: { id: true, snapshotId: true, appliedAt: true, countsJson: true },
       }),
     /** All that were applied in a datacenter since then, oldest first. */
-    appliedIn: ({ clusterId, datacenter }: Pick<Row, "clusterId" | "datacenter">, since: Date) =>
+    listApplied: ({ clusterId, datacenter }: Pick<Row, "clusterId" | "datacenter">, since: Date) =>
       prisma.recovery.findMany({
         where: { clusterId, datacenter, appliedAt: { gte: since } },
         orderBy: { appliedAt: "asc" },
@@ -64,7 +64,7 @@ export function createPartialRestoreStore(db: Database) {
         select: { appliedAt: true },
       }),
     /** The number of partial restores that are writing to a datacenter. */
-    writingIn: (clusterId: string | null, datacenter: string, tx: Tx = prisma) =>
+    countWriting: (clusterId: string | null, datacenter: string, tx: Tx = prisma) =>
       tx.recovery.count({ where: { clusterId, datacenter, state: { in: ["applying", "undoing"] } } }),
     /** Every datacenter that a partial restore is writing to, by `toScopeKey`. */
     async writingDatacenters(): Promise<string[]> {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { catalogVersion } from "./binary.ts";
+import { stripVersionSuffix } from "./binary.ts";
 
 it.each([
   ["1.8.7", "1.8.7"],
@@ -7,5 +7,5 @@ it.each([
   ["1.21.4+ent", "1.21.4"],
   ["1.21.4-rc1+ent", "1.21.4"],
 ])("a Consul binary of version %s appears in the catalog as %s", (program, server) => {
-  expect(catalogVersion(program)).toBe(server);
+  expect(stripVersionSuffix(program)).toBe(server);
 });

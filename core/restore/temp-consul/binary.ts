@@ -23,7 +23,7 @@ const help = "Install Consul so that consul is on the PATH, or set CONSUL_BIN to
  */
 export async function locateConsul(env: WhereConsulIs): Promise<string> {
   const file =
-    env.CONSUL_BIN === undefined ? await firstOnPath(env.PATH ?? "") : path.resolve(env.CONSUL_BIN);
+    env.CONSUL_BIN === undefined ? await findConsulOnPath(env.PATH ?? "") : path.resolve(env.CONSUL_BIN);
   if (file === null) throw toMissingError(`consul is not on Snapkeep's PATH. ${help}`);
   if (await isProgram(file)) return file;
   throw toMissingError(`CONSUL_BIN is set to ${file}, which isn't an executable. ${help}`);
@@ -35,17 +35,17 @@ export async function locateConsul(env: WhereConsulIs): Promise<string> {
  */
 export async function findConsulBinary(env: WhereConsulIs): Promise<ConsulBinary> {
   const file = await locateConsul(env);
-  const version = await versionOf(file);
-  if (version !== null) return { file, version, license: licenseOf(env) };
+  const version = await readBinaryVersion(file);
+  if (version !== null) return { file, version, license: resolveLicensePath(env) };
   throw toMissingError(`${file} isn't a Consul binary for this host. ${help}`);
 }
 
 /** The path has to be absolute, because Consul runs in the drill's folder. */
-function licenseOf({ CONSUL_LICENSE, CONSUL_LICENSE_PATH: file }: License): License {
+function resolveLicensePath({ CONSUL_LICENSE, CONSUL_LICENSE_PATH: file }: License): License {
   return { CONSUL_LICENSE, CONSUL_LICENSE_PATH: file === undefined ? undefined : path.resolve(file) };
 }
 
-async function firstOnPath(folders: string): Promise<string | null> {
+async function findConsulOnPath(folders: string): Promise<string | null> {
   for (const folder of folders.split(path.delimiter).filter((entry) => entry !== "")) {
     const file = path.resolve(folder, "consul");
     if (await isProgram(file)) return file;
@@ -63,7 +63,7 @@ async function isProgram(file: string): Promise<boolean> {
 }
 
 /** The program's version, such as `1.8.7`, or `1.8.7+ent` for Enterprise. null if it reports none. */
-function versionOf(file: string): Promise<string | null> {
+function readBinaryVersion(file: string): Promise<string | null> {
   return new Promise((resolve) => {
     execFile(
       file,
@@ -76,7 +76,7 @@ function versionOf(file: string): Promise<string | null> {
 }
 
 /** A program's version can be `2.1.0-dev` or `2.1.0+ent`, or contain the builder's name. In the catalog, its servers have `2.1.0`. */
-export function catalogVersion(version: string): string {
+export function stripVersionSuffix(version: string): string {
   return version.replace(/[-+].*/, "");
 }
 

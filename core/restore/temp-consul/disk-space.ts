@@ -17,9 +17,9 @@ export async function assertDiskSpace(folder: string, stateBytes: number): Promi
   if (freeBytes >= neededBytes) return;
   throw new AppError({
     code: "storage_full",
-    userMessage: `Not enough disk space for the drill: it needs up to ${megabytes(neededBytes)} MB, but ${folder} has only ${megabytes(freeBytes)} MB free.`,
+    userMessage: `Not enough disk space for the drill: it needs up to ${formatMegabytes(neededBytes)} MB, but ${folder} has only ${formatMegabytes(freeBytes)} MB free.`,
   });
 }
 
-const megabytes = (bytes: number): string =>
+const formatMegabytes = (bytes: number): string =>
   String(Math.ceil(bytes / 1_000_000)).replace(/\B(?=(\d{3})+$)/g, ",");

@@ -8,7 +8,7 @@ export class DrillFailed extends Error {
 const wordsCharsMax = 500;
 
 /** Shortens a text to one line for screens. */
-export function oneLine(text: string): string {
+export function shortenToOneLine(text: string): string {
   const line = text.replace(/[\s\p{Cc}]+/gu, " ").trim();
   return line.length > wordsCharsMax ? `${line.slice(0, wordsCharsMax)}…` : line;
 }
@@ -21,16 +21,16 @@ export function isEndedByMachine(consul: TempConsulProcess): boolean {
 }
 
 /** Why Consul ended, in its own words: its panic, or otherwise its last error. */
-export function deathWords(consul: TempConsulProcess, version: string): string {
+export function describeConsulExit(consul: TempConsulProcess, version: string): string {
   const log = consul.log();
   const panics = [...log.matchAll(/^\s*(?:panic|fatal error): (.*)$/gm)];
   const panic = panics.at(-1)?.[1];
-  if (panic !== undefined) return `Consul ${version} panicked: ${oneLine(panic)}`;
+  if (panic !== undefined) return `Consul ${version} panicked: ${shortenToOneLine(panic)}`;
   const killedBy = consul.killedBy();
   if (killedBy === "SIGKILL")
     return `Consul ${version} was killed (SIGKILL). It may have run out of memory: check the memory limit of the container or service.`;
   if (killedBy !== null) return `Consul ${version} was killed (${killedBy}).`;
   const errors = [...log.matchAll(/^(?:==> |.*\[ERR(?:OR)?\]\s*)(.*)$/gm)];
   const lastError = errors.at(-1)?.[1] ?? log.trim().split("\n").at(-1) ?? "";
-  return `Consul ${version} exited: ${oneLine(lastError)}`;
+  return `Consul ${version} exited: ${shortenToOneLine(lastError)}`;
 }

@@ -49,13 +49,13 @@ export function createApi(port: number, token: string | null, signal: AbortSigna
 
   return {
     get: (path: string) => requestText("GET", path, null),
-    putJson: (path: string, body: unknown) => requestText("PUT", path, bytesOf(JSON.stringify(body))),
+    putJson: (path: string, body: unknown) => requestText("PUT", path, toByteStream(JSON.stringify(body))),
     putStream: (path: string, body: AsyncIterable<Uint8Array>) => requestText("PUT", path, body),
     /** Returns the body unread, because it can be too large for memory. */
     stream: (path: string) => send("GET", path, null),
   };
 }
 
-async function* bytesOf(text: string): AsyncIterable<Uint8Array> {
+async function* toByteStream(text: string): AsyncIterable<Uint8Array> {
   yield Buffer.from(text);
 }

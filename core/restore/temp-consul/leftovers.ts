@@ -3,7 +3,7 @@ import { readdir, readFile, rm } from "node:fs/promises";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 
-export const configFileOf = (folder: string): string => path.join(folder, "agent.json");
+export const getTempConsulConfigPath = (folder: string): string => path.join(folder, "agent.json");
 
 const goneTimeoutMs = 10_000;
 
@@ -17,18 +17,18 @@ export async function removeLeftovers(parent: string): Promise<number> {
   const names = await readdir(parent).catch(() => []);
   for (const name of names) {
     const folder = path.resolve(parent, name);
-    await killConsulsIn(folder);
+    await killLeftoverConsuls(folder);
     await rm(folder, { recursive: true, force: true, maxRetries: 5 });
   }
   return names.length;
 }
 
 /** Kills every Consul with its configuration in this folder, and waits until it has ended. */
-export async function killConsulsIn(folder: string): Promise<void> {
-  const argument = `-config-file=${configFileOf(path.resolve(folder))}`;
+export async function killLeftoverConsuls(folder: string): Promise<void> {
+  const argument = `-config-file=${getTempConsulConfigPath(path.resolve(folder))}`;
   const giveUpAtMs = performance.now() + goneTimeoutMs;
   for (;;) {
-    const pids = await processesWith(argument);
+    const pids = await findPidsByArgument(argument);
     if (pids.length === 0) return;
     if (performance.now() > giveUpAtMs)
       throw new Error(`Consul (process ${pids.join(", ")}) from a drill could not be stopped.`);
@@ -43,11 +43,11 @@ export async function killConsulsIn(folder: string): Promise<void> {
   }
 }
 
-async function processesWith(argument: string): Promise<number[]> {
-  return process.platform === "linux" ? processesInProc(argument) : processesOfPs(argument);
+async function findPidsByArgument(argument: string): Promise<number[]> {
+  return process.platform === "linux" ? findPidsInProc(argument) : findPidsWithPs(argument);
 }
 
-async function processesInProc(argument: string): Promise<number[]> {
+async function findPidsInProc(argument: string): Promise<number[]> {
   const pids = (await readdir("/proc")).filter((name) => /^\d+$/.test(name));
   const hasArgument = await Promise.all(
     pids.map(async (pid) => {
@@ -59,7 +59,7 @@ async function processesInProc(argument: string): Promise<number[]> {
   return pids.filter((_, at) => hasArgument[at]).map(Number);
 }
 
-function processesOfPs(argument: string): Promise<number[]> {
+function findPidsWithPs(argument: string): Promise<number[]> {
   return new Promise((resolve) => {
     execFile("ps", ["-axww", "-o", "pid=,command="], { maxBuffer: 16 * 1024 * 1024 }, (_error, stdout) => {
       const lines = stdout.split("\n").filter((line) => line.endsWith(argument));

@@ -16,10 +16,10 @@ const tolerance = 1.1;
 const refusal = "Not enough memory for the drill";
 
 /** Whether this is the result of a drill that `assertMemory` has refused. */
-export const lackedMemory = (outcomeText: string | null): boolean =>
+export const isMemoryRefusal = (outcomeText: string | null): boolean =>
   outcomeText?.startsWith(refusal) ?? false;
 
-const thisHost = (): Host => ({
+const readHostMemory = (): Host => ({
   limitBytes: process.constrainedMemory(),
   ownBytes: process.memoryUsage.rss(),
 });
@@ -28,7 +28,10 @@ const thisHost = (): Host => ({
  * The temporary Consul shares Snapkeep's limit, and a container that exceeds it is killed as a whole.
  * @throws DrillFailed if the state clearly doesn't fit.
  */
-export function assertMemory({ stateBytes, records }: State, { limitBytes, ownBytes } = thisHost()): void {
+export function assertMemory(
+  { stateBytes, records }: State,
+  { limitBytes, ownBytes } = readHostMemory(),
+): void {
   const consulBytes = emptyConsulBytes + stateBytes + records.total * bytesPerRecord;
   const neededBytes = Math.min(ownBytes, ownBytesMax) + consulBytes;
   if (!limitBytes || neededBytes <= limitBytes * tolerance) return;

@@ -9,7 +9,7 @@ export type TempConsulPorts = { readonly http: number; readonly server: number; 
  */
 export async function findFreePorts(): Promise<TempConsulPorts> {
   const listeners = await Promise.all([listen(), listen(), listen()]);
-  const [http = 0, server = 0, serfLan = 0] = listeners.map(portOf);
+  const [http = 0, server = 0, serfLan = 0] = listeners.map(getListeningPort);
   const isFree = await isUdpFree(serfLan);
   await Promise.all(listeners.map((listener) => new Promise((resolve) => listener.close(resolve))));
   return isFree ? { http, server, serfLan } : findFreePorts();
@@ -23,7 +23,7 @@ function listen(): Promise<Server> {
   });
 }
 
-function portOf(server: Server): number {
+function getListeningPort(server: Server): number {
   const address = server.address();
   return typeof address === "object" && address !== null ? address.port : 0;
 }

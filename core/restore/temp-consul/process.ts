@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { createWriteStream, rmSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import type { ConsulBinary } from "./binary.ts";
-import { configFileOf, killConsulsIn } from "./leftovers.ts";
+import { getTempConsulConfigPath, killLeftoverConsuls } from "./leftovers.ts";
 
 const logCharsMax = 64 * 1024;
 
@@ -13,18 +13,22 @@ export type TempConsulProcess = ReturnType<typeof startProcess>;
  */
 export function startProcess(binary: ConsulBinary, folder: string) {
   // The environment is nearly empty, because Consul must not see our other CONSUL_* variables.
-  const child: ChildProcess = spawn(binary.file, ["agent", `-config-file=${configFileOf(folder)}`], {
-    cwd: folder,
-    env: {
-      NODE_ENV: "production",
-      TMPDIR: `${folder}/tmp`,
-      HOME: folder,
-      ...binary.license,
-      // Consul Enterprise would report the restored services to its vendor as usage.
-      OPTOUT_LICENSE_REPORTING: "true",
+  const child: ChildProcess = spawn(
+    binary.file,
+    ["agent", `-config-file=${getTempConsulConfigPath(folder)}`],
+    {
+      cwd: folder,
+      env: {
+        NODE_ENV: "production",
+        TMPDIR: `${folder}/tmp`,
+        HOME: folder,
+        ...binary.license,
+        // Consul Enterprise would report the restored services to its vendor as usage.
+        OPTOUT_LICENSE_REPORTING: "true",
+      },
+      stdio: ["ignore", "pipe", "pipe"],
     },
-    stdio: ["ignore", "pipe", "pipe"],
-  });
+  );
   let log = "";
   let hasEnded = false;
   let killedBy: NodeJS.Signals | null = null;
@@ -75,7 +79,7 @@ export function startProcess(binary: ConsulBinary, folder: string) {
 
 /** Kills all processes that use a folder, then removes it. */
 export async function removeFolder(folder: string): Promise<void> {
-  await killConsulsIn(folder);
+  await killLeftoverConsuls(folder);
   await rm(folder, { recursive: true, force: true, maxRetries: 5 });
 }
 

@@ -14,7 +14,13 @@ import type { ConsulBinary } from "./binary.ts";
 import type { TempConsulPhase, TempConsulReport, TempConsulResult } from "./contract.ts";
 import { assertDiskSpace } from "./disk-space.ts";
 import { withEdition } from "./edition.ts";
-import { DrillFailed, deathWords, isEndedByMachine, isFullDisk, oneLine } from "./failure.ts";
+import {
+  DrillFailed,
+  describeConsulExit,
+  isEndedByMachine,
+  isFullDisk,
+  shortenToOneLine,
+} from "./failure.ts";
 import { assertMemory } from "./memory.ts";
 import { readSample } from "./sample.ts";
 import { startTempConsul, type TempConsul } from "./start.ts";
@@ -56,13 +62,13 @@ export async function runTempConsul(options: RunOptions): Promise<TempConsulResu
   });
   try {
     const report = await restoreAndCompare({ ...options, signal }, runState);
-    return toResult({ ...verdictOn(report, options.binary.version), isProof: true, report });
+    return toResult({ ...judgeDrillReport(report, options.binary.version), isProof: true, report });
   } catch (error) {
     if (options.signal.aborted) throw options.signal.reason;
     const failed = { outcome: "failed" as const, report: null };
     if (limit.aborted)
-      return toResult({ ...failed, text: timeLimitText(options.timeLimitMs), isProof: false });
-    return toResult({ ...failed, ...(await failureOf(error, runState, options.binary.version)) });
+      return toResult({ ...failed, text: describeExceededTimeLimit(options.timeLimitMs), isProof: false });
+    return toResult({ ...failed, ...(await diagnoseFailure(error, runState, options.binary.version)) });
   } finally {
     options.onPhase("removing");
     await runState.tempConsul?.consul.remove();
@@ -152,7 +158,8 @@ async function putSnapshot(
   version: string,
 ): Promise<void> {
   const { status, text } = await tempConsul.api.putStream("/v1/snapshot", archive);
-  if (status !== 200) throw new DrillFailed(`Consul ${version} responded with ${status}: ${oneLine(text)}`);
+  if (status !== 200)
+    throw new DrillFailed(`Consul ${version} responded with ${status}: ${shortenToOneLine(text)}`);
 }
 
 async function saveSnapshot(tempConsul: TempConsul, file: string, signal: AbortSignal): Promise<void> {
@@ -174,7 +181,7 @@ function createLaps(): () => number {
   };
 }
 
-export function verdictOn(
+export function judgeDrillReport(
   report: TempConsulReport,
   version: string,
 ): Pick<TempConsulResult, "outcome" | "text"> {
@@ -182,7 +189,9 @@ export function verdictOn(
   if (matches && sampledEqual === sampled) {
     const restoredData =
       report.lost === 0 ? "all data" : "all data except the records that it drops in every restore";
-    const countsText = [`${formatCount(equal)} records match`, ...movedWords(report)].join("; ");
+    const countsText = [`${formatCount(equal)} records match`, ...describeExpectedDifferences(report)].join(
+      "; ",
+    );
     return {
       outcome: "passed",
       text: `Consul ${version} restored ${restoredData}: ${countsText}.${describeExpectedLosses(report)}`,
@@ -207,7 +216,7 @@ const catalogKinds: ReadonlySet<string> = new Set([
 ]);
 
 /** Expected differences prove nothing, so they are named separately. */
-function movedWords({ moved, migrated, kinds }: TempConsulReport): string[] {
+function describeExpectedDifferences({ moved, migrated, kinds }: TempConsulReport): string[] {
   const catalogRecords = kinds.reduce(
     (sum, counts) => sum + (catalogKinds.has(counts.kind) ? counts.moved : 0),
     0,
@@ -224,7 +233,7 @@ function movedWords({ moved, migrated, kinds }: TempConsulReport): string[] {
   ];
 }
 
-function timeLimitText(limitMs: number): string {
+function describeExceededTimeLimit(limitMs: number): string {
   const [count, unit] = limitMs < 120_000 ? [limitMs / 1_000, "second"] : [limitMs / 60_000, "minute"];
   const whole = Math.max(1, Math.round(count));
   return `The drill exceeded the time limit of ${whole} ${unit}${whole === 1 ? "" : "s"} and was stopped.`;
@@ -235,13 +244,13 @@ const deathNoticeMs = 3_000;
 type Failure = Pick<TempConsulResult, "text" | "isProof">;
 
 /** A closed connection usually means that Consul ended, which the system reports a moment later. */
-async function failureOf(error: unknown, runState: RunState, version: string): Promise<Failure> {
+async function diagnoseFailure(error: unknown, runState: RunState, version: string): Promise<Failure> {
   const consul = runState.tempConsul?.consul;
-  const failed = (text: string): Failure => {
+  const toFailure = (text: string): Failure => {
     const isHostFault = isFullDisk(text) || (consul !== undefined && isEndedByMachine(consul));
     return { text, isProof: runState.isSent && !isHostFault };
   };
-  if (error instanceof DrillFailed) return failed(error.message);
+  if (error instanceof DrillFailed) return toFailure(error.message);
   if (isAppError(error)) {
     if (error.code === "storage_full") throw error;
     return { text: error.userMessage, isProof: false };
@@ -249,7 +258,7 @@ async function failureOf(error: unknown, runState: RunState, version: string): P
   if (consul !== undefined) {
     const notice = new Promise((resolve) => setTimeout(resolve, deathNoticeMs).unref());
     await Promise.race([consul.ended, notice]);
-    if (consul.hasEnded()) return failed(deathWords(consul, version));
+    if (consul.hasEnded()) return toFailure(describeConsulExit(consul, version));
   }
   throw error;
 }

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { z } from "zod";
 import type { SampledKey } from "#core/engine/archive/identity/index.ts";
 import { hasConsulErrorText } from "#core/engine/consul/index.ts";
-import { DrillFailed, oneLine } from "./failure.ts";
+import { DrillFailed, shortenToOneLine } from "./failure.ts";
 import type { TempConsulApi } from "./http.ts";
 
 /** A transaction can have 64 operations. Fewer keep a response with large values small. */
@@ -27,10 +27,10 @@ export async function readSample(api: TempConsulApi, keys: readonly SampledKey[]
   const parts: SampleRead[] = [];
   for (let from = 0; from < keys.length; from += keysPerTransaction)
     parts.push(await readBatch(api, keys.slice(from, from + keysPerTransaction)));
-  return sumOf(parts);
+  return sumSampleReads(parts);
 }
 
-function sumOf(parts: readonly SampleRead[]): SampleRead {
+function sumSampleReads(parts: readonly SampleRead[]): SampleRead {
   const sum = (pick: (part: SampleRead) => number) => parts.reduce((total, part) => total + pick(part), 0);
   return { read: sum(({ read }) => read), equal: sum(({ equal }) => equal) };
 }
@@ -45,11 +45,14 @@ async function readBatch(api: TempConsulApi, keys: readonly SampledKey[]): Promi
   if (status === 400 && hasConsulErrorText("keyNameInvalid", text)) {
     const half = Math.ceil(keys.length / 2);
     if (keys.length === 1) return { read: 0, equal: 0 };
-    return sumOf([await readBatch(api, keys.slice(0, half)), await readBatch(api, keys.slice(half))]);
+    return sumSampleReads([
+      await readBatch(api, keys.slice(0, half)),
+      await readBatch(api, keys.slice(half)),
+    ]);
   }
   if (status !== 200 && status !== 409)
     throw new DrillFailed(
-      `Consul responded with ${status} when Snapkeep read the sample of keys: ${oneLine(text)}`,
+      `Consul responded with ${status} when Snapkeep read the sample of keys: ${shortenToOneLine(text)}`,
     );
   const { Results, Errors } = transactionSchema.parse(
     JSON.parse(text.replace(/"Flags": *(\d+)/g, '"Flags":"$1"')),
@@ -58,7 +61,7 @@ async function readBatch(api: TempConsulApi, keys: readonly SampledKey[]): Promi
   const missingPositions = new Set((Errors ?? []).map((error) => error.OpIndex));
   if (missingPositions.size > 0) {
     const remainingKeys = keys.filter((_, at) => !missingPositions.has(at));
-    return sumOf([{ read: missingPositions.size, equal: 0 }, await readBatch(api, remainingKeys)]);
+    return sumSampleReads([{ read: missingPositions.size, equal: 0 }, await readBatch(api, remainingKeys)]);
   }
   if (status === 409)
     throw new DrillFailed("Consul rejected the request for the sample of keys without giving a reason.");
@@ -66,10 +69,12 @@ async function readBatch(api: TempConsulApi, keys: readonly SampledKey[]): Promi
   const equal = keys.filter(({ key, valueSha256, flags }) => {
     const kv = entriesByKey.get(key);
     return (
-      kv !== undefined && kv.Flags === flags && sha256(Buffer.from(kv.Value ?? "", "base64")) === valueSha256
+      kv !== undefined &&
+      kv.Flags === flags &&
+      hashSha256(Buffer.from(kv.Value ?? "", "base64")) === valueSha256
     );
   }).length;
   return { read: keys.length, equal };
 }
 
-const sha256 = (bytes: Buffer): string => createHash("sha256").update(bytes).digest("hex");
+const hashSha256 = (bytes: Buffer): string => createHash("sha256").update(bytes).digest("hex");

@@ -4,9 +4,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { z } from "zod";
 import type { ConsulBinary } from "./binary.ts";
 import { toTempConsulConfig } from "./config.ts";
-import { DrillFailed, deathWords } from "./failure.ts";
+import { DrillFailed, describeConsulExit } from "./failure.ts";
 import { type ApiAnswer, createApi, type TempConsulApi } from "./http.ts";
-import { configFileOf } from "./leftovers.ts";
+import { getTempConsulConfigPath } from "./leftovers.ts";
 import { findFreePorts } from "./ports.ts";
 import { removeFolder, startProcess, type TempConsulProcess } from "./process.ts";
 
@@ -62,7 +62,7 @@ async function launchConsul({
     await mkdir(folder, { recursive: true, mode: 0o700 });
     await mkdir(`${folder}/tmp`, { mode: 0o700 });
     const config = toTempConsulConfig({ version: binary.version, datacenter, folder, ports, token });
-    await writeFile(configFileOf(folder), JSON.stringify(config), { mode: 0o600 });
+    await writeFile(getTempConsulConfigPath(folder), JSON.stringify(config), { mode: 0o600 });
   } catch (error) {
     await removeFolder(folder);
     throw error;
@@ -73,7 +73,7 @@ async function launchConsul({
     api,
     consul,
     ready: () => waitUntilReady(api, consul, binary.version, signal),
-    appliedIndex: async () => appliedIndexOf(await api.get("/v1/agent/self")),
+    appliedIndex: async () => parseAppliedIndex(await api.get("/v1/agent/self")),
   };
 }
 
@@ -85,7 +85,7 @@ async function waitUntilReady(
 ): Promise<void> {
   for (;;) {
     signal.throwIfAborted();
-    if (consul.hasEnded()) throw new DrillFailed(deathWords(consul, version));
+    if (consul.hasEnded()) throw new DrillFailed(describeConsulExit(consul, version));
     // After a restore, Consul responds with 403 until the leader has created our token again, and with 500 without a
     // leader.
     const answer = await api.get("/v1/kv/snapkeep-drill-ready?consistent").catch(() => null);
@@ -96,7 +96,7 @@ async function waitUntilReady(
 
 const selfSchema = z.object({ Stats: z.object({ raft: z.object({ applied_index: z.coerce.number() }) }) });
 
-function appliedIndexOf({ status, text }: ApiAnswer): number {
+function parseAppliedIndex({ status, text }: ApiAnswer): number {
   const parsed = status === 200 ? selfSchema.safeParse(JSON.parse(text)) : null;
   // With 0, the comparison uses only the archive's raft index to recognize what Consul wrote later.
   return parsed?.success === true ? parsed.data.Stats.raft.applied_index : 0;

@@ -18,7 +18,7 @@ import { goTime } from "#testing/data/record-samples.ts";
 import { listeningOn, noTraces, processesOn, tracesIn } from "#testing/drill-traces.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "#testing/leftovers.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import { catalogVersion } from "./binary.ts";
+import { stripVersionSuffix } from "./binary.ts";
 import { DrillFailed } from "./failure.ts";
 import {
   type ConsulBinary,
@@ -92,7 +92,7 @@ describe("a valid archive", () => {
   it("with ACLs, is proven: every record is equal, and temporary records have an explanation", async () => {
     const phases: string[] = [];
     const done = await run(withAcl, { onPhase: (phase) => phases.push(phase) });
-    expect(done).toMatchObject({ outcome: "passed", archiveVersions: [catalogVersion(binary.version)] });
+    expect(done).toMatchObject({ outcome: "passed", archiveVersions: [stripVersionSuffix(binary.version)] });
     expect(phases).toEqual(["starting", "restoring", "comparing", "removing"]);
     const { report } = done;
     expect(report).toMatchObject({ matches: true, unexplained: 0, sampledKeys: 50, sampledEqual: 50 });

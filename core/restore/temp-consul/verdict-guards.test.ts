@@ -4,7 +4,7 @@ import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import type { TempConsulReport } from "./contract.ts";
 import { isEndedByMachine } from "./failure.ts";
 import type { TempConsulProcess } from "./process.ts";
-import { runTempConsul, verdictOn } from "./run.ts";
+import { judgeDrillReport, runTempConsul } from "./run.ts";
 
 it.each([
   [2, "passed"],
@@ -19,7 +19,7 @@ it.each([
     sampledKeys: 2,
     sampledEqual,
   };
-  expect(verdictOn(report as TempConsulReport, "1.21.0").outcome).toBe(outcome);
+  expect(judgeDrillReport(report as TempConsulReport, "1.21.0").outcome).toBe(outcome);
 });
 
 it.each([

@@ -1,6 +1,6 @@
 import { compareIdentity, type IdentityReport } from "#core/engine/archive/identity/index.ts";
 import type { Primary } from "#core/engine/consul/index.ts";
-import { type RestoreVerdict, verdictOf } from "./verdict.ts";
+import { decideRestoreVerdict, type RestoreVerdict } from "./verdict.ts";
 
 type Open = () => Promise<AsyncIterable<Buffer>>;
 
@@ -57,7 +57,7 @@ export async function compareSides(
   { sent, before, liveIndex, sentIndex, isAnswered }: Sides,
   { endsBeforeMs, primary, signal, inProcess = false }: CompareOptions,
 ): Promise<Examination> {
-  const against = async ({ open, endsByItself }: Side, sinceIndex: number | null) =>
+  const compareWithSide = async ({ open, endsByItself }: Side, sinceIndex: number | null) =>
     compareIdentity({
       wanted: open,
       found: openTarget,
@@ -67,16 +67,19 @@ export async function compareSides(
       inProcess,
       signal,
     });
-  const snapshot = await against(sent, writtenSinceIndex({ liveIndex, sentIndex, isAnswered }));
+  const snapshot = await compareWithSide(
+    sent,
+    computeRestoreBoundaryIndex({ liveIndex, sentIndex, isAnswered }),
+  );
   if (before === null || (isAnswered && snapshot.matches))
-    return { verdict: await verdictOf(snapshot, null), snapshot, safety: null };
-  const safety = await against(before, liveIndex);
+    return { verdict: await decideRestoreVerdict(snapshot, null), snapshot, safety: null };
+  const safety = await compareWithSide(before, liveIndex);
   const areAlike = async () => {
     const both = { wanted: sent.open, found: before.open, sinceIndex: null, primary, inProcess, signal };
     const { matches, moved } = await compareIdentity(both);
     return matches && moved === 0;
   };
-  const verdict = await verdictOf(snapshot, safety, areAlike);
+  const verdict = await decideRestoreVerdict(snapshot, safety, areAlike);
   const isMissing = verdict === "safety" || verdict === "neither";
   return { verdict, snapshot, safety, isMissingOnNewLeader: isMissing && safety.hasOtherLeader === true };
 }
@@ -85,7 +88,7 @@ export async function compareSides(
  * Records with a higher raft index were written after the restore. Raft continues from the higher index of the target and
  * the snapshot. If the target's index is unknown, only a 200 proves that the previous data is gone.
  */
-function writtenSinceIndex({
+function computeRestoreBoundaryIndex({
   liveIndex,
   sentIndex,
   isAnswered,

@@ -6,7 +6,7 @@ import { AppError, type ErrorCode } from "#core/kernel/errors.ts";
 import type { TestRecord } from "#testing/data/archive-writer.ts";
 import { aclToken, key, sideOf } from "#testing/data/verdict-sides.ts";
 import { type Examined, examine } from "./examine.ts";
-import { pause } from "./examine-until.ts";
+import { sleepOrThrowOnAbort } from "./examine-until.ts";
 
 // The time limit of a comparison is checked at an interval.
 beforeEach(() => void vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] }));
@@ -255,7 +255,7 @@ describe("the next ACL token", () => {
 
 it("a pause ends with the reason of its signal", async () => {
   const cancelling = new AbortController();
-  const paused = pause(60 * minuteMs, cancelling.signal);
+  const paused = sleepOrThrowOnAbort(60 * minuteMs, cancelling.signal);
   cancelling.abort(new Error("cancelled"));
   await expect(paused).rejects.toThrow("cancelled");
 });

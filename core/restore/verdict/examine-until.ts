@@ -39,12 +39,12 @@ export async function examineUntil<Result>(
   let last = "";
   let deniedSinceMs: number | null = null;
   for (let round = 0; ; round += 1) {
-    const limit = limitTo(limits);
+    const limit = createTimeLimitSignal(limits);
     try {
       return await look(limit.signal);
     } catch (error) {
       limits.signal.throwIfAborted();
-      if (limit.isOver()) return tooLate(last);
+      if (limit.isOver()) return createTimedOutResult(last);
       const failure = toAppError(error);
       const { code, reason } = failure;
       const problem = code === "internal" ? failure.message : failure.userMessage;
@@ -55,14 +55,14 @@ export async function examineUntil<Result>(
       if (isDenied || lasting.has(code) || nowMs + pauseMs > limits.untilMs) return { problem, code, reason };
       if (problem !== last) await limits.onRetry(problem);
       last = problem;
-      await pause(pauseMs, limits.signal, limits.sleep);
+      await sleepOrThrowOnAbort(pauseMs, limits.signal, limits.sleep);
     } finally {
       limit.end();
     }
   }
 }
 
-function tooLate(last: string): Unexamined {
+function createTimedOutResult(last: string): Unexamined {
   const before = last === "" ? "" : ` Before that: ${ensureFullStop(last)}`;
   return {
     problem: `The comparison timed out before Consul sent a complete response.${before}`,
@@ -71,7 +71,7 @@ function tooLate(last: string): Unexamined {
 }
 
 /** A signal for a single comparison. It aborts with the run's signal, or at the time limit on the monotonic clock. */
-function limitTo({ nowMs, untilMs, signal }: RetryLimits) {
+function createTimeLimitSignal({ nowMs, untilMs, signal }: RetryLimits) {
   const controller = new AbortController();
   let isOver = false;
   const onAbort = () => controller.abort(signal.reason);
@@ -98,7 +98,11 @@ function limitTo({ nowMs, untilMs, signal }: RetryLimits) {
 }
 
 /** @throws the signal's reason if it aborts in the meantime. */
-export async function pause(ms: number, signal: AbortSignal, sleep = systemTimer.sleep): Promise<void> {
+export async function sleepOrThrowOnAbort(
+  ms: number,
+  signal: AbortSignal,
+  sleep = systemTimer.sleep,
+): Promise<void> {
   await sleep(ms, signal).catch(() => undefined);
   signal.throwIfAborted();
 }

@@ -9,7 +9,7 @@ import { AppError, isAppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { Timer } from "#core/kernel/timer.ts";
 import { compareSides, type Examination, type Sides } from "./compare.ts";
-import { examineUntil, pause, type Unexamined } from "./examine-until.ts";
+import { examineUntil, sleepOrThrowOnAbort, type Unexamined } from "./examine-until.ts";
 import { dataWords } from "./words.ts";
 
 /** Gives up if the datacenter can't be read for this long. A large one gets more time. */
@@ -72,12 +72,14 @@ export async function examine(
   // A large datacenter takes longer to fetch and compare.
   const forMs = applyMayTakeMs(examineForMs, question.stateBytes);
   const untilMs = clock.monotonicMs() + forMs;
-  const look = (pausedMs = 0) =>
+  const compareWithRetries = (pausedMs = 0) =>
     examineUntil((limited) => compareOnce(question, clock, limited), {
       nowMs: clock.monotonicMs,
       untilMs: untilMs + pausedMs,
       deniedForMs: async () =>
-        (await primaryOf(question))?.acls === "tokens" ? replicatedAfterRestoreMs : deniedAfterRestoreMs,
+        (await fetchPrimaryOrNull(question))?.acls === "tokens"
+          ? replicatedAfterRestoreMs
+          : deniedAfterRestoreMs,
       signal,
       sleep,
       onRetry: (problem) =>
@@ -85,21 +87,21 @@ export async function examine(
           `${ensureFullStop(problem)} Retrying… Snapkeep tries for up to ${Math.round(forMs / 60_000)} min.`,
         ),
     });
-  const first = await look();
+  const first = await compareWithRetries();
   if ("problem" in first || question.isAnswered || first.verdict === "snapshot") return first;
   await deps.onFirstResult?.(first);
   // Consul may have received the whole archive and still be reading it. It would then replace the data a moment later.
   const settleMs = applyMayTakeMs(question.settleMs, question.stateBytes);
   const seconds = Math.round(settleMs / 1_000);
   await say(`The datacenter currently has ${dataWords[first.verdict]}. Checking again in ${seconds} s…`);
-  await pause(settleMs, signal, sleep);
-  const second = await look(settleMs);
+  await sleepOrThrowOnAbort(settleMs, signal, sleep);
+  const second = await compareWithRetries(settleMs);
   // The previous leader may be back by now. Its data says nothing about the other servers.
   return first.isMissingOnNewLeader ? { ...second, isMissingOnNewLeader: true } : second;
 }
 
 /** Also null if Consul doesn't respond. The target then counts as the owner of all its records. */
-const primaryOf = (question: Examined): Promise<Primary | null> =>
+const fetchPrimaryOrNull = (question: Examined): Promise<Primary | null> =>
   question.readPrimary().catch(nullIfExpected);
 
 async function compareOnce(
@@ -111,7 +113,7 @@ async function compareOnce(
   try {
     const tokenAt = await takeWithFirstWorkingToken(question, signal);
     const endsBeforeMs = clock.nowMs() + endsSoonMs;
-    const options = { endsBeforeMs, primary: await primaryOf(question), signal, inProcess };
+    const options = { endsBeforeMs, primary: await fetchPrimaryOrNull(question), signal, inProcess };
     return { ...(await compareSides(fresh.open, question, options)), tokenAt };
   } finally {
     await fresh.remove?.();

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { identityReport } from "#testing/identity-report.ts";
 import { toNextSteps } from "./next-steps.ts";
-import { verdictOf } from "./verdict.ts";
+import { decideRestoreVerdict } from "./verdict.ts";
 
 const exact = identityReport();
 const near = identityReport({ writtenSince: 5 });
@@ -23,7 +23,7 @@ describe("the verdict", () => {
     ["both, if there is no difference to either", exact, exact, "both"],
     ["neither, if both are equally close but differ from each other", near, moved(5), "neither"],
   ])("is %s", async (_, snapshot, safety, verdict) => {
-    expect(await verdictOf(snapshot, safety)).toBe(verdict);
+    expect(await decideRestoreVerdict(snapshot, safety)).toBe(verdict);
   });
 
   it.each([
@@ -32,7 +32,7 @@ describe("the verdict", () => {
     ["neither, if the safety snapshot doesn't match", near, wrong(5), "neither"],
     ["the closer one", near, far, "snapshot"],
   ])("for two archives with the same data is %s", async (_, snapshot, safety, verdict) => {
-    expect(await verdictOf(snapshot, safety, async () => true)).toBe(verdict);
+    expect(await decideRestoreVerdict(snapshot, safety, async () => true)).toBe(verdict);
   });
 });
 

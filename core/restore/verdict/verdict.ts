@@ -16,19 +16,19 @@ export type RestoreVerdict = "snapshot" | "safety" | "both" | "neither";
  * @param safety null if there is no safety snapshot.
  * @param areAlike whether the two archives have the same data; only called if both match and are equally close.
  */
-export async function verdictOf(
+export async function decideRestoreVerdict(
   snapshot: IdentityReport,
   safety: IdentityReport | null,
   areAlike: () => Promise<boolean> = async () => false,
 ): Promise<RestoreVerdict> {
   if (safety === null) return snapshot.matches ? "snapshot" : "neither";
-  const [snapshotDistance, safetyDistance] = [distance(snapshot), distance(safety)];
+  const [snapshotDistance, safetyDistance] = [countDifferences(snapshot), countDifferences(safety)];
   if (snapshotDistance < safetyDistance) return snapshot.matches ? "snapshot" : "neither";
   if (safetyDistance < snapshotDistance) return safety.matches ? "safety" : "neither";
   if (!snapshot.matches || !safety.matches) return "neither";
   return snapshotDistance === 0 || (await areAlike()) ? "both" : "neither";
 }
 
-function distance({ moved, writtenSince, unexplained }: IdentityReport): number {
+function countDifferences({ moved, writtenSince, unexplained }: IdentityReport): number {
   return moved + writtenSince + unexplained;
 }

@@ -41,13 +41,13 @@ const hasChanged = ({ snapshot, safety }: Examination): boolean =>
   safety !== null && (!safety.matches || safety.writtenSince > snapshot.writtenSince);
 
 /** Describes what a comparison after a restore proves, in one sentence. */
-export function proofOf(examination: Examination, restored: Restored): Proof {
+export function describeRestoreProof(examination: Examination, restored: Restored): Proof {
   const { verdict, snapshot: report } = examination;
   const { datacenter, consulStatus, cutBy, hasSafety } = restored;
   const isAnswered = consulStatus === 200;
   const because = cutBy === null ? "" : ` (${cutBy})`;
   const answered = `${consulStatus === null ? "Consul's response was lost" : `Consul responded with ${consulStatus}`}${because}`;
-  const unproven = (text: string): Proof => ({
+  const toUnprovenResult = (text: string): Proof => ({
     end: "unproven",
     text: `${answered}${text} Check the datacenter before you do anything else.`,
   });
@@ -64,30 +64,30 @@ export function proofOf(examination: Examination, restored: Restored): Proof {
   switch (verdict) {
     case "snapshot":
       if (isRefusal(consulStatus) && !hasChanged(examination))
-        return unproven(
+        return toUnprovenResult(
           `. ${datacenter} matches the snapshot, but nothing shows that the restore replaced any data.`,
         );
       if (!isAnswered && !hasSafety && report.writtenSince > 0)
         // Records that look newer can also be older ones: the servers' index can be a few seconds old.
-        return unproven(
+        return toUnprovenResult(
           `. ${datacenter} has the restored data and ${pluralize(report.writtenSince, "more record")}. Without a safety snapshot, it is unknown whether the restore replaced any data.`,
         );
       return {
         end: "restored",
-        text: `${answered}, and a new snapshot confirms that ${datacenter} has the restored data: ${matchText(report)}`,
+        text: `${answered}, and a new snapshot confirms that ${datacenter} has the restored data: ${describeMatchCounts(report)}`,
       };
     case "both":
       return {
         end: "restored",
-        text: `${answered}. ${datacenter} matches the snapshot, as it did before the restore: ${matchText(report)}`,
+        text: `${answered}. ${datacenter} matches the snapshot, as it did before the restore: ${describeMatchCounts(report)}`,
       };
     case "safety":
-      return unproven(`, but ${datacenter} still had its previous data when it was compared.`);
+      return toUnprovenResult(`, but ${datacenter} still had its previous data when it was compared.`);
     case "neither": {
       const other = hasSafety
         ? "and it doesn't match its previous data either"
         : "and there is no safety snapshot to compare with";
-      return unproven(
+      return toUnprovenResult(
         `. ${datacenter} doesn't match the restored data (${pluralize(report.unexplained, "record differs", "records differ")}), ${other}.`,
       );
     }
@@ -97,7 +97,7 @@ export function proofOf(examination: Examination, restored: Restored): Proof {
 }
 
 /** Lists expected differences apart from the matching records, because only those prove the restore. */
-function matchText(report: IdentityReport): string {
+function describeMatchCounts(report: IdentityReport): string {
   const { equal, wanted, migrated, moved, replicated, writtenSince } = report;
   const parts = [
     `${formatCount(equal)} of ${pluralize(wanted, "record matches", "records match")}`,
@@ -110,7 +110,7 @@ function matchText(report: IdentityReport): string {
 }
 
 /** Nothing is proven: the target could not be compared. */
-export function unexaminedText(
+export function describeFailedComparison(
   { problem, code }: Unexamined,
   restored: Pick<Restored, "datacenter" | "mayServersDiffer"> & { isAnswered: boolean; before: string },
 ): string {

@@ -22,7 +22,7 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
     ...deps,
     store: createChoiceStore(deps.db),
     readRecordCounts,
-    lossesIn: (dc) => stores.lossRows.lowering(dc, new Date(0)),
+    listLargeLosses: (dc) => stores.lossRows.lowering(dc, new Date(0)),
   });
   const outages = createOutages({
     ...deps,

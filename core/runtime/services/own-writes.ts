@@ -3,23 +3,23 @@ import type { OwnWrites } from "#core/inspect/changes/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { RestoreStore } from "#core/restore/full/index.ts";
 import {
-  deletedItems,
+  estimateRemovedByUndo,
   type PartialRestoreFiles,
   type PartialRestoreStore,
   parseFacts,
-  removedByUndo,
-  writtenItems,
+  readDeletedItems,
+  readWrittenItems,
 } from "#core/restore/partial/index.ts";
 
 type WriteStores = {
   restores: Pick<RestoreStore, "lastReplacing">;
-  partialRestores: Pick<PartialRestoreStore, "inEffectIn" | "lastApplied" | "undoneIn">;
+  partialRestores: Pick<PartialRestoreStore, "listInEffect" | "lastApplied" | "listUndone">;
 };
 
 /** Snapkeep's own writes to datacenters, which explain missing or restored records. */
 export function createOwnWrites({ restores, partialRestores }: WriteStores, plans: PartialRestoreFiles) {
   async function deletionsIn(dc: Datacenter, since: Date, until: Date) {
-    return (await partialRestores.inEffectIn(dc, since, until)).flatMap((row) => {
+    return (await partialRestores.listInEffect(dc, since, until)).flatMap((row) => {
       const { id, snapshotId, appliedAt: at } = row;
       const count = parseFacts(row).counts.delete;
       return at === null || count === 0 ? [] : [{ id, snapshotId, at, count }];
@@ -29,14 +29,14 @@ export function createOwnWrites({ restores, partialRestores }: WriteStores, plan
   return {
     async between(dc: Datacenter, since: Date, until: Date): Promise<OwnWrites> {
       const restore = await restores.lastReplacing(dc, since, until);
-      const undone = await partialRestores.undoneIn(dc, since, until);
+      const undone = await partialRestores.listUndone(dc, since, until);
       return {
         restored:
           restore?.firstByteSentAt == null
             ? null
             : { id: restore.id, snapshotId: restore.snapshotId, at: restore.firstByteSentAt },
         undone: undone.flatMap(({ undoneAt, ...row }) =>
-          undoneAt === null ? [] : [{ at: undoneAt, removed: removedByUndo(row) }],
+          undoneAt === null ? [] : [{ at: undoneAt, removed: estimateRemovedByUndo(row) }],
         ),
         deletions: await deletionsIn(dc, since, until),
       };
@@ -47,14 +47,15 @@ export function createOwnWrites({ restores, partialRestores }: WriteStores, plan
       const keys = createNameSet();
       const configEntries = new Set<string>();
       for (const plan of await deletionsIn(dc, since, until))
-        for await (const { kind, id } of deletedItems(plans, plan.id))
+        for await (const { kind, id } of readDeletedItems(plans, plan.id))
           if (kind === "kv") keys.add(Buffer.from(id, "base64url"));
           else configEntries.add(id);
       return { keys, configEntries };
     },
 
     async *readRestoredItems(dc: Datacenter, since: Date, until: Date) {
-      for (const { id } of await partialRestores.inEffectIn(dc, since, until)) yield* writtenItems(plans, id);
+      for (const { id } of await partialRestores.listInEffect(dc, since, until))
+        yield* readWrittenItems(plans, id);
     },
 
     /** The IDs of the snapshots that were restored, in full or in part. A rollback repairs no deletion. */
@@ -62,7 +63,7 @@ export function createOwnWrites({ restores, partialRestores }: WriteStores, plan
       const restore = await restores.lastReplacing(dc, since, until);
       const all = [
         ...(restore?.returnOf === null ? [restore] : []),
-        ...(await partialRestores.inEffectIn(dc, since, until)),
+        ...(await partialRestores.listInEffect(dc, since, until)),
       ];
       return [...new Set(all.map(({ snapshotId }) => snapshotId))];
     },

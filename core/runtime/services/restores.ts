@@ -11,14 +11,14 @@ import { filesIn, plansFolderIn } from "./stores.ts";
 /** Restores, partial restores and drills. */
 export function wireRestores(deps: SnapshotServices & InspectionServices & NotificationServices) {
   const { dataFolder, env, events, stores } = deps;
-  const partialRestoresIn = stores.partialRestores.writingIn;
+  const partialRestoresIn = stores.partialRestores.countWriting;
   const preflights = createPreflights({
     ...deps,
     store: stores.restores,
     checks: createPreflightChecks({
       ...deps,
       running: async (clusterId, datacenter) => ({
-        restores: await stores.restores.busyIn(clusterId, datacenter),
+        restores: await stores.restores.countBusyRestores(clusterId, datacenter),
         partialRestores: await partialRestoresIn(clusterId, datacenter),
       }),
     }),
@@ -28,7 +28,7 @@ export function wireRestores(deps: SnapshotServices & InspectionServices & Notif
     ...deps,
     store: stores.restores,
     preflights,
-    partialRestoresIn,
+    countWritingPartialRestores: partialRestoresIn,
     checks: filesIn(dataFolder, "restores", "checks"),
     idleTimeoutMs: env.SNAPKEEP_IDLE_TIMEOUT_MS,
     answerTimeoutMs: env.SNAPKEEP_FIRST_BYTE_TIMEOUT_MS,

@@ -11,7 +11,7 @@ import { createContentsService } from "#core/inspect/contents/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { withOutageHolds } from "#core/monitoring/datacenters/index.ts";
 import { createHealthMonitor, createSeenDatacenters } from "#core/platform/clusters/index.ts";
-import { findOtherWriter, serversOfLatest } from "#core/restore/origin/index.ts";
+import { findOtherWriter, readLatestSnapshotServers } from "#core/restore/origin/index.ts";
 import { createPartialRestoreFiles } from "#core/restore/partial/index.ts";
 import type { CommonBase, TestIntervals } from "../base.ts";
 import { createOwnWrites } from "./own-writes.ts";
@@ -35,7 +35,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
       taken: () => snapshots.takenDatacenters(),
       scheduled: async () => (await stores.schedules.list()).filter(({ enabled }) => enabled),
     },
-    snapshotServers: (datacenters) => serversOfLatest(snapshots, datacenters),
+    snapshotServers: (datacenters) => readLatestSnapshotServers(snapshots, datacenters),
     largeLosses: () => lossReports.largeFacts(),
     withObjectives: createObjectives({ ...deps, store: stores.schedules }),
     isWatched: events.isFollowed,

@@ -6,7 +6,7 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import { ChangeSymbol } from "#app/_ui/values/change-symbol.tsx";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
 import type { PartialRestoreDetail, PartialRestoreItem } from "#core/restore/partial/contract.ts";
-import { showsValues } from "#core/restore/partial/names.ts";
+import { canShowItemValues } from "#core/restore/partial/names.ts";
 import { actionWords, partsWords, resultStates, sizeWords } from "../_lib/item-words.ts";
 import classes from "./partial-restores.module.css";
 
@@ -16,7 +16,7 @@ type Props = { plan: PartialRestoreDetail; item: PartialRestoreItem; startsOpen:
 
 /** A key or record of a plan. It opens in place if the user can see its values. */
 export function ItemRow({ plan, item, startsOpen }: Props) {
-  const opens = plan.withoutValuesText === null && showsValues(item);
+  const opens = plan.withoutValuesText === null && canShowItemValues(item);
   const { word, ...symbol } = actionWords[item.action];
   const result = item.result === null ? null : resultStates[item.result];
   const isDeleted = item.action === "delete" && item.result === "applied";

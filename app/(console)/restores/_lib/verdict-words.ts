@@ -9,7 +9,7 @@ import type { Times } from "#app/_ui/text/times.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
-import { leadingNodeTrouble } from "#core/restore/new-servers/names.ts";
+import { findLeadingNodeProblem } from "#core/restore/new-servers/names.ts";
 
 export type VerdictFacts = Pick<
   RestoreDetail,
@@ -84,7 +84,7 @@ const copiedPoint = (row: VerdictFacts, times: Times): string =>
 /** What is still wrong although the data is right, or null. */
 function openText({ openRepairs: open }: VerdictFacts): string | null {
   if (open?.hasOtherServers) return "other servers answer now";
-  return open && (leadingNodeTrouble(open)?.title ?? "snapshots fail");
+  return open && (findLeadingNodeProblem(open)?.title ?? "snapshots fail");
 }
 
 const restoreWords = { noun: "restore", doing: "Restoring", done: "restored" };

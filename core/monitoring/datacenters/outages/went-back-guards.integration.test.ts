@@ -38,7 +38,7 @@ async function judgeInTurn(
     store: createChoiceStore(scene.db),
     snapshots: { get: () => expect.unreachable(), lastSuggested: () => expect.unreachable() },
     readRecordCounts: countsOf,
-    lossesIn: async () => [],
+    listLargeLosses: async () => [],
   });
   const deps = {
     store: scene.store,

@@ -21,7 +21,7 @@ import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { AuthMethodsCheck, KeptAuthMethods, WrittenAuthMethods } from "../contract.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
-import { clientForRepair } from "../same-servers.ts";
+import { createRepairClient } from "../same-servers.ts";
 import type { RestoreRecord, RestoreStore } from "../store.ts";
 
 const storedNames = defineStoredJson("the saved auth methods", authMethodName.array());
@@ -29,7 +29,7 @@ const storedMethods = defineStoredJson("the saved auth methods", authMethod.arra
 
 const contextOf = encryptedColumns.Restore.sealedAuthMethods;
 
-async function warningOf(route: AuthRoute, datacenter: string): Promise<string | null> {
+async function checkRouteWarning(route: AuthRoute, datacenter: string): Promise<string | null> {
   const destination = await route.destination();
   if (destination.state === "safe") return null;
   if (destination.state === "wrong")
@@ -63,11 +63,11 @@ export function createKeptMethods(deps: {
     return [ownerOfSnapshot, row].find((restore) => restore?.authMethodsJson != null) ?? null;
   }
 
-  async function whyNot(row: RestoreRecord): Promise<string | null> {
+  async function findRecreateObstacle(row: RestoreRecord): Promise<string | null> {
     if (row.firstByteSentAt === null) return "Nothing was sent to Consul, so the auth methods still exist.";
     if (row.clusterId === null) return "The cluster was removed from Snapkeep.";
     if (await isOtherConsul(clusters, row)) return `${otherConsulText}.`;
-    return (await store.busyIn(row.clusterId, row.datacenter)) > 0
+    return (await store.countBusyRestores(row.clusterId, row.datacenter)) > 0
       ? "A restore is running. Wait until it finishes."
       : null;
   }
@@ -99,14 +99,14 @@ export function createKeptMethods(deps: {
       return {
         methods: storedNames.readOr(set.authMethodsJson, []),
         writtenBackAt: row.authMethodsBackAt?.toISOString() ?? null,
-        whyNot: await whyNot(row),
+        whyNot: await findRecreateObstacle(row),
       };
     },
 
     /** Apart from `of`, because it asks Consul, and the page of a restore must open without it. */
     async check({ clusterId, datacenter }: RestoreRecord): Promise<AuthMethodsCheck> {
       const route = createAuthRoute(await clusters.client(clusterId ?? ""), { datacenter, token: undefined });
-      return { warning: await warningOf(route, datacenter) };
+      return { warning: await checkRouteWarning(route, datacenter) };
     },
 
     /**
@@ -118,16 +118,16 @@ export function createKeptMethods(deps: {
       const encrypted = set && (await store.sealedAuthMethods(set.id));
       if (set === null || encrypted === null)
         throw createConflictError("No auth methods were saved with this restore.");
-      const problem = await whyNot(row);
+      const problem = await findRecreateObstacle(row);
       if (problem !== null) throw createConflictError(problem);
-      const client = await clientForRepair(deps, row, token);
+      const client = await createRepairClient(deps, row, token);
       const methods = storedMethods.read(box.decrypt(encrypted, contextOf(set.id)));
       const where = { datacenter: row.datacenter, token };
       const readNames = async () => new Set((await listAuthMethods(client, where)).map(({ name }) => name));
       const existing = await readNames();
       const missing = methods.filter(({ Name }) => !existing.has(Name));
       const route = createAuthRoute(client, where);
-      const warning = missing.length === 0 ? null : await warningOf(route, row.datacenter);
+      const warning = missing.length === 0 ? null : await checkRouteWarning(route, row.datacenter);
       if (warning !== null && (await route.destination()).state === "wrong")
         throw createConflictError(warning);
       const written: string[] = [];

@@ -66,13 +66,13 @@ const isUrgent = ({ name, usual, left, forMs }: Lack): boolean =>
  * that has far more records than are left now.
  */
 function findComplete(earlier: readonly Candidate[], lacks: readonly Lack[]): Candidate | undefined {
-  const newest = (has: (count: number, lack: Lack) => boolean) =>
+  const findNewestRestorable = (has: (count: number, lack: Lack) => boolean) =>
     earlier.find(
       (candidate) =>
         candidate.isRestorable && lacks.every((lack) => has(candidate.counts[lack.name] ?? 0, lack)),
     );
   return (
-    newest((count, { usual }) => isFull(count, usual)) ??
-    newest((count, { left }) => isLargeFall(count, left))
+    findNewestRestorable((count, { usual }) => isFull(count, usual)) ??
+    findNewestRestorable((count, { left }) => isLargeFall(count, left))
   );
 }

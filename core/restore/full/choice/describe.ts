@@ -7,7 +7,7 @@ import type { OfferedSnapshot, SnapshotChoice } from "./contract.ts";
 /** A choice as pages, the API and the command show it. */
 export function describeChoice(choice: Choice): SnapshotChoice {
   const latest = toOffered(choice.latest);
-  if (choice.pick === "latest") return onlyLatest(latest);
+  if (choice.pick === "latest") return createLatestOnlyChoice(latest);
   const { pick, complete, lacks } = choice;
   const what = describeLostCounts(
     lacks.map((lack) => ({ ...lack, usual: Math.max(lack.usual, complete.counts[lack.name] ?? 0) })),
@@ -22,13 +22,17 @@ export function describeChoice(choice: Choice): SnapshotChoice {
   return { pick, latest, complete: toOffered(complete), reason };
 }
 
-export function onlyLatest(latest: { id: string; takenAt: string; countsText?: string }): SnapshotChoice {
+export function createLatestOnlyChoice(latest: {
+  id: string;
+  takenAt: string;
+  countsText?: string;
+}): SnapshotChoice {
   const { id, takenAt, countsText = "" } = latest;
   return { pick: "latest", latest: { id, takenAt, countsText }, complete: null, reason: "" };
 }
 
 /** The snapshot to restore. If the console would let the user choose, programs get the latest snapshot. */
-export const suggestedOf = ({ pick, latest, complete }: SnapshotChoice): OfferedSnapshot =>
+export const getSuggestedSnapshot = ({ pick, latest, complete }: SnapshotChoice): OfferedSnapshot =>
   pick === "complete" ? (complete ?? latest) : latest;
 
 function toOffered({ id, atMs, counts: { keys, acl, config } }: Candidate): OfferedSnapshot {

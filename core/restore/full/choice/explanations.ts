@@ -1,6 +1,6 @@
 import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
 import { type Counted, type Explanation, type StoredLoss, toCountName } from "#core/inspect/changes/index.ts";
-import { parseFacts, removedByUndo } from "#core/restore/partial/index.ts";
+import { estimateRemovedByUndo, parseFacts } from "#core/restore/partial/index.ts";
 import type { Candidate } from "./choose.ts";
 import type { ChoiceStore } from "./store.ts";
 
@@ -17,9 +17,9 @@ export async function explainCounts(
   history: readonly Candidate[],
   countsOf: (snapshotId: string) => Promise<RecordCounts | null>,
 ): Promise<{ explanations: Explanation[]; refills: Counted[] }> {
-  const explanations = losses.filter(({ markedBy }) => markedBy !== null).flatMap(ofLoss);
+  const explanations = losses.filter(({ markedBy }) => markedBy !== null).flatMap(toLossExplanations);
   const refills: Counted[] = [];
-  const sentMs = (id: string | null) =>
+  const findSendTimeMs = (id: string | null) =>
     restores.find((restore) => restore.id === id)?.firstByteSentAt?.getTime() ?? 0;
   for (const { id, snapshotId, returnOf } of restores) {
     if (restores.some((later) => later.returnOf === id)) continue;
@@ -27,16 +27,20 @@ export async function explainCounts(
     // doesn't explain records that were deleted earlier.
     const fromMs = Math.max(
       history.find((candidate) => candidate.id === snapshotId)?.atMs ?? 0,
-      sentMs(returnOf),
+      findSendTimeMs(returnOf),
     );
     const counts = (await countsOf(snapshotId)) ?? {};
-    explanations.push({ fromMs, untilMs: sentMs(id), left: counts });
-    refills.push({ atMs: sentMs(id), counts });
+    explanations.push({ fromMs, untilMs: findSendTimeMs(id), left: counts });
+    refills.push({ atMs: findSendTimeMs(id), counts });
   }
   for (const row of partialRestores) {
     const appliedMs = row.appliedAt?.getTime() ?? 0;
     if (row.undoneAt !== null) {
-      explanations.push({ fromMs: appliedMs, untilMs: row.undoneAt.getTime(), removed: removedByUndo(row) });
+      explanations.push({
+        fromMs: appliedMs,
+        untilMs: row.undoneAt.getTime(),
+        removed: estimateRemovedByUndo(row),
+      });
       continue;
     }
     const { counts, created } = parseFacts(row);
@@ -56,7 +60,7 @@ export async function explainCounts(
 }
 
 /** Marking a loss as intended only explains the records of that loss, not those of another open loss. */
-function ofLoss({ parts, lostCounts, snapshotAt, grewAt }: StoredLoss): Explanation[] {
+function toLossExplanations({ parts, lostCounts, snapshotAt, grewAt }: StoredLoss): Explanation[] {
   const left = Object.fromEntries(lostCounts.map((lost) => [lost.name, lost.left]));
   const removed: Record<string, number> = {};
   for (const { kind, count } of parts) removed[toCountName(kind)] = (removed[toCountName(kind)] ?? 0) + count;

@@ -1,3 +1,3 @@
 // The parts that need no database, for `snapkeep restore`.
 export { type Candidate, chooseSnapshot, missedForMs } from "./choose.ts";
-export { describeChoice, onlyLatest, suggestedOf } from "./describe.ts";
+export { createLatestOnlyChoice, describeChoice, getSuggestedSnapshot } from "./describe.ts";

@@ -24,15 +24,15 @@ const rhythmPeaks = 3;
 export function findLacks(history: readonly Counted[], refills: readonly Counted[], sinceMs: number): Lack[] {
   return judgedTypes.flatMap((name) => {
     if (history[0]?.counts[name] === undefined) return [];
-    const lack = lackIn(pointsOf(history, name), pointsOf(refills, name), sinceMs);
+    const lack = detectLack(toCountPoints(history, name), toCountPoints(refills, name), sinceMs);
     return lack === null ? [] : [{ name, ...lack }];
   });
 }
 
-const pointsOf = (history: readonly Counted[], name: string): Point[] =>
+const toCountPoints = (history: readonly Counted[], name: string): Point[] =>
   history.flatMap(({ atMs, counts: { [name]: count } }) => (count === undefined ? [] : [{ atMs, count }]));
 
-function lackIn(
+function detectLack(
   points: readonly Point[],
   refills: readonly Point[],
   sinceMs: number,
@@ -40,7 +40,7 @@ function lackIn(
   const [latest, oldest] = [points[0], points.at(-1)];
   if (latest === undefined || oldest === undefined) return null;
   const left = latest.count;
-  const peaks = peaksAbove(left, points).filter(({ after }) => after.atMs >= sinceMs);
+  const peaks = findPeaksAbove(left, points).filter(({ after }) => after.atMs >= sinceMs);
   const returned = peaks.filter((peak) => hasRisenFrom(left, peak) && !wasRestored(peak, refills));
   if (returned.length >= rhythmPeaks) return null;
   const lost = peaks.find((peak) => !(returned.includes(peak) && isBurst(peak, oldest)));
@@ -50,7 +50,7 @@ function lackIn(
   return { usual, left, forMs: latest.atMs - Math.max(lost.after.atMs, afterFull.atMs) };
 }
 
-function peaksAbove(left: number, points: readonly Point[]): Peak[] {
+function findPeaksAbove(left: number, points: readonly Point[]): Peak[] {
   const peaks: Peak[] = [];
   for (const [at, point] of points.entries()) {
     const [after, before] = [points[at - 1], points[at + 1]];

@@ -25,13 +25,18 @@ type Deps = {
   /** From the summary or the index of a snapshot. null: it has neither. */
   readRecordCounts: (snapshotId: string) => Promise<RecordCounts | null>;
   /** The large losses that are open, and all that were marked as intended. */
-  lossesIn: (dc: Datacenter) => Promise<StoredLoss[]>;
+  listLargeLosses: (dc: Datacenter) => Promise<StoredLoss[]>;
 };
 
 /** Usually only the newest snapshot waits for its summary. After Snapkeep's own restore, its later copies do. */
 const uncountedMax = 200;
 
-export function createFindToRestore({ store, snapshots, readRecordCounts, lossesIn }: Deps): FindToRestore {
+export function createFindToRestore({
+  store,
+  snapshots,
+  readRecordCounts,
+  listLargeLosses,
+}: Deps): FindToRestore {
   /** Cached per datacenter, because an open page polls every few seconds, and a month can have thousands of snapshots. */
   const cache = new Map<string, { basis: string; choice: SnapshotChoice }>();
 
@@ -63,7 +68,7 @@ export function createFindToRestore({ store, snapshots, readRecordCounts, losses
     const row = stale ?? (await snapshots.lastSuggested([dc])).get(toScopeKey(dc));
     if (row === undefined) return null;
     const atMs = Date.parse(row.takenAt);
-    const losses = await lossesIn(dc);
+    const losses = await listLargeLosses(dc);
     // An open loss only says how far to look back. The counts decide whether its records are still missing.
     const lostMs = losses.flatMap(
       ({ endedAt, snapshotAt }) => (endedAt === null && snapshotAt?.getTime()) || [],

@@ -8,11 +8,11 @@ export type ChoiceStore = ReturnType<typeof createChoiceStore>;
 const rowsMax = 50_000;
 const restorableSql = `FROM "Snapshot" WHERE "clusterId" = ? AND "datacenter" = ? AND "state" = 'verified'
   AND ("mode" <> 'file' OR ${isFoundCopySql}) AND ${buildNotReplacedSql('"id"')}`;
-const only = ({ clusterId, datacenter }: Datacenter) => ({ clusterId, datacenter });
+const toDatacenterFilter = ({ clusterId, datacenter }: Datacenter) => ({ clusterId, datacenter });
 
 /** Reads what other features have stored about the snapshots and restores of a datacenter. */
 export function createChoiceStore({ prisma }: Database) {
-  async function restorable(dc: Datacenter, side: "<" | ">=", time: Date, limit: number) {
+  async function listRestorableSnapshots(dc: Datacenter, side: "<" | ">=", time: Date, limit: number) {
     const rows = await prisma.$queryRawUnsafe<{ id: string; takenAt: Date | string }[]>(
       `SELECT "id", "takenAt" ${restorableSql} AND "takenAt" ${side} ? ORDER BY "takenAt" DESC, "id" DESC LIMIT ${limit}`,
       dc.clusterId,
@@ -25,27 +25,27 @@ export function createChoiceStore({ prisma }: Database) {
   return {
     /** Good snapshots and found copies from a time on, and the last one before it. Newest first. */
     restorable: async (dc: Datacenter, since: Date) => [
-      ...(await restorable(dc, ">=", since, rowsMax)),
-      ...(await restorable(dc, "<", since, 1)),
+      ...(await listRestorableSnapshots(dc, ">=", since, rowsMax)),
+      ...(await listRestorableSnapshots(dc, "<", since, 1)),
     ],
     /** Summaries outlive their snapshots, so they show a history that retention has thinned out. */
     summaries: (dc: Datacenter, since: Date) =>
       prisma.snapshotChange.findMany({
-        where: { ...only(dc), takenAt: { gte: since } },
+        where: { ...toDatacenterFilter(dc), takenAt: { gte: since } },
         orderBy: { takenAt: "desc" },
         take: rowsMax,
         select: { id: true, takenAt: true, countsJson: true, isTaken: true },
       }),
     /** These numbers change when a snapshot is added, counted, damaged or deleted. */
     sizes: async (dc: Datacenter, since: Date) => [
-      await prisma.snapshot.count({ where: { ...only(dc), state: "verified" } }),
-      await prisma.snapshotChange.count({ where: { ...only(dc), takenAt: { gte: since } } }),
+      await prisma.snapshot.count({ where: { ...toDatacenterFilter(dc), state: "verified" } }),
+      await prisma.snapshotChange.count({ where: { ...toDatacenterFilter(dc), takenAt: { gte: since } } }),
     ],
     /** The restores that have replaced the data, or may have. */
     restores: (dc: Datacenter, since: Date) =>
       prisma.restore.findMany({
         where: {
-          ...only(dc),
+          ...toDatacenterFilter(dc),
           firstByteSentAt: { gte: since },
           state: { in: ["running", "interrupted", "succeeded", "unknown"] },
         },
@@ -53,7 +53,7 @@ export function createChoiceStore({ prisma }: Database) {
       }),
     partialRestores: (dc: Datacenter, since: Date) =>
       prisma.recovery.findMany({
-        where: { ...only(dc), appliedAt: { gte: since } },
+        where: { ...toDatacenterFilter(dc), appliedAt: { gte: since } },
         select: { snapshotId: true, appliedAt: true, undoneAt: true, countsJson: true, selectionJson: true },
       }),
   };

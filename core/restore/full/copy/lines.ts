@@ -2,14 +2,14 @@ import { pluralize } from "#core/kernel/words.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
 import { isCopy } from "#core/restore/origin/names.ts";
 import type { PreflightLine } from "../contract.ts";
-import { type CheckResult, inOrder } from "../preflight/line.ts";
+import { type CheckResult, sortChecksBySeverity } from "../preflight/line.ts";
 import type { CopyRole } from "./role.ts";
 import { copiedVaultText } from "./steps.ts";
 
 type Words = Pick<PreflightLine, "title" | "detail" | "todo" | "accept">;
 
 /** The one warning of a copy. Its title names no source, because users who can't see the source also read it in errors. */
-export function copyWords(source: string, target: string, origin: Origin | null): Words {
+export function describeCopyWarning(source: string, target: string, origin: Origin | null): Words {
   const replaced = `${target} loses its data, and gets all secrets and tokens of ${source}.`;
   const accept = `I want to replace ${target} with data from ${source}`;
   if (origin?.sourceServers === "unavailable")
@@ -38,14 +38,16 @@ export function foldForCopy(lines: readonly CheckResult[], role: CopyRole, targe
     .filter((line) => line !== originLine)
     .map((line) => {
       if (line.result !== "warning") return line;
-      const words = foldedWords(line);
+      const words = describeFoldedWarning(line);
       // Without the warning of a copy, only these two say that data is lost, and which nodes are reaped.
       const isNeeded = (line.name === "age" || line.name === "nodes") && originLine === undefined;
       return words === null || isNeeded
-        ? { ...line, ...standingWords(line, role, target) }
+        ? { ...line, ...describeStandaloneWarning(line, role, target) }
         : { ...line, ...words, isFolded: true };
     });
-  return originLine === undefined ? others : inOrder([toCopyWarning(originLine, target), ...others]);
+  return originLine === undefined
+    ? others
+    : sortChecksBySeverity([toCopyWarning(originLine, target), ...others]);
 }
 
 /** Reversing a rollback copies again, although its snapshot is the target's own. */
@@ -58,11 +60,15 @@ function toCopyWarning(line: CheckResult, target: string): CheckResult {
     name,
     result: "warning",
     isExpected: false,
-    ...copyWords("another datacenter", target, null),
+    ...describeCopyWarning("another datacenter", target, null),
   };
 }
 
-function standingWords({ name, reason }: CheckResult, role: CopyRole, target: string): Partial<Words> {
+function describeStandaloneWarning(
+  { name, reason }: CheckResult,
+  role: CopyRole,
+  target: string,
+): Partial<Words> {
   if (name === "node_ids")
     return {
       todo: "Both datacenters use these node names. A restore that you start in the console repairs the target's nodes. That needs a token from the snapshot with node:write.",
@@ -78,7 +84,7 @@ function standingWords({ name, reason }: CheckResult, role: CopyRole, target: st
   };
 }
 
-function foldedWords({ name, reason, extent }: CheckResult): Partial<Words> | null {
+function describeFoldedWarning({ name, reason, extent }: CheckResult): Partial<Words> | null {
   const common = {
     detail: "The snapshot and the target's current data come from different datacenters.",
     todo: "Review the impact.",

@@ -4,7 +4,7 @@ import {
   prepareApprovalFixture,
   restoreRow,
 } from "#testing/fixtures/approval-fixture.ts";
-import { type CopyRole, copyRoleOf } from "./role.ts";
+import { type CopyRole, resolveCopyRole } from "./role.ts";
 
 type Row = Parameters<typeof restoreRow>[1];
 let fixture: ApprovalFixture;
@@ -35,5 +35,5 @@ it.each<[string, CopyRole, Row[], Row]>([
   const add = (more: Row, sendNumber: number) =>
     fixture.prisma.restore.create({ data: restoreRow(`r-${sendNumber}`, { ...more, sendNumber }) });
   for (const [at, earlier] of earlierRows.entries()) await add(earlier, at + 1);
-  expect(await copyRoleOf(fixture.services.store, await add(row, 9))).toBe(role);
+  expect(await resolveCopyRole(fixture.services.store, await add(row, 9))).toBe(role);
 });

@@ -1,6 +1,6 @@
 import { isCopy } from "#core/restore/origin/names.ts";
 import type { RestoreRecord, RestoreStore } from "../store.ts";
-import { originOfRestore } from "../stored-origin.ts";
+import { parseRestoreOrigin } from "../stored-origin.ts";
 
 /**
  * A copy and its rollback exchange the data of two datacenters. So what only one side has was neither started, stopped nor
@@ -11,10 +11,13 @@ export type CopyRole = "copy" | "rollback" | null;
 type Aim = Pick<RestoreRecord, "clusterId" | "datacenter" | "snapshotId" | "sendNumber" | "originJson">;
 
 /** The safety snapshot of the previous restore reverses it, also in a new restore. Reversing a rollback copies again. */
-export async function copyRoleOf(store: Pick<RestoreStore, "previous">, restore: Aim): Promise<CopyRole> {
-  if (isCopy(originOfRestore(restore))) return "copy";
+export async function resolveCopyRole(
+  store: Pick<RestoreStore, "previous">,
+  restore: Aim,
+): Promise<CopyRole> {
+  if (isCopy(parseRestoreOrigin(restore))) return "copy";
   const previous = await store.previous(restore);
   if (previous?.safetySnapshotId !== restore.snapshotId) return null;
-  const reversed = await copyRoleOf(store, previous);
+  const reversed = await resolveCopyRole(store, previous);
   return reversed && (reversed === "copy" ? "rollback" : "copy");
 }

@@ -1,6 +1,6 @@
 import type { Origin } from "#core/restore/origin/contract.ts";
 import { storedLabelOf } from "#core/restore/origin/index.ts";
-import { sourceName } from "#core/restore/origin/names.ts";
+import { describeOriginSource } from "#core/restore/origin/names.ts";
 import type { ExplainedStep } from "#core/restore/verdict/contract.ts";
 
 const common = { command: null, manual: "/manual/another-cluster" };
@@ -10,7 +10,7 @@ export const copiedVaultText =
 
 /** @param origin as the reader may see it. */
 export function copyStep(origin: Origin | null): ExplainedStep {
-  const source = origin === null ? "another datacenter" : sourceName(origin, storedLabelOf);
+  const source = origin === null ? "another datacenter" : describeOriginSource(origin, storedLabelOf);
   if (origin?.sourceServers === "unavailable")
     return {
       ...common,

@@ -1,17 +1,17 @@
 import { expect, it } from "vitest";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import { userWith } from "#testing/runtime.ts";
-import { pass, warning } from "../preflight/line.ts";
-import { tokenPlanOf } from "./token-plan.ts";
+import { createPreflightWarning, pass } from "../preflight/line.ts";
+import { decideTokenPlan } from "./token-plan.ts";
 
 const by = (role: "administrator" | "restorer", datacenter: string | null = null) =>
   ({ caller: userWith(role, { clusterId: "c-1", datacenter }) }) as AuditSubject;
-const gone = warning("token", "", { reason: "gone", detail: "", todo: "", accept: "" });
+const gone = createPreflightWarning("token", "", { reason: "gone", detail: "", todo: "", accept: "" });
 const secrets = { token: undefined, tokenAfter: undefined, repairFor: by("administrator") };
 const cluster = { id: "c-1", source: "console" };
 const request = { cluster, lines: [{ ...gone, hasPreviousToken: true }], secrets };
 
-it.each<[string, Partial<Parameters<typeof tokenPlanOf>[0]>, string | null]>([
+it.each<[string, Partial<Parameters<typeof decideTokenPlan>[0]>, string | null]>([
   ["an administrator has asked for the repair", {}, "source"],
   ["nobody has", { secrets: { ...secrets, repairFor: undefined } }, "none"],
   ["a restorer has", { secrets: { ...secrets, repairFor: by("restorer") } }, "none"],
@@ -30,5 +30,5 @@ it.each<[string, Partial<Parameters<typeof tokenPlanOf>[0]>, string | null]>([
   ["Snapkeep was restarted", { secrets: undefined }, "dropped"],
   ["the current token keeps working", { lines: [pass("token", "")] }, null],
 ])("what an approver is told about the token if %s", (_, change, plan) => {
-  expect(tokenPlanOf({ ...request, ...change })).toBe(plan);
+  expect(decideTokenPlan({ ...request, ...change })).toBe(plan);
 });

@@ -1,7 +1,7 @@
 import { explainFixedToken } from "#core/platform/clusters/names.ts";
 import type { TokenPlan } from "../contract.ts";
 import type { CheckResult } from "../preflight/line.ts";
-import { whyNotSaveToken } from "../repairs/previous-token.ts";
+import { explainSaveTokenRefusal } from "../repairs/previous-token.ts";
 import type { Secrets } from "../run/deps.ts";
 
 type Request = {
@@ -13,13 +13,13 @@ type Request = {
 };
 
 /** What a copy that waits for approval will do about the target's token. null: that token keeps working. */
-export function tokenPlanOf({ cluster, lines, secrets }: Request): TokenPlan | null {
+export function decideTokenPlan({ cluster, lines, secrets }: Request): TokenPlan | null {
   const line = lines.find(({ name, reason }) => name === "token" && reason === "gone");
   if (line === undefined) return null;
   if (explainFixedToken(cluster) !== null) return "none";
   if (secrets === undefined) return line.hasPreviousToken ? "dropped" : "none";
   const maySave = (request: Secrets["repairFor"]): boolean =>
-    request !== undefined && whyNotSaveToken(request.caller, { clusterId: cluster.id }) === null;
+    request !== undefined && explainSaveTokenRefusal(request.caller, { clusterId: cluster.id }) === null;
   if (secrets.tokenAfter !== undefined && maySave(secrets.saveTokenFor)) return "entered";
   return line.hasPreviousToken && maySave(secrets.repairFor) ? "source" : "none";
 }

@@ -1,14 +1,14 @@
 import { type ConsulClient, findWriteRestriction } from "#core/engine/consul/index.ts";
 import { findServiceAddressWarning } from "#core/platform/clusters/index.ts";
-import { block, type CheckResult, warning } from "./line.ts";
+import { type CheckResult, createPreflightBlocker, createPreflightWarning } from "./line.ts";
 
 /** Whether the restore can change where the target's addresses lead. */
-export function addressLines(addresses: readonly string[]): CheckResult[] {
+export function checkServiceAddresses(addresses: readonly string[]): CheckResult[] {
   const words = findServiceAddressWarning(addresses);
   if (words === null) return [];
   const { title, detail, todo } = words;
   const accept = "Snapkeep may not reach these servers to check or roll back the restore";
-  return [warning("address", title, { reason: "service name", detail, todo, accept })];
+  return [createPreflightWarning("address", title, { reason: "service name", detail, todo, accept })];
 }
 
 /** A blocker if the agent that would get the archive refuses all writes. */
@@ -18,12 +18,12 @@ export async function writeLines(
   token: string | undefined,
 ): Promise<CheckResult[]> {
   const words = await findWriteRestriction(client, { datacenter, token });
-  return words === null ? [] : [block("writes", words.title, words)];
+  return words === null ? [] : [createPreflightBlocker("writes", words.title, words)];
 }
 
 /** It doesn't name the other cluster, which the reader's roles may hide. */
-export const sharedServersLine = (targetName: string, leader: string | null): CheckResult =>
-  warning("shared_servers", "The target's servers also belong to another connected cluster", {
+export const createSharedServersWarning = (targetName: string, leader: string | null): CheckResult =>
+  createPreflightWarning("shared_servers", "The target's servers also belong to another connected cluster", {
     reason: "shared",
     detail: `The addresses of ${targetName} and of another cluster lead to the same servers, whose leader is ${leader}. The restore replaces the data on these servers.`,
     todo: "Check the addresses of your clusters first.",

@@ -14,12 +14,12 @@ import type { AppError } from "#core/kernel/errors.ts";
 import { formatCount } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { Impact } from "../contract.ts";
-import { damagedLine, unreadableLine } from "./archive-lines.ts";
+import { createDamagedArchiveBlocker, createUnreadableTargetCheck } from "./archive-lines.ts";
 import type { PreflightContext, PreflightDeps, PreflightFindings, PreflightTarget } from "./deps.ts";
 import { isEmpty } from "./empty-target.ts";
 import { countImpact, readImpact } from "./impact.ts";
 import { pass } from "./line.ts";
-import { liveLines } from "./live-lines.ts";
+import { checkAgainstLiveData } from "./live-lines.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
 /** The slow checks, which read the whole archive and compare it with the live data. */
@@ -54,7 +54,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
     // The snapshot's outline is read while a thread compares the archives. An empty target has no workloads to lose.
     const compared = start(null);
     const [impact, snapshot] = await waitForAll([
-      compared.then(() => impactOf(id, index, context.signal)),
+      compared.then(() => loadImpact(id, index, context.signal)),
       Promise.race([outlined, compared]).then(
         () => live && (isEmpty(live) ? readOutlineWithoutWorkloads(index) : loadIndexOutline(index)),
       ),
@@ -65,7 +65,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
     };
   }
 
-  async function impactOf(id: string, index: ContentsIndex, signal: AbortSignal): Promise<Impact | null> {
+  async function loadImpact(id: string, index: ContentsIndex, signal: AbortSignal): Promise<Impact | null> {
     const comparison = comparisons.get(id);
     if (comparison.state !== "ready") return null;
     if (comparison.summary !== null) return readImpact(comparisons, comparison);
@@ -84,7 +84,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
       return null;
     });
     signal.throwIfAborted();
-    return impact ?? comparisons.open(id).then(() => impactOf(id, index, signal));
+    return impact ?? comparisons.open(id).then(() => loadImpact(id, index, signal));
   }
 
   async function checkLive(
@@ -92,7 +92,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
     sides: { live: Outline; snapshot: Outline } & Pick<SnapshotFacts, "administrators">,
     targetVersion: string | null,
   ) {
-    return liveLines({
+    return checkAgainstLiveData({
       ...sides,
       datacenter: createLabelerForClusters(await clusters.list())(target),
       targetVersion,
@@ -146,8 +146,15 @@ export function createArchiveChecks(deps: PreflightDeps) {
     const report = await verifyStored(await snapshots.stored(target.snapshotId), context.signal);
     if (!report.ok) await snapshots.recheckArchive(target.snapshotId);
     const lines = report.ok
-      ? [verified, ...(failure === null ? [] : [unreadableLine(failure.userMessage, failure.reason)])]
-      : [damagedLine(report.findings[0]?.text ?? "The archive has changed since it was stored.")];
+      ? [
+          verified,
+          ...(failure === null ? [] : [createUnreadableTargetCheck(failure.userMessage, failure.reason)]),
+        ]
+      : [
+          createDamagedArchiveBlocker(
+            report.findings[0]?.text ?? "The archive has changed since it was stored.",
+          ),
+        ];
     return { lines, ...none, liveBytes };
   }
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { ageLine } from "./archive-lines.ts";
+import { checkSnapshotAge } from "./archive-lines.ts";
 
 const none = { comesBack: 0, reverts: 0, disappears: 0 };
 const since = { ageMs: 44 * 60_000, snapshotIndex: 10, liveIndex: 20, isSameHistory: true };
@@ -11,11 +11,11 @@ it.each([
   [{ ...none, disappears: 1 }, "warning"],
   [null, "warning"],
 ])("the age of a snapshot with the impact %j is a %s", (changes, result) => {
-  expect(ageLine({ ...since, changes }).result).toBe(result);
+  expect(checkSnapshotAge({ ...since, changes }).result).toBe(result);
 });
 
 it("counts raft entries only within one cluster", () => {
   const changes = { ...none, disappears: 1 };
-  expect(ageLine({ ...since, changes }).detail).toMatch(/^10 raft entries/);
-  expect(ageLine({ ...since, changes, isSameHistory: false }).detail).not.toContain("raft");
+  expect(checkSnapshotAge({ ...since, changes }).detail).toMatch(/^10 raft entries/);
+  expect(checkSnapshotAge({ ...since, changes, isSameHistory: false }).detail).not.toContain("raft");
 });

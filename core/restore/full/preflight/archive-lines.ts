@@ -3,21 +3,32 @@ import { hasConsulErrorText } from "#core/engine/consul/index.ts";
 import type { ErrorReason } from "#core/kernel/errors.ts";
 import { formatCount, pluralize } from "#core/kernel/words.ts";
 import type { Impact } from "../contract.ts";
-import { block, type CheckResult, duration, moment, pass, warning } from "./line.ts";
+import {
+  type CheckResult,
+  createPreflightBlocker,
+  createPreflightWarning,
+  formatPreflightDuration,
+  formatUtcMoment,
+  pass,
+} from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
 /** Sessions are restored with their full TTL. */
-export function sessionsLine({ sessions, lockedKeys }: SnapshotFacts): CheckResult {
+export function checkSnapshotSessions({ sessions, lockedKeys }: SnapshotFacts): CheckResult {
   if (sessions === 0) return pass("sessions", "The snapshot has no sessions");
-  return warning("sessions", `${pluralize(sessions, "session")} will be restored with a full TTL`, {
-    reason: "sessions",
-    detail:
-      lockedKeys === 0
-        ? "They don't lock any keys."
-        : `${pluralize(lockedKeys, "key stays locked", "keys stay locked")} until the sessions expire, even if the lock holders no longer exist.`,
-    todo: "Clients may have to wait for a lock for up to one TTL. A session without a TTL keeps its locks until its node fails or someone ends it.",
-    accept: "Old sessions and locks may be restored",
-  });
+  return createPreflightWarning(
+    "sessions",
+    `${pluralize(sessions, "session")} will be restored with a full TTL`,
+    {
+      reason: "sessions",
+      detail:
+        lockedKeys === 0
+          ? "They don't lock any keys."
+          : `${pluralize(lockedKeys, "key stays locked", "keys stay locked")} until the sessions expire, even if the lock holders no longer exist.`,
+      todo: "Clients may have to wait for a lock for up to one TTL. A session without a TTL keeps its locks until its node fails or someone ends it.",
+      accept: "Old sessions and locks may be restored",
+    },
+  );
 }
 
 type Since = {
@@ -34,7 +45,7 @@ type Since = {
 };
 
 /** Compares the snapshot's age with the changes since. A null index is unknown. */
-export function ageLine({ ageMs, newerAt, ...since }: Since & { ageMs: number }): CheckResult {
+export function checkSnapshotAge({ ageMs, newerAt, ...since }: Since & { ageMs: number }): CheckResult {
   const { changes } = since;
   if (changes !== null && changes.reverts + changes.disappears === 0)
     return changes.comesBack === 0
@@ -47,21 +58,21 @@ export function ageLine({ ageMs, newerAt, ...since }: Since & { ageMs: number })
   const [title, accept] = since.isForeign
     ? ["The target loses its current data", "I accept losing the target's current data"]
     : [
-        `The snapshot is ${duration(ageMs)} older than the live data`,
-        `I accept losing the last ${duration(ageMs)} of writes`,
+        `The snapshot is ${formatPreflightDuration(ageMs)} older than the live data`,
+        `I accept losing the last ${formatPreflightDuration(ageMs)} of writes`,
       ];
-  return warning("age", title, {
+  return createPreflightWarning("age", title, {
     reason: "older",
-    detail: writesSince(since),
+    detail: describeWritesSince(since),
     todo:
       newerAt === undefined
         ? "Review the impact."
-        : `A newer snapshot exists (${moment(newerAt)}). Check whether you chose the right one.`,
+        : `A newer snapshot exists (${formatUtcMoment(newerAt)}). Check whether you chose the right one.`,
     accept,
   });
 }
 
-function writesSince({ snapshotIndex, liveIndex, changes, isSameHistory }: Since): string {
+function describeWritesSince({ snapshotIndex, liveIndex, changes, isSameHistory }: Since): string {
   const entries = snapshotIndex === null || liveIndex === null ? null : liveIndex - snapshotIndex;
   // The index of live data that can't be read is that of the last health check, which can be behind. There may
   // be no safety snapshot of such data.
@@ -78,28 +89,32 @@ function writesSince({ snapshotIndex, liveIndex, changes, isSameHistory }: Since
 }
 
 /** @param detail the damage. */
-export function damagedLine(detail: string): CheckResult {
-  return block("archive", "The archive failed verification", {
+export function createDamagedArchiveBlocker(detail: string): CheckResult {
+  return createPreflightBlocker("archive", "The archive failed verification", {
     detail,
     todo: "If a destination has a good copy, wait until Snapkeep has repaired the archive, then run the checks again. Otherwise, choose another snapshot.",
   });
 }
 
 /** @param problem why the preflight's own snapshot of the target has failed */
-export function unreadableLine(problem: string, reason?: ErrorReason): CheckResult {
+export function createUnreadableTargetCheck(problem: string, reason?: ErrorReason): CheckResult {
   // Raft stores a restored archive among its own snapshots, too, and panics if it can't open it there.
   if (hasConsulErrorText("snapshotOvertaken", problem))
-    return block("impact", "The leader can't open its own snapshots, so a restore would crash it", {
-      detail: problem,
-      todo: "Wait until a snapshot succeeds, then start the restore again.",
-    });
+    return createPreflightBlocker(
+      "impact",
+      "The leader can't open its own snapshots, so a restore would crash it",
+      {
+        detail: problem,
+        todo: "Wait until a snapshot succeeds, then start the restore again.",
+      },
+    );
   // A proxy can have a rule of its own for /v1/snapshot, which the health check doesn't pass.
   if (reason === "misrouted")
-    return block("impact", "The address leads to other servers", {
+    return createPreflightBlocker("impact", "The address leads to other servers", {
       detail: problem,
       todo: "Check the cluster's addresses, then run the checks again.",
     });
-  return warning("impact", "Impact unknown", {
+  return createPreflightWarning("impact", "Impact unknown", {
     reason: "unread",
     detail: `Could not read the live data: ${problem}`,
     todo: "The safety snapshot will fail for the same reason. Fix it first.",
@@ -108,12 +123,12 @@ export function unreadableLine(problem: string, reason?: ErrorReason): CheckResu
 }
 
 /** The result of the latest drill or restore of the snapshot. Without any, there is no check. */
-export function drillLines({ drill, restored, consulVersion }: SnapshotDetail): CheckResult[] {
+export function checkDrillResult({ drill, restored, consulVersion }: SnapshotDetail): CheckResult[] {
   if (restored !== null && restored.at > (drill?.at ?? ""))
-    return [pass("drill", "Restore proven", `Restored successfully ${moment(restored.at)}`)];
+    return [pass("drill", "Restore proven", `Restored successfully ${formatUtcMoment(restored.at)}`)];
   if (drill === null) return [];
   const on = drill.consulVersion === null ? "" : ` on Consul ${drill.consulVersion}`;
-  const at = moment(drill.at);
+  const at = formatUtcMoment(drill.at);
   if (drill.state === "passed") {
     const other =
       consulVersion !== null && drill.consulVersion !== null && consulVersion !== drill.consulVersion;
@@ -121,13 +136,13 @@ export function drillLines({ drill, restored, consulVersion }: SnapshotDetail): 
       pass(
         "drill",
         "Restore proven",
-        `Drill passed ${at}${on}, ${duration(drill.ms)}${other ? `; the snapshot is from Consul ${consulVersion}` : ""}`,
+        `Drill passed ${at}${on}, ${formatPreflightDuration(drill.ms)}${other ? `; the snapshot is from Consul ${consulVersion}` : ""}`,
       ),
     ];
   }
   const words = drill.state === "differs" ? "found differences" : "failed";
   return [
-    warning("drill", `The restore drill of this snapshot ${words}`, {
+    createPreflightWarning("drill", `The restore drill of this snapshot ${words}`, {
       reason: drill.state,
       detail: `${at}${on}.`,
       todo: "Review the drill before you continue.",

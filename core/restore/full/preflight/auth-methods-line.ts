@@ -5,14 +5,14 @@ import { type ConsulClient, listAuthMethods } from "#core/engine/consul/index.ts
 import { parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
-import { type CheckResult, pass, warning } from "./line.ts";
-import { text } from "./snapshot-facts.ts";
+import { type CheckResult, createPreflightWarning, pass } from "./line.ts";
+import { toTextOrEmpty } from "./snapshot-facts.ts";
 
 /**
  * Finds auth methods of the target that the snapshot lacks, if a bug in Consul may be the reason, which no comparison
  * would show. Otherwise, the safety snapshot has them, and the impact lists them.
  */
-export async function authMethodLines(question: {
+export async function checkMissingAuthMethods(question: {
   client: ConsulClient;
   datacenter: string;
   token: string | undefined;
@@ -30,7 +30,7 @@ export async function authMethodLines(question: {
   );
   if (typeof live === "string")
     return [
-      warning("auth_methods", "Auth methods may be lost", {
+      createPreflightWarning("auth_methods", "Auth methods may be lost", {
         reason: "unknown",
         detail: `${live} ${fault}.`,
         todo: "Fix this first. The restore doesn't start if the auth methods can't be read.",
@@ -38,19 +38,20 @@ export async function authMethodLines(question: {
       }),
     ];
   if (live.length === 0) return [];
-  const kept = new Set<string>();
-  for await (const { fields } of readIndexRecords(index, "acl-auth-method")) kept.add(text(fields.Name));
-  const lost = live.map(({ name }) => name).filter((name) => !kept.has(name));
+  const snapshotMethodNames = new Set<string>();
+  for await (const { fields } of readIndexRecords(index, "acl-auth-method"))
+    snapshotMethodNames.add(toTextOrEmpty(fields.Name));
+  const lost = live.map(({ name }) => name).filter((name) => !snapshotMethodNames.has(name));
   if (lost.length === 0)
     return [
       pass(
         "auth_methods",
         "The snapshot contains all auth methods of the target",
-        formatShortList([...kept]),
+        formatShortList([...snapshotMethodNames]),
       ),
     ];
   return [
-    warning(
+    createPreflightWarning(
       "auth_methods",
       `${pluralize(lost.length, "auth method is", "auth methods are")} lost in the restore`,
       {

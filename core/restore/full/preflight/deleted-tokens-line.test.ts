@@ -7,7 +7,7 @@ import {
   makeIndex,
   testFacts,
 } from "#core/engine/archive/contents-index/index-for-tests.ts";
-import { deletedTokenLines } from "./deleted-tokens-line.ts";
+import { checkDeletedTokens } from "./deleted-tokens-line.ts";
 
 type Records = ReturnType<typeof createTestRecord>[];
 
@@ -20,7 +20,7 @@ const inUse = [...bootstrapped, token("web")];
 async function linesOf(snapshot: Records, live: Records) {
   const outline = (records: Records) =>
     openContentsIndex(createTestIndexSource(makeIndex(records, { facts }))).then(loadIndexOutline);
-  return deletedTokenLines({
+  return checkDeletedTokens({
     snapshot: await outline(snapshot),
     live: await outline(live),
     administrators: [{ accessorId: "z-admin" }],

@@ -4,17 +4,17 @@ import { formatAclTokenLabel } from "#core/engine/archive/names.ts";
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import type { ExplainedStep } from "#core/restore/verdict/contract.ts";
 import { isEmpty } from "./empty-target.ts";
-import { type CheckResult, warning } from "./line.ts";
-import { type AdministratorToken, hasExpired, text } from "./snapshot-facts.ts";
+import { type CheckResult, createPreflightWarning } from "./line.ts";
+import { type AdministratorToken, hasExpired, toTextOrEmpty } from "./snapshot-facts.ts";
 
-const tokensIn = ({ records }: Outline) => records.filter(({ kind }) => kind === "acl-token");
+const getTokenRecords = ({ records }: Outline) => records.filter(({ kind }) => kind === "acl-token");
 
 /**
  * Warns of the tokens that only the snapshot has, because someone may have revoked them. Issued tokens are left out:
  * every workload that has stopped leaves one behind.
  * @param administrators the snapshot's management tokens
  */
-export function deletedTokenLines(
+export function checkDeletedTokens(
   question: {
     snapshot: Outline;
     live: Outline;
@@ -24,16 +24,16 @@ export function deletedTokenLines(
   namedMax = 5,
 ): CheckResult[] {
   const { snapshot, live, administrators, nowMs } = question;
-  const existing = new Set(tokensIn(live).map(({ identity }) => identity));
+  const existing = new Set(getTokenRecords(live).map(({ identity }) => identity));
   // With ACLs, a datacenter has at least the anonymous token.
   if (existing.size === 0 || isEmpty(live)) return [];
   const managementIds = new Set(administrators.map(({ accessorId }) => accessorId));
-  const tokens = tokensIn(snapshot)
+  const tokens = getTokenRecords(snapshot)
     .filter((token) => !existing.has(token.identity))
     .filter((token) => !isIssuedToken(token) && !hasExpired(token.fields, nowMs))
     .map(({ fields }) => ({
-      label: formatAclTokenLabel(text(fields.AccessorID), text(fields.Description)),
-      isManagement: managementIds.has(text(fields.AccessorID)),
+      label: formatAclTokenLabel(toTextOrEmpty(fields.AccessorID), toTextOrEmpty(fields.Description)),
+      isManagement: managementIds.has(toTextOrEmpty(fields.AccessorID)),
     }));
   if (tokens.length === 0) return [];
   const management = tokens.filter(({ isManagement }) => isManagement);
@@ -44,12 +44,12 @@ export function deletedTokenLines(
   const share =
     management.length > namedMax ? ` ${pluralize(management.length, "token")} can manage ACLs.` : "";
   // If only the anonymous token is shared, the snapshot is from another cluster, so nobody has deleted these tokens.
-  const hasSameTokens = tokensIn(snapshot).filter(({ identity }) => existing.has(identity)).length > 1;
+  const hasSameTokens = getTokenRecords(snapshot).filter(({ identity }) => existing.has(identity)).length > 1;
   const title = hasSameTokens
     ? `${pluralize(tokens.length, "deleted ACL token becomes", "deleted ACL tokens become")} valid again`
     : `${pluralize(tokens.length, "ACL token", "ACL tokens")} from the snapshot will be valid in the target`;
   return [
-    warning("deleted_tokens", title, {
+    createPreflightWarning("deleted_tokens", title, {
       reason: "deleted",
       extent: tokens.length,
       detail: `Restored with the snapshot: ${formatShortList(names, namedMax)}.${share}`,
@@ -60,7 +60,7 @@ export function deletedTokenLines(
 }
 
 /** The step that this warning asks for, with the same names. */
-export const deletedTokenSteps = (lines: readonly CheckResult[]): ExplainedStep[] =>
+export const buildDeletedTokenSteps = (lines: readonly CheckResult[]): ExplainedStep[] =>
   lines
     .filter(({ name }) => name === "deleted_tokens")
     .map(({ detail }) => ({

@@ -1,5 +1,5 @@
 import { formatByteSize } from "#core/kernel/words.ts";
-import { type CheckResult, pass, warning } from "./line.ts";
+import { type CheckResult, createPreflightWarning, pass } from "./line.ts";
 
 export type DiskSpaceQuestion = {
   /** In the archive store. null: unknown. */
@@ -22,9 +22,9 @@ const reserveBytes = 16 * 1024 * 1024;
  * sent. If it is full at the comparison, data was replaced and the result is unknown. The check runs after the copy of
  * the live state was written, so that it isn't counted twice. It assumes that everything is on one disk.
  */
-export function diskSpaceLine({ freeBytes, liveBytes, chosenBytes }: DiskSpaceQuestion): CheckResult {
+export function checkRestoreDiskSpace({ freeBytes, liveBytes, chosenBytes }: DiskSpaceQuestion): CheckResult {
   if (freeBytes === null || liveBytes === null || chosenBytes === null)
-    return warning("room", "Unknown disk space for the safety snapshot", {
+    return createPreflightWarning("room", "Unknown disk space for the safety snapshot", {
       reason: "unknown",
       detail:
         freeBytes === null
@@ -34,19 +34,19 @@ export function diskSpaceLine({ freeBytes, liveBytes, chosenBytes }: DiskSpaceQu
       accept: "There is enough disk space for both snapshots",
     });
   const archiveBytes = Math.max(liveBytes, chosenBytes);
-  const needed = (archives: number) => archives * archiveBytes * reserve + reserveBytes;
-  const detail = `Archive sizes: target ${formatByteSize(liveBytes)}, selected snapshot ${formatByteSize(chosenBytes)}. The safety snapshot and the verification snapshot need up to ${formatByteSize(archiveBytes)} each, ${formatByteSize(needed(archivesWritten))} including a reserve. ${formatByteSize(freeBytes)} left.`;
+  const computeNeededBytes = (archives: number) => archives * archiveBytes * reserve + reserveBytes;
+  const detail = `Archive sizes: target ${formatByteSize(liveBytes)}, selected snapshot ${formatByteSize(chosenBytes)}. The safety snapshot and the verification snapshot need up to ${formatByteSize(archiveBytes)} each, ${formatByteSize(computeNeededBytes(archivesWritten))} including a reserve. ${formatByteSize(freeBytes)} left.`;
   const todo = "Free up disk space, then run the checks again.";
-  if (freeBytes < needed(1))
-    return warning("room", "The safety snapshot may not fit on the disk", {
+  if (freeBytes < computeNeededBytes(1))
+    return createPreflightWarning("room", "The safety snapshot may not fit on the disk", {
       reason: "tight",
       extent: archivesWritten,
       detail,
       todo,
       accept: "If the safety snapshot doesn't fit, the restore won't start",
     });
-  if (freeBytes < needed(archivesWritten))
-    return warning("room", "The verification snapshot may not fit on the disk", {
+  if (freeBytes < computeNeededBytes(archivesWritten))
+    return createPreflightWarning("room", "The verification snapshot may not fit on the disk", {
       reason: "tight",
       extent: 1,
       detail: `${detail} If the verification snapshot doesn't fit, the outcome of the restore stays unknown.`,

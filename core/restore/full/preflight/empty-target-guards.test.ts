@@ -1,10 +1,11 @@
 import { expect, it } from "vitest";
 import type { PreflightName } from "../contract.ts";
 import { markExpected, type TargetAndSnapshot } from "./empty-target.ts";
-import { block, type CheckResult, warning } from "./line.ts";
+import { type CheckResult, createPreflightBlocker, createPreflightWarning } from "./line.ts";
 
 const words = { detail: "", todo: "", accept: "" };
-const warned = (name: PreflightName, reason = "gone") => warning(name, "", { ...words, reason });
+const warned = (name: PreflightName, reason = "gone") =>
+  createPreflightWarning(name, "", { ...words, reason });
 const rebuilt = { isTargetEmpty: true, origin: "same" as const, hasOwnToken: true, hasNewerSnapshot: false };
 
 it.each<[string, CheckResult, Partial<TargetAndSnapshot>, boolean]>([
@@ -21,7 +22,7 @@ it.each<[string, CheckResult, Partial<TargetAndSnapshot>, boolean]>([
   ["unknown members", warned("nodes", "unknown"), {}, true],
   ["Vault", warned("vault"), {}, true],
   ["another version", warned("version"), {}, true],
-  ["a blocker", block("age", "", words), {}, true],
+  ["a blocker", createPreflightBlocker("age", "", words), {}, true],
 ])("decides whether to ask about %s", (_, line, about, isAsked) => {
   expect(markExpected([line], { ...rebuilt, ...about })).toEqual([
     isAsked ? line : { ...line, isExpected: true },

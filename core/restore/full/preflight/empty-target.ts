@@ -2,7 +2,7 @@ import type { Outline } from "#core/engine/archive/changes/index.ts";
 import type { RecordKind } from "#core/engine/archive/contract.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
 import type { CheckResult } from "./line.ts";
-import { text } from "./snapshot-facts.ts";
+import { toTextOrEmpty } from "./snapshot-facts.ts";
 
 /** Record types that hold nothing of a user. Any type that this file doesn't name counts as data. */
 const bookkeeping: readonly RecordKind[] = [
@@ -34,7 +34,9 @@ function isWrittenByConsul(live: Outline, kind: RecordKind, count: number): bool
     case "check":
       return count <= live.agentNodes.size;
     case "acl-policy":
-      return live.records.every((record) => record.kind !== kind || builtInId.test(text(record.fields.ID)));
+      return live.records.every(
+        (record) => record.kind !== kind || builtInId.test(toTextOrEmpty(record.fields.ID)),
+      );
     case "service":
       return count === live.instances.filter(({ name }) => name === "consul").length;
     default:

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
-import { fewerLine } from "./fewer-line.ts";
+import { checkFewerRecords } from "./fewer-line.ts";
 
 const live = { keys: 1_204, nodes: 28, config: 3 };
 
 it("warns if the snapshot has less than half of the current records, and lists the types", () => {
-  expect(fewerLine("dc1", { snapshot: { keys: 4, nodes: 28, config: 0 }, live }, 50)).toMatchObject({
+  expect(checkFewerRecords("dc1", { snapshot: { keys: 4, nodes: 28, config: 0 }, live }, 50)).toMatchObject({
     name: "fewer",
     result: "warning",
     reason: "keys",
@@ -14,5 +14,5 @@ it("warns if the snapshot has less than half of the current records, and lists t
 });
 
 it("doesn't warn if the snapshot has most of the current records, or more", () => {
-  expect(fewerLine("dc1", { snapshot: { keys: 700, nodes: 90, config: 0 }, live }, 50)).toBeNull();
+  expect(checkFewerRecords("dc1", { snapshot: { keys: 700, nodes: 90, config: 0 }, live }, 50)).toBeNull();
 });

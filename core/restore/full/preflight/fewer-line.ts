@@ -1,19 +1,19 @@
 import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
 import { describeLostCounts, findLost } from "#core/inspect/changes/index.ts";
-import { type CheckResult, warning } from "./line.ts";
+import { type CheckResult, createPreflightWarning } from "./line.ts";
 
 /**
  * Warns if a restore would leave less than half of the datacenter's current records, by the rule for removal alerts.
  * Returns null if it doesn't.
  */
-export function fewerLine(
+export function checkFewerRecords(
   datacenter: string,
   { snapshot, live }: { snapshot: RecordCounts; live: RecordCounts },
   percent: number,
 ): CheckResult | null {
   const lost = findLost(snapshot, { usual: live }, percent);
   if (lost.length === 0) return null;
-  return warning("fewer", `The snapshot has far fewer records than ${datacenter} has now`, {
+  return createPreflightWarning("fewer", `The snapshot has far fewer records than ${datacenter} has now`, {
     reason: lost.map(({ name }) => name).join(" "),
     extent: lost.reduce((sum, { usual, left }) => sum + usual - left, 0),
     detail: `It lacks ${describeLostCounts(lost)}. It may have been taken after they were removed from ${datacenter}, or before they were written.`,

@@ -2,7 +2,7 @@ import { readIndexRecords } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { FieldValue, RecordFields, RecordKind } from "#core/engine/archive/contract.ts";
 import { type ConsulVersion, isOlder } from "#core/kernel/consul-version.ts";
-import { isMap, text } from "./snapshot-facts.ts";
+import { isMap, toTextOrEmpty } from "./snapshot-facts.ts";
 
 /** How many records of a kind are searched. The rest is assumed to be similar. */
 const recordsMax = 20_000;
@@ -127,19 +127,20 @@ export type Dropped = {
 };
 
 /** Finds data in the snapshot that a server of this version doesn't support. */
-export async function droppedBy(target: ConsulVersion, index: ContentsIndex): Promise<Dropped> {
+export async function findUnsupportedData(target: ConsulVersion, index: ContentsIndex): Promise<Dropped> {
   const fields = new Set<string>();
   const portless: string[] = [];
   const losesPorts = isOlder(target, severalPorts);
-  for (const [kind, rows] of entriesOf(fieldsSince)) {
+  for (const [kind, rows] of toKindEntries(fieldsSince)) {
     const paths = rows.filter(([since]) => isOlder(target, since)).map(([, path]) => path);
     if (paths.length === 0 && !(kind === "service" && losesPorts)) continue;
     let recordCount = 0;
     for await (const { fields: of } of readIndexRecords(index, kind)) {
       for (const path of paths)
-        if (!fields.has(`${kind} ${path}`) && isSetAt(startOf(kind, of), path.split(".")))
+        if (!fields.has(`${kind} ${path}`) && isSetAt(toPathRoot(kind, of), path.split(".")))
           fields.add(`${kind} ${path}`);
-      if (kind === "service" && losesPorts && isSetAt(of, ["Service", "Ports"])) portless.push(nameOf(of));
+      if (kind === "service" && losesPorts && isSetAt(of, ["Service", "Ports"]))
+        portless.push(formatServiceInstance(of));
       recordCount += 1;
       if (recordCount >= recordsMax) break;
     }
@@ -148,7 +149,7 @@ export async function droppedBy(target: ConsulVersion, index: ContentsIndex): Pr
 }
 
 /** Counts tokens that lose all permissions if only policies, roles and identities are supported. */
-export async function tokensByRules(index: ContentsIndex): Promise<number> {
+export async function countLegacyRuleTokens(index: ContentsIndex): Promise<number> {
   let tokenCount = 0;
   for await (const { fields } of readIndexRecords(index, "acl-token")) if (isByRules(fields)) tokenCount += 1;
   return tokenCount;
@@ -158,21 +159,22 @@ const grants = ["Policies", "Roles", "ServiceIdentities", "NodeIdentities", "Tem
 
 function isByRules(token: RecordFields): boolean {
   return (
-    (isSet(token.Rules) || text(token.Type) === "management") && !grants.some((name) => isSet(token[name]))
+    (isSet(token.Rules) || toTextOrEmpty(token.Type) === "management") &&
+    !grants.some((name) => isSet(token[name]))
   );
 }
 
-function entriesOf(table: typeof fieldsSince): [RecordKind, readonly Row[]][] {
+function toKindEntries(table: typeof fieldsSince): [RecordKind, readonly Row[]][] {
   return Object.entries(table) as [RecordKind, readonly Row[]][];
 }
 
 /** Puts a config entry under its kind, so that a path can start with it. */
-function startOf(kind: RecordKind, fields: RecordFields): FieldValue {
-  return kind === "config-entry" ? { [text(fields.Kind)]: fields.Entry ?? null } : fields;
+function toPathRoot(kind: RecordKind, fields: RecordFields): FieldValue {
+  return kind === "config-entry" ? { [toTextOrEmpty(fields.Kind)]: fields.Entry ?? null } : fields;
 }
 
-function nameOf({ Service: service, Node: node }: RecordFields): string {
-  return `${isMap(service) ? text(service.ID) : ""} on ${text(node)}`;
+function formatServiceInstance({ Service: service, Node: node }: RecordFields): string {
+  return `${isMap(service) ? toTextOrEmpty(service.ID) : ""} on ${toTextOrEmpty(node)}`;
 }
 
 function isSetAt(value: FieldValue | undefined, path: readonly string[]): boolean {

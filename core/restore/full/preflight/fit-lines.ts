@@ -5,17 +5,17 @@ import type { Fingerprinter } from "#core/engine/archive/redaction/index.ts";
 import { isVaultActive, type ReportedPrimary, readServerBuild } from "#core/engine/consul/index.ts";
 import type { Where } from "#core/restore/new-servers/index.ts";
 import type { Route } from "#core/restore/origin/index.ts";
-import { sessionsLine } from "./archive-lines.ts";
-import { authMethodLines } from "./auth-methods-line.ts";
+import { checkSnapshotSessions } from "./archive-lines.ts";
+import { checkMissingAuthMethods } from "./auth-methods-line.ts";
 import type { CheckResult } from "./line.ts";
-import { loadFaultsIn, loadLine } from "./load-line.ts";
+import { getLoadFaults, loadLine } from "./load-line.ts";
 import { newServersLines } from "./new-servers-lines.ts";
-import { originLine } from "./origin-line.ts";
-import { caProviderLines, peeringLines } from "./outside-lines.ts";
+import { checkSnapshotOrigin } from "./origin-line.ts";
+import { checkCaProvider, checkRestoredPeerings } from "./outside-lines.ts";
 import { findTokenBySecret, hasToken, type SnapshotFacts } from "./snapshot-facts.ts";
-import { readTokenInUse, type TokenInUse, tokenLines } from "./token-lines.ts";
-import { type VaultSearch, vaultLines } from "./vault.ts";
-import { hasEnterpriseRecords, versionLines } from "./version-lines.ts";
+import { checkRestoreToken, readTokenInUse, type TokenInUse } from "./token-lines.ts";
+import { checkVaultStorage, type VaultSearch } from "./vault.ts";
+import { checkEditionAndVersion, hasEnterpriseRecords } from "./version-lines.ts";
 
 /** A snapshot and the datacenter that it should replace. A null version is unknown. */
 type Fit = Where & {
@@ -26,36 +26,36 @@ type Fit = Where & {
 };
 
 /** Whether the contents of a snapshot fit the target: versions, Vault, sessions, cluster, nodes, peers and CA. */
-export async function contentLines(
+export async function checkSnapshotContents(
   fit: Fit,
   { route, vaults, hasLeader }: { route: Route; vaults: readonly VaultSearch[]; hasLeader: boolean },
 ): Promise<CheckResult[]> {
   const { client, datacenter, token, index, facts } = fit;
-  const faults = loadFaultsIn(index);
+  const faults = getLoadFaults(index);
   // The list of members can be long, so it is only read if the edition matters.
   const serverBuild =
     hasEnterpriseRecords(facts) || faults.some(needsEnterprise) ? await readServerBuild(fit) : null;
   const lines = [
-    ...(await versionLines({ ...fit, serverBuild })),
+    ...(await checkEditionAndVersion({ ...fit, serverBuild })),
     loadLine(faults, fit.targetVersion, serverBuild),
   ];
   for (const vault of vaults) {
     const isLocked =
       hasLeader && vault.path !== null ? await isVaultActive(client, datacenter, vault.path, token) : null;
-    lines.push(...vaultLines(vault, (await index.kv.stats("")).keys, isLocked));
+    lines.push(...checkVaultStorage(vault, (await index.kv.stats("")).keys, isLocked));
   }
-  lines.push(sessionsLine(facts));
+  lines.push(checkSnapshotSessions(facts));
   if (!hasLeader) return lines;
-  const sameCluster = await originLine(fit, route);
+  const sameCluster = await checkSnapshotOrigin(fit, route);
   const isInPlace = sameCluster.result === "pass";
   // Most snapshots have no peering, and an outline reads their whole catalog.
   if (facts.inspection.counts.peerings > 0)
-    lines.push(...peeringLines(await loadIndexOutline(index), isInPlace));
+    lines.push(...checkRestoredPeerings(await loadIndexOutline(index), isInPlace));
   return [
     ...lines,
     sameCluster,
     ...(await newServersLines(fit, route)),
-    ...(await caProviderLines(index, isInPlace)),
+    ...(await checkCaProvider(index, isInPlace)),
   ];
 }
 
@@ -63,7 +63,7 @@ export async function contentLines(
  * Whether the token can restore, and which tokens and auth methods still work afterwards.
  * @param about.fingerprintOf has made the fingerprints in the index.
  */
-export async function aclLines(
+export async function checkAclAccess(
   fit: Fit,
   access: {
     hasToken: boolean;
@@ -73,19 +73,23 @@ export async function aclLines(
   },
 ): Promise<CheckResult[]> {
   const inUse = await readTokenInUse(fit.client, fit.datacenter, fit.token);
-  const lines = tokenLines(inUse, await accessorIn(fit.index, inUse, access.fingerprintOf), {
-    ...fit.facts,
-    hasToken: access.hasToken,
-    hasPreviousToken: access.hasPreviousToken ?? false,
-    targetVersion: fit.targetVersion,
-    primary: access.primary,
-  });
+  const lines = checkRestoreToken(
+    inUse,
+    await findAccessorInSnapshot(fit.index, inUse, access.fingerprintOf),
+    {
+      ...fit.facts,
+      hasToken: access.hasToken,
+      hasPreviousToken: access.hasPreviousToken ?? false,
+      targetVersion: fit.targetVersion,
+      primary: access.primary,
+    },
+  );
   if (!inUse.acl || inUse.mayRestore === false) return lines;
-  return [...lines, ...(await authMethodLines(fit))];
+  return [...lines, ...(await checkMissingAuthMethods(fit))];
 }
 
 /** The accessor of the token in the snapshot, or null if the snapshot doesn't contain it. */
-async function accessorIn(
+async function findAccessorInSnapshot(
   index: ContentsIndex,
   { accessorId, secretId }: TokenInUse,
   fingerprintOf: Fingerprinter,

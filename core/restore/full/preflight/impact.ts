@@ -37,9 +37,9 @@ const groupOf: { readonly [kind in RecordKind]?: ImpactGroup } = {
  */
 export async function readImpact(comparisons: ComparisonService, ready: Comparison): Promise<Impact> {
   const [reverted, removed, restored] = await Promise.all([
-    firstKeys(comparisons, ready, "changed"),
-    firstKeys(comparisons, ready, "removed"),
-    firstKeys(comparisons, ready, "added"),
+    readFirstChangedKeys(comparisons, ready, "changed"),
+    readFirstChangedKeys(comparisons, ready, "removed"),
+    readFirstChangedKeys(comparisons, ready, "added"),
   ]);
   // What the restore destroys comes first, and many reverted keys don't hide the only removed one.
   const revertedMax = Math.max(shownKeys / 2, shownKeys - removed.length);
@@ -47,7 +47,7 @@ export async function readImpact(comparisons: ComparisonService, ready: Comparis
   return toImpact(ready, ready.summary?.kinds ?? [], keys.map(toKey));
 }
 
-async function firstKeys(
+async function readFirstChangedKeys(
   comparisons: ComparisonService,
   { id, summary }: Comparison,
   changes: "added" | "changed" | "removed",
@@ -93,7 +93,7 @@ export async function countImpact(
   return toImpact(waiting, kinds, keys);
 }
 
-function toImpact(ready: Comparison, changes: readonly KindChanges[], shown: Impact["keys"]): Impact {
+function toImpact(ready: Comparison, changes: readonly KindChanges[], sampleKeys: Impact["keys"]): Impact {
   const kinds = changes.map(({ kind, typeName, added, changed, removed }) => ({
     kind,
     typeName,
@@ -102,9 +102,9 @@ function toImpact(ready: Comparison, changes: readonly KindChanges[], shown: Imp
     disappears: removed,
   }));
   const sum = (rows: readonly Counts[]) => ({
-    comesBack: total(rows, "comesBack"),
-    reverts: total(rows, "reverts"),
-    disappears: total(rows, "disappears"),
+    comesBack: sumCounts(rows, "comesBack"),
+    reverts: sumCounts(rows, "reverts"),
+    disappears: sumCounts(rows, "disappears"),
   });
   const allKinds = sum(kinds);
   const keys = sum(kinds.filter(({ kind }) => kind === "kv"));
@@ -117,7 +117,7 @@ function toImpact(ready: Comparison, changes: readonly KindChanges[], shown: Imp
       ...sum(kinds.filter(({ kind }) => (groupOf[kind] ?? "other") === group)),
     })),
     kinds,
-    keys: shown,
+    keys: sampleKeys,
     keysTotal: keys.comesBack + keys.reverts + keys.disappears,
     comparisonId: ready.id,
   };
@@ -125,7 +125,7 @@ function toImpact(ready: Comparison, changes: readonly KindChanges[], shown: Imp
 
 type Counts = { comesBack: number; reverts: number; disappears: number };
 
-function total(rows: readonly Counts[], name: keyof Counts): number {
+function sumCounts(rows: readonly Counts[], name: keyof Counts): number {
   return rows.reduce((sum, row) => sum + row[name], 0);
 }
 

@@ -1,17 +1,17 @@
 // The checks that need no database, for `snapkeep restore`.
 
-export { addressLines } from "./address-lines.ts";
-export { ageLine, unreadableLine } from "./archive-lines.ts";
-export { deletedTokenSteps } from "./deleted-tokens-line.ts";
-export { aclLines, contentLines } from "./fit-lines.ts";
+export { checkServiceAddresses } from "./address-lines.ts";
+export { checkSnapshotAge, createUnreadableTargetCheck } from "./archive-lines.ts";
+export { buildDeletedTokenSteps } from "./deleted-tokens-line.ts";
+export { checkAclAccess, checkSnapshotContents } from "./fit-lines.ts";
 export { findLateImpact, withDeletedTokens } from "./late-impact.ts";
-export { type CheckResult, warningText } from "./line.ts";
-export { liveLines } from "./live-lines.ts";
+export { type CheckResult, formatWarningWithName } from "./line.ts";
+export { checkAgainstLiveData } from "./live-lines.ts";
 export { otherTrustDomain } from "./origin-line.ts";
-export { outsideSteps } from "./outside-lines.ts";
-export { primaryLine } from "./primary-line.ts";
-export { describeReplaced, type RemovedCounts, replacedIn } from "./replaced-counts.ts";
+export { decidePeeringAndCaSteps } from "./outside-lines.ts";
+export { checkReplicatedRecords } from "./primary-line.ts";
+export { describeReplaced, type RemovedCounts, toReplacedCounts } from "./replaced-counts.ts";
 export { readSnapshotFacts, type SnapshotFacts } from "./snapshot-facts.ts";
-export { serversLine } from "./target-lines.ts";
+export { checkServerHealth } from "./target-lines.ts";
 export type { WorkloadImpact } from "./workloads.ts";
-export { workloadSteps, workloadsIn } from "./workloads-line.ts";
+export { buildWorkloadSteps, findWorkloadImpactInChecks } from "./workloads-line.ts";

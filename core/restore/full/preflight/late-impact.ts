@@ -1,7 +1,7 @@
 // A preflight can be half an hour old, and a rollback has none. Only the safety snapshot shows what a restore has replaced.
 import { loadIndexOutline, type Outline } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { deletedTokenLines } from "./deleted-tokens-line.ts";
+import { checkDeletedTokens } from "./deleted-tokens-line.ts";
 import type { CheckResult } from "./line.ts";
 import { findAdministrators } from "./snapshot-facts.ts";
 import { findWorkloadImpact, type WorkloadImpact } from "./workloads.ts";
@@ -19,11 +19,11 @@ export async function findLateImpact(
 ): Promise<LateImpact> {
   const sides = { live: safety, snapshot: await loadIndexOutline(index) };
   // Finding the management tokens reads all ACL records, and they only matter if a token was deleted.
-  const hasDeletedTokens = deletedTokenLines({ ...sides, administrators: [], nowMs }).length > 0;
+  const hasDeletedTokens = checkDeletedTokens({ ...sides, administrators: [], nowMs }).length > 0;
   const administrators = hasDeletedTokens ? await findAdministrators(index, nowMs) : [];
   return {
     workloads: findWorkloadImpact(sides, nowMs),
-    deletedTokens: deletedTokenLines({ ...sides, administrators, nowMs }, namedMax),
+    deletedTokens: checkDeletedTokens({ ...sides, administrators, nowMs }, namedMax),
   };
 }
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { checkResult, warning, wasAccepted } from "./line.ts";
+import { checkResult, createPreflightWarning, wasAccepted } from "./line.ts";
 
 const words = { detail: "", todo: "", accept: "" };
 const unhealthy = (title: string, extent: number) =>
-  warning("servers", title, { reason: "unhealthy", extent, ...words });
+  createPreflightWarning("servers", title, { reason: "unhealthy", extent, ...words });
 const accepted = unhealthy("1 of 5 servers unhealthy", -1);
 
 describe("a warning right before a restore", () => {
@@ -16,10 +16,14 @@ describe("a warning right before a restore", () => {
     expect(wasAccepted(worse, [accepted])).toBe(false);
   });
   it("isn't accepted if its check or its reason differs", () => {
-    const notKnown = warning("servers", accepted.title, { reason: "unknown", ...words });
+    const notKnown = createPreflightWarning("servers", accepted.title, { reason: "unknown", ...words });
     expect(wasAccepted(notKnown, [accepted])).toBe(false);
     expect(wasAccepted(accepted, [notKnown])).toBe(false);
-    const other = warning("version", accepted.title, { reason: "unhealthy", extent: -1, ...words });
+    const other = createPreflightWarning("version", accepted.title, {
+      reason: "unhealthy",
+      extent: -1,
+      ...words,
+    });
     expect(wasAccepted(accepted, [other])).toBe(false);
   });
   it("isn't accepted if that check passed or was a blocker in the preflight", () => {

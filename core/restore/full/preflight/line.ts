@@ -26,9 +26,9 @@ export const checkResult = preflightLine.extend({
 export type CheckResult = z.output<typeof checkResult>;
 
 const storedChecks = defineStoredJson("the checks of a preflight", checkResult.array());
-export const storedLines = (preflight: { linesJson: string } | null): CheckResult[] =>
+export const parsePreflightChecks = (preflight: { linesJson: string } | null): CheckResult[] =>
   storedChecks.read(preflight?.linesJson ?? "[]");
-export const readableLines = (preflight: { linesJson: string } | null): CheckResult[] =>
+export const parsePreflightChecksOrEmpty = (preflight: { linesJson: string } | null): CheckResult[] =>
   storedChecks.readOr(preflight?.linesJson ?? null, []);
 
 const unasked = { todo: "", accept: "", reason: null, extent: 0 };
@@ -42,13 +42,13 @@ export const pass = (name: PreflightName, title: string, detail = ""): CheckResu
 });
 
 /** @param words `accept` is what the user confirms, in the first person. */
-export const warning = (
+export const createPreflightWarning = (
   name: PreflightName,
   title: string,
   words: { reason: string; extent?: number; detail: string; todo: string; accept: string },
 ): CheckResult => ({ extent: 0, name, result: "warning", title, ...words });
 
-export const block = (
+export const createPreflightBlocker = (
   name: PreflightName,
   title: string,
   words: { detail: string; todo: string },
@@ -68,11 +68,11 @@ export function wasAccepted(now: CheckResult, before: readonly CheckResult[]): b
 }
 
 /** A warning with the name under which it is accepted. */
-export const warningText = ({ name, title }: Pick<PreflightLine, "name" | "title">): string =>
+export const formatWarningWithName = ({ name, title }: Pick<PreflightLine, "name" | "title">): string =>
   `"${name}" (${title})`;
 
 /** The warnings of a preflight that aren't among these names. */
-export const unacceptedWarnings = (
+export const findUnacceptedWarnings = (
   lines: readonly CheckResult[],
   accepted: readonly PreflightName[],
 ): CheckResult[] => lines.filter(({ result, name }) => result === "warning" && !accepted.includes(name));
@@ -80,7 +80,7 @@ export const unacceptedWarnings = (
 const weight = { block: 0, warning: 1, pass: 2 } as const;
 
 /** Sorts blockers first, then warnings, then passed checks, each in its original order. */
-export function inOrder<Line extends PreflightLine>(lines: readonly Line[]): Line[] {
+export function sortChecksBySeverity<Line extends PreflightLine>(lines: readonly Line[]): Line[] {
   return lines
     .map((line, at) => ({ line, at }))
     .sort((a, b) => weight[a.line.result] - weight[b.line.result] || a.at - b.at)
@@ -88,7 +88,7 @@ export function inOrder<Line extends PreflightLine>(lines: readonly Line[]): Lin
 }
 
 /** Two units at most: "3 h 12 min". */
-export function duration(ms: number): string {
+export function formatPreflightDuration(ms: number): string {
   const seconds = Math.floor(ms / 1_000);
   if (seconds < 60) return `${seconds} s`;
   const minutes = Math.floor(seconds / 60);
@@ -99,7 +99,7 @@ export function duration(ms: number): string {
 }
 
 /** `Thu 23 Jul 02:32 UTC`. */
-export function moment(iso: string): string {
+export function formatUtcMoment(iso: string): string {
   const [, day = "", date = "", month = ""] = /^(\w+), 0?(\d+) (\w+)/.exec(new Date(iso).toUTCString()) ?? [];
   return `${day} ${date} ${month} ${iso.slice(11, 16)} UTC`;
 }

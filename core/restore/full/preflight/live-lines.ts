@@ -1,15 +1,15 @@
 import type { Outline } from "#core/engine/archive/changes/index.ts";
-import { deletedTokenLines } from "./deleted-tokens-line.ts";
-import { fewerLine } from "./fewer-line.ts";
+import { checkDeletedTokens } from "./deleted-tokens-line.ts";
+import { checkFewerRecords } from "./fewer-line.ts";
 import type { CheckResult } from "./line.ts";
-import { rollbackLine } from "./load-line.ts";
-import { lostPeeringLines } from "./outside-lines.ts";
+import { checkRollbackPossible } from "./load-line.ts";
+import { checkLostPeerings } from "./outside-lines.ts";
 import type { AdministratorToken } from "./snapshot-facts.ts";
 import { findWorkloadImpact } from "./workloads.ts";
-import { workloadLines } from "./workloads-line.ts";
+import { checkAffectedWorkloads } from "./workloads-line.ts";
 
 /** The checks that need a snapshot of the target's live data. */
-export function liveLines(question: {
+export function checkAgainstLiveData(question: {
   snapshot: Outline;
   live: Outline;
   /** The management tokens of the snapshot. */
@@ -23,12 +23,12 @@ export function liveLines(question: {
   const { snapshot, live, datacenter, targetVersion, removalPercent, nowMs } = question;
   const counts = { snapshot: snapshot.counts, live: live.counts };
   // Even if alerts are disabled, the restore can be a mistake.
-  const fewer = fewerLine(datacenter, counts, removalPercent || 50);
+  const fewer = checkFewerRecords(datacenter, counts, removalPercent || 50);
   return [
-    rollbackLine(live.loadFaults, targetVersion),
+    checkRollbackPossible(live.loadFaults, targetVersion),
     ...(fewer === null ? [] : [fewer]),
-    ...deletedTokenLines(question),
-    ...workloadLines(findWorkloadImpact(question, nowMs)),
-    ...lostPeeringLines(question),
+    ...checkDeletedTokens(question),
+    ...checkAffectedWorkloads(findWorkloadImpact(question, nowMs)),
+    ...checkLostPeerings(question),
   ];
 }

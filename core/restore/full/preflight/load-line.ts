@@ -1,10 +1,10 @@
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { Inspection, LoadFault } from "#core/engine/archive/contract.ts";
 import { describeLoadFaults, judgeLoad, judgeOwnLoad } from "#core/engine/archive/loadable/index.ts";
-import { block, type CheckResult, pass, warning } from "./line.ts";
+import { type CheckResult, createPreflightBlocker, createPreflightWarning, pass } from "./line.ts";
 
 /** The problems that were found when the archive's index was created. */
-export function loadFaultsIn(index: ContentsIndex): readonly LoadFault[] {
+export function getLoadFaults(index: ContentsIndex): readonly LoadFault[] {
   return (index.facts.inspection as unknown as Inspection).loadFaults;
 }
 
@@ -21,19 +21,23 @@ export function loadLine(
   if (stops.length > 0) {
     const { detail, fix } = describeLoadFaults(stops);
     const consul = targetVersion === null ? "Consul" : `Consul ${targetVersion}`;
-    return block("records", `${consul} can't load some records in this snapshot`, {
+    return createPreflightBlocker("records", `${consul} can't load some records in this snapshot`, {
       detail: `${detail} ${crashText}`,
-      todo: fixFirst(fix),
+      todo: describeRequiredFix(fix),
     });
   }
   if (mayStop.length > 0) {
     const { detail, fix } = describeLoadFaults(mayStop);
-    return warning("records", "The target may not be able to load some records in this snapshot", {
-      reason: reasonOf(mayStop),
-      detail: `${detail} A Consul server that can't load them crashes.`,
-      todo: `Run a drill with the target's Consul version first. ${fixFirst(fix)}`,
-      accept: "The target's Consul can load these records",
-    });
+    return createPreflightWarning(
+      "records",
+      "The target may not be able to load some records in this snapshot",
+      {
+        reason: joinFaultRules(mayStop),
+        detail: `${detail} A Consul server that can't load them crashes.`,
+        todo: `Run a drill with the target's Consul version first. ${describeRequiredFix(fix)}`,
+        accept: "The target's Consul can load these records",
+      },
+    );
   }
   return pass("records", "Snapkeep found no records that would crash Consul");
 }
@@ -42,14 +46,17 @@ export function loadLine(
  * Whether the target could load its own state again, which the safety snapshot will contain. Never blocks, because the
  * restore may be the way to fix the target.
  */
-export function rollbackLine(liveFaults: readonly LoadFault[], targetVersion: string | null): CheckResult {
+export function checkRollbackPossible(
+  liveFaults: readonly LoadFault[],
+  targetVersion: string | null,
+): CheckResult {
   const { stops, mayStop } = judgeOwnLoad(liveFaults, targetVersion);
   const faults = [...stops, ...mayStop];
   if (faults.length === 0) return pass("way_back", "Nothing in the current data would prevent a rollback");
   const { detail, fix } = describeLoadFaults(faults);
   const can = stops.length > 0 ? "can't" : "may not be able to";
-  return warning("way_back", `The target ${can} reload its current data`, {
-    reason: reasonOf(faults),
+  return createPreflightWarning("way_back", `The target ${can} reload its current data`, {
+    reason: joinFaultRules(faults),
     detail: `${detail} The safety snapshot will contain these records, so a rollback ${stops.length > 0 ? "isn't" : "may not be"} possible.`,
     todo:
       fix === null
@@ -59,12 +66,12 @@ export function rollbackLine(liveFaults: readonly LoadFault[], targetVersion: st
   });
 }
 
-const fixFirst = (fix: string | null): string =>
+const describeRequiredFix = (fix: string | null): string =>
   fix === null
     ? "Consul never writes such records. Choose another snapshot, or use a partial restore."
     : `In the source cluster: ${fix} Then take a new snapshot.`;
 
-const reasonOf = (faults: readonly LoadFault[]): string =>
+const joinFaultRules = (faults: readonly LoadFault[]): string =>
   faults
     .map(({ rule }) => rule)
     .sort()

@@ -6,24 +6,24 @@ import {
   type Archived,
   archivedKinds,
   createArchived,
+  createDatacenterNameWarning,
+  createReplacedNodesWarning,
   findReplaced,
-  otherNameWarning,
-  replacedAmong,
-  replacedWarning,
-  strandedClients,
+  findStrandedClients,
+  matchReplacedNodes,
   type Where,
 } from "#core/restore/new-servers/index.ts";
 import type { Route } from "#core/restore/origin/index.ts";
 import type { NodeRepairPlan } from "../contract.ts";
-import { type CheckResult, warning } from "./line.ts";
+import { type CheckResult, createPreflightWarning } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
-import { nodesLine } from "./target-lines.ts";
+import { checkMissingNodes } from "./target-lines.ts";
 
 /** The reason of `node_ids` if no address of the cluster belongs to an agent of the datacenter. */
 const withoutMembers = "replaced in the catalog";
 
 /** How the nodes with new IDs were found. null if there are none. */
-export function nodeSourceOf(lines: readonly CheckResult[]): NodeRepairPlan["source"] | null {
+export function findNodeRepairSource(lines: readonly CheckResult[]): NodeRepairPlan["source"] | null {
   const line = lines.find(({ name }) => name === "node_ids");
   if (line === undefined) return null;
   return line.reason === withoutMembers ? "preflight" : "members";
@@ -47,10 +47,10 @@ async function readReplaced(where: Where, index: ContentsIndex) {
   // If the nodes can't be read, the check `nodes` says so.
   const { members = null, replaced = [] } = (await findReplaced(where, result()).catch(nullIfExpected)) ?? {};
   const names = new Set(replaced.map(({ name }) => name.toLowerCase()));
-  const matters = (id: string) =>
+  const isRelevantService = (id: string) =>
     id.endsWith("/consul") || names.has(toNodeIdentity("service", id).toLowerCase());
-  for await (const record of readIndexRecords(index, "service", matters)) take("service", record);
-  return { archived: result(), members, replaced: replacedAmong(replaced, result()) };
+  for await (const record of readIndexRecords(index, "service", isRelevantService)) take("service", record);
+  return { archived: result(), members, replaced: matchReplacedNodes(replaced, result()) };
 }
 
 /** The check `nodes`, and for a rebuilt or renamed datacenter, what else is different about it. */
@@ -60,19 +60,21 @@ export async function newServersLines(
 ): Promise<CheckResult[]> {
   const { client, datacenter, token, index, facts } = where;
   const { archived, members, replaced } = await readReplaced(where, index);
-  const ids = replacedWarning(replaced);
+  const ids = createReplacedNodesWarning(replaced);
   const from = origin.source?.datacenter ?? null;
-  const name = otherNameWarning(archived.bound, { from, to: datacenter });
+  const name = createDatacenterNameWarning(archived.bound, { from, to: datacenter });
   // The clients of another cluster still have their own servers, and joining them would merge the two. If a server is
   // still where it wrote the snapshot, any unknown clients in the snapshot came with an earlier restore.
   const oldAddresses = facts.inspection.servers.map(({ address }) => address);
   const haveServersMoved =
     members !== null && !members.some(({ raftAddress }) => oldAddresses.includes(raftAddress));
   const stranded =
-    haveServersMoved && origin.kind !== "other" ? strandedClients(members, archived, facts.agentNodes) : [];
-  const lines: CheckResult[] = [{ ...(await nodesLine(client, datacenter, facts, token)), stranded }];
+    haveServersMoved && origin.kind !== "other"
+      ? findStrandedClients(members, archived, facts.agentNodes)
+      : [];
+  const lines: CheckResult[] = [{ ...(await checkMissingNodes(client, datacenter, facts, token)), stranded }];
   if (ids !== null) {
-    const line = warning("node_ids", ids.title, {
+    const line = createPreflightWarning("node_ids", ids.title, {
       reason: members ? "replaced" : withoutMembers,
       detail: members
         ? ids.detail
@@ -83,7 +85,7 @@ export async function newServersLines(
     lines.push({ ...line, replaced });
   }
   if (name !== null) {
-    const line = warning("datacenter_name", name.title, {
+    const line = createPreflightWarning("datacenter_name", name.title, {
       reason: "bound",
       detail: name.detail,
       todo: `Restore into a datacenter named ${from}, or add ${datacenter} to these records afterwards.`,

@@ -3,10 +3,10 @@ import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { Where } from "#core/restore/new-servers/index.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
-import { originWarning, type Route } from "#core/restore/origin/index.ts";
+import { createOriginWarning, type Route } from "#core/restore/origin/index.ts";
 import { isCopy } from "#core/restore/origin/names.ts";
-import { copyWords } from "../copy/lines.ts";
-import { type CheckResult, pass, warning } from "./line.ts";
+import { describeCopyWarning } from "../copy/lines.ts";
+import { type CheckResult, createPreflightWarning, pass } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
 /** The reason of `same_cluster` if the restore replaces the CA of the service mesh by that of another cluster. */
@@ -16,11 +16,11 @@ const consequence = "The restore replaces the target's nodes, services, ACLs and
 const todo = "Continue only if you want to move the data to this datacenter.";
 
 /** null: the preflight didn't get that far, or is from a version that didn't record it. */
-export const originIn = (lines: readonly CheckResult[]): Origin | null =>
+export const findOriginInChecks = (lines: readonly CheckResult[]): Origin | null =>
   lines.find(({ origin }) => origin !== undefined)?.origin ?? null;
 
 /** Whether the snapshot is from another datacenter or cluster, intentionally or not. */
-export async function originLine(
+export async function checkSnapshotOrigin(
   target: Where & { facts: SnapshotFacts },
   route: Route,
 ): Promise<CheckResult> {
@@ -30,9 +30,9 @@ export async function originLine(
   const liveId = isAppError(answer) ? null : answer;
   const hasOtherCa = liveId !== null && clusterId !== null && liveId !== clusterId;
   const line =
-    foreignLine(route, hasOtherCa) ??
+    findForeignOriginWarning(route, hasOtherCa) ??
     (isAppError(answer) && clusterId !== null
-      ? uncheckedLine(answer.userMessage)
+      ? createUncheckedClusterIdWarning(answer.userMessage)
       : pass(
           "same_cluster",
           "The snapshot is from this datacenter",
@@ -42,21 +42,21 @@ export async function originLine(
 }
 
 /** null if the snapshot is from the target, and has its CA. */
-function foreignLine(route: Route, hasOtherCa: boolean): CheckResult | null {
-  const words = originWarning(route);
+function findForeignOriginWarning(route: Route, hasOtherCa: boolean): CheckResult | null {
+  const words = createOriginWarning(route);
   const targetName = route.labelOf(route.target);
   if (words !== null)
     return {
-      ...warning(hasOtherCa ? "same_cluster" : words.name, words.title, {
+      ...createPreflightWarning(hasOtherCa ? "same_cluster" : words.name, words.title, {
         reason: hasOtherCa ? otherTrustDomain : "other",
         detail: `${words.detail} ${consequence}`,
         todo: route.origin.kind === "unknown" ? "Check that you have chosen the right file." : todo,
         accept: `I want to replace ${targetName} with data from ${words.sourceName}`,
       }),
-      ...(isCopy(route.origin) && copyWords(words.sourceName, targetName, route.origin)),
+      ...(isCopy(route.origin) && describeCopyWarning(words.sourceName, targetName, route.origin)),
     };
   if (!hasOtherCa) return null;
-  return warning("same_cluster", "The snapshot has another cluster ID than the target", {
+  return createPreflightWarning("same_cluster", "The snapshot has another cluster ID than the target", {
     reason: otherTrustDomain,
     detail: `The ID changes if a datacenter is rebuilt, or gets the data of another cluster. ${consequence}`,
     todo: "If neither has happened, check the snapshot and the cluster's address.",
@@ -64,8 +64,8 @@ function foreignLine(route: Route, hasOtherCa: boolean): CheckResult | null {
   });
 }
 
-const uncheckedLine = (problem: string): CheckResult =>
-  warning("origin", "Could not check the target's cluster ID", {
+const createUncheckedClusterIdWarning = (problem: string): CheckResult =>
+  createPreflightWarning("origin", "Could not check the target's cluster ID", {
     reason: "unread",
     detail: `${ensureFullStop(problem)} If the target has another ID than the snapshot, the restore replaces the CA of its service mesh.`,
     todo: "Run the checks again.",

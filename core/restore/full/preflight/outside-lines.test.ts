@@ -10,9 +10,9 @@ import {
   testFacts,
 } from "#core/engine/archive/contents-index/index-for-tests.ts";
 import { alwaysRequired } from "../names.ts";
-import { nextStepsOf } from "../next-steps.ts";
+import { buildRestoreNextSteps } from "../next-steps.ts";
 import type { CheckResult } from "./line.ts";
-import { caProviderLines, lostPeeringLines, peeringLines } from "./outside-lines.ts";
+import { checkCaProvider, checkLostPeerings, checkRestoredPeerings } from "./outside-lines.ts";
 
 const facts = { ...testFacts, inspection: { loadFaults: [] } };
 const indexWith = async (others: ReturnType<typeof createTestRecord>[]) =>
@@ -20,7 +20,7 @@ const indexWith = async (others: ReturnType<typeof createTestRecord>[]) =>
 const withPeering = async (ID: string, State = 3) =>
   loadIndexOutline(await indexWith([createTestRecord("peering", "billing", { ID, Name: "billing", State })]));
 const stepsAfter = (lines: CheckResult[]) =>
-  nextStepsOf(
+  buildRestoreNextSteps(
     {
       state: "succeeded",
       verdict: null,
@@ -41,7 +41,7 @@ it.each([
 ])("warns of the peering in a snapshot of Consul 2.1 (in place: %s)", async (isInPlace, detail, steps) => {
   const archive = readFileSync("testing/consul-snapshots/2.1/full.snap");
   const outline = await readArchiveOutline(Readable.from([archive]), () => "");
-  const lines = outline === null ? [] : peeringLines(outline, isInPlace);
+  const lines = outline === null ? [] : checkRestoredPeerings(outline, isInPlace);
   expect(lines).toMatchObject([
     { title: expect.stringMatching(/peerings?: \w/), detail: expect.stringMatching(detail) },
   ]);
@@ -54,13 +54,13 @@ it.each([
   ["was established again since", "b", 3, ["The restore removes 1 cluster peering: billing"]],
   ["has ended", "b", 6, []],
 ])("knows whether a peering is lost that %s", async (_, id, state, titles) => {
-  const lines = lostPeeringLines({ snapshot: await withPeering("a"), live: await withPeering(id, state) });
+  const lines = checkLostPeerings({ snapshot: await withPeering("a"), live: await withPeering(id, state) });
   expect(lines.map(({ title }) => title)).toEqual(titles);
 });
 
 it("names a CA provider only if it is external", async () => {
   const linesOf = async (Provider: string) =>
-    caProviderLines(await indexWith([createTestRecord("ca-config", "", { Provider })]), false);
+    checkCaProvider(await indexWith([createTestRecord("ca-config", "", { Provider })]), false);
   expect(await linesOf("consul")).toEqual([]);
   const lines = await linesOf("vault");
   expect(lines).toMatchObject([{ title: expect.stringMatching(/: vault$/) }]);

@@ -4,8 +4,8 @@
 import { type Outline, readIndexRecords } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
-import { type CheckResult, warning } from "./line.ts";
-import { text } from "./snapshot-facts.ts";
+import { type CheckResult, createPreflightWarning } from "./line.ts";
+import { toTextOrEmpty } from "./snapshot-facts.ts";
 
 /** The reason of a warning if the cluster of the snapshot may still be running beside the target. */
 const copied = "other cluster";
@@ -13,21 +13,21 @@ const copied = "other cluster";
 const endedStates: readonly unknown[] = [5, 6];
 
 /** The names of the peerings by their ID. A peering that was created again has a new one. */
-function peersIn(outline: Outline): Map<string, string> {
+function getPeeringNamesById(outline: Outline): Map<string, string> {
   const peerings = outline.records.filter(
     ({ kind, fields }) => kind === "peering" && !endedStates.includes(fields.State),
   );
-  return new Map(peerings.map(({ fields }) => [text(fields.ID), text(fields.Name)]));
+  return new Map(peerings.map(({ fields }) => [toTextOrEmpty(fields.ID), toTextOrEmpty(fields.Name)]));
 }
 
-export function peeringLines(snapshot: Outline, isInPlace: boolean): CheckResult[] {
-  const names = [...peersIn(snapshot).values()];
+export function checkRestoredPeerings(snapshot: Outline, isInPlace: boolean): CheckResult[] {
+  const names = [...getPeeringNamesById(snapshot).values()];
   if (names.length === 0) return [];
   const title = `The snapshot has ${pluralize(names.length, "cluster peering")}: ${formatShortList(names)}`;
   const dead = "A peering that was deleted after the snapshot is restored, but doesn't work.";
   if (isInPlace)
     return [
-      warning("peering", title, {
+      createPreflightWarning("peering", title, {
         reason: "in place",
         detail: `A peer's services can keep their old addresses from the snapshot until the leader restarts. ${dead}`,
         todo: "Restart the leader after the restore, then check each peering.",
@@ -35,7 +35,7 @@ export function peeringLines(snapshot: Outline, isInPlace: boolean): CheckResult
       }),
     ];
   return [
-    warning("peering", title, {
+    createPreflightWarning("peering", title, {
       reason: copied,
       detail: `The target can take over the peering of the snapshot's cluster, so that the peer's lookups return the target's hosts. ${dead}`,
       todo: "If that cluster is still running, first restart the target's servers with peering { enabled = false }.",
@@ -44,12 +44,12 @@ export function peeringLines(snapshot: Outline, isInPlace: boolean): CheckResult
   ];
 }
 
-export function lostPeeringLines({ snapshot, live }: { snapshot: Outline; live: Outline }): CheckResult[] {
-  const restored = peersIn(snapshot);
-  const names = [...peersIn(live)].flatMap(([id, name]) => (restored.has(id) ? [] : [name]));
+export function checkLostPeerings({ snapshot, live }: { snapshot: Outline; live: Outline }): CheckResult[] {
+  const restored = getPeeringNamesById(snapshot);
+  const names = [...getPeeringNamesById(live)].flatMap(([id, name]) => (restored.has(id) ? [] : [name]));
   if (names.length === 0) return [];
   return [
-    warning(
+    createPreflightWarning(
       "lost_peering",
       `The restore removes ${pluralize(names.length, "cluster peering")}: ${formatShortList(names)}`,
       {
@@ -62,9 +62,9 @@ export function lostPeeringLines({ snapshot, live }: { snapshot: Outline; live: 
   ];
 }
 
-export async function caProviderLines(index: ContentsIndex, isInPlace: boolean): Promise<CheckResult[]> {
+export async function checkCaProvider(index: ContentsIndex, isInPlace: boolean): Promise<CheckResult[]> {
   for await (const { fields } of readIndexRecords(index, "ca-config")) {
-    const provider = text(fields.Provider);
+    const provider = toTextOrEmpty(fields.Provider);
     if (provider === "" || provider === "consul") continue;
     const words = isInPlace
       ? {
@@ -82,14 +82,18 @@ export async function caProviderLines(index: ContentsIndex, isInPlace: boolean):
           accept: "The snapshot's cluster is gone, or the target can't reach its CA provider",
         };
     return [
-      warning("ca_provider", `The snapshot's service mesh uses an external CA provider: ${provider}`, words),
+      createPreflightWarning(
+        "ca_provider",
+        `The snapshot's service mesh uses an external CA provider: ${provider}`,
+        words,
+      ),
     ];
   }
   return [];
 }
 
 /** Which next steps these warnings need. */
-export function outsideSteps(lines: readonly CheckResult[]) {
+export function decidePeeringAndCaSteps(lines: readonly CheckResult[]) {
   const find = (wanted: CheckResult["name"]) => lines.find(({ name }) => name === wanted);
   const peering = find("peering");
   return {

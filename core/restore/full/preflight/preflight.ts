@@ -7,20 +7,20 @@ import { waitForAll } from "#core/kernel/all-ended.ts";
 import { createLabelerForClusters } from "#core/kernel/datacenter-label.ts";
 import { nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { readAnsweringServers } from "#core/platform/clusters/index.ts";
-import { suggestedOf } from "../choice/describe.ts";
+import { getSuggestedSnapshot } from "../choice/describe.ts";
 import { writeLines } from "./address-lines.ts";
 import { createArchiveChecks } from "./archive-checks.ts";
-import { ageLine, damagedLine } from "./archive-lines.ts";
+import { checkSnapshotAge, createDamagedArchiveBlocker } from "./archive-lines.ts";
 import type { PreflightContext, PreflightDeps, PreflightFindings, PreflightTarget } from "./deps.ts";
-import { diskSpaceLine } from "./disk-space-line.ts";
+import { checkRestoreDiskSpace } from "./disk-space-line.ts";
 import { isEmpty, markExpected } from "./empty-target.ts";
-import { type CheckResult, inOrder } from "./line.ts";
-import { loadFaultsIn, loadLine } from "./load-line.ts";
-import { originIn } from "./origin-line.ts";
-import { primaryLine } from "./primary-line.ts";
+import { type CheckResult, sortChecksBySeverity } from "./line.ts";
+import { getLoadFaults, loadLine } from "./load-line.ts";
+import { findOriginInChecks } from "./origin-line.ts";
+import { checkReplicatedRecords } from "./primary-line.ts";
 import { createSnapshotChecks } from "./snapshot-checks.ts";
 import { readSnapshotFacts, type SnapshotFacts } from "./snapshot-facts.ts";
-import { healthLines, othersLine } from "./target-lines.ts";
+import { checkRunningOperations, checkTargetHealth } from "./target-lines.ts";
 import { createTokenChecks } from "./token-checks.ts";
 
 /** Runs all checks before a restore, without changing anything. */
@@ -30,29 +30,29 @@ export function createPreflightChecks(deps: PreflightDeps) {
   const { snapshotLines } = createSnapshotChecks(deps);
   const { archiveAndImpact } = createArchiveChecks(deps);
 
-  async function factsOf(snapshotId: string): Promise<SnapshotFacts> {
+  async function loadSnapshotFacts(snapshotId: string): Promise<SnapshotFacts> {
     return readSnapshotFacts(await contents.indexOf(await snapshots.stored(snapshotId)), clock.nowMs());
   }
 
   /** The checks of the target's current state. */
-  async function targetLines(
+  async function checkTargetState(
     target: PreflightTarget,
     token: string | undefined,
     { known, ownRestores = 0 }: { known?: SnapshotFacts; ownRestores?: number },
   ) {
     const { clusterId, datacenter, snapshotId } = target;
     const current = await health.check(clusterId, datacenter, token);
-    const lines = healthLines(current, createLabelerForClusters(await clusters.list())(target));
+    const lines = checkTargetHealth(current, createLabelerForClusters(await clusters.list())(target));
     const primary =
       current.state === "ok" ? await readReportedPrimary(await clusters.client(clusterId), datacenter) : null;
     if (current.state === "ok") {
-      const facts = known ?? (await factsOf(snapshotId));
+      const facts = known ?? (await loadSnapshotFacts(snapshotId));
       lines.push(...(await checkTokenInUse(target, token, { ...facts, ...current, primary })));
       lines.push(...(await writeLines(await clusters.client(clusterId), datacenter, token)));
     }
     const { restores, partialRestores } = await deps.running(clusterId, datacenter);
     lines.push(
-      othersLine({
+      checkRunningOperations({
         restores: restores - ownRestores,
         partialRestores,
         takes: await snapshots.countRunning(clusterId, datacenter),
@@ -73,7 +73,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
   ): Promise<CheckResult> {
     const { archiveBytes: chosenBytes } = await snapshots.get(target.snapshotId);
     const last = await snapshots.readLastSizeAndDuration(target.clusterId, target.datacenter);
-    return diskSpaceLine({
+    return checkRestoreDiskSpace({
       freeBytes: await snapshots.freeBytes(),
       liveBytes: liveBytes ?? last.bytes ?? (mustBeKnown ? null : chosenBytes),
       chosenBytes,
@@ -87,7 +87,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
   }
 
   /** The time of the snapshot that Snapkeep would restore instead, if that is newer. */
-  async function newerThan(
+  async function findNewerSnapshotTime(
     { clusterId, datacenter, takenAt }: SnapshotDetail,
     target: PreflightTarget,
     isTargetEmpty: boolean,
@@ -95,7 +95,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
     const choice = await deps.findToRestore(
       clusterId === null || datacenter === null ? target : { clusterId, datacenter },
     );
-    const suggested = choice && suggestedOf(choice);
+    const suggested = choice && getSuggestedSnapshot(choice);
     if (suggested === null || suggested.takenAt <= takenAt) return undefined;
     // A new Snapkeep takes its first snapshot of the empty servers, which is no better choice.
     const isUseless = isTargetEmpty && (await isEmptySnapshot(suggested.id).catch(nullIfExpected));
@@ -105,7 +105,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
   async function runAll(target: PreflightTarget, context: PreflightContext): Promise<PreflightFindings> {
     const snapshot = await snapshots.get(target.snapshotId);
     context.onPhase("target");
-    const facts = await factsOf(target.snapshotId).catch(async (error: unknown) => {
+    const facts = await loadSnapshotFacts(target.snapshotId).catch(async (error: unknown) => {
       const failure = toAppError(error);
       // A damaged or missing archive becomes a blocker. Any other error fails the preflight.
       if (failure.code !== "archive_invalid" && failure.code !== "not_found") throw error;
@@ -113,8 +113,13 @@ export function createPreflightChecks(deps: PreflightDeps) {
       return failure.userMessage;
     });
     if (typeof facts === "string")
-      return { lines: [damagedLine(facts)], impact: null, liveIndex: null, comparisonId: null };
-    const { current, lines, primary } = await targetLines(target, context.token, { known: facts });
+      return {
+        lines: [createDamagedArchiveBlocker(facts)],
+        impact: null,
+        liveIndex: null,
+        comparisonId: null,
+      };
+    const { current, lines, primary } = await checkTargetState(target, context.token, { known: facts });
     const question = { ...target, client: await clusters.client(target.clusterId), token: context.token };
     const servers = current.state === "ok" ? await readAnsweringServers(question) : [];
     context.signal.throwIfAborted();
@@ -123,7 +128,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
       archiveAndImpact(target, snapshot, { current, isSecondary: primary !== null, facts }, context),
       snapshotLines(target, { snapshot, facts, current, servers }, context).then((contentLines) => {
         lines.push(...contentLines);
-        context.onLines(inOrder(lines));
+        context.onLines(sortChecksBySeverity(lines));
       }),
     ]);
     // Checked last, because the copy of the live state is on the disk now.
@@ -131,15 +136,17 @@ export function createPreflightChecks(deps: PreflightDeps) {
     const { liveIndex } = findings;
     const impact = findings.impact && { ...findings.impact, archiveBytes: liveBytes };
     if (primary !== null)
-      lines.push(primaryLine(target.datacenter, primary, impact === null ? null : impact.replicated));
+      lines.push(
+        checkReplicatedRecords(target.datacenter, primary, impact === null ? null : impact.replicated),
+      );
     const changes = impact?.total ?? null;
     const ageMs = Math.max(0, clock.nowMs() - Date.parse(snapshot.takenAt));
     const index = liveIndex ?? current.raftIndex;
     const isSameHistory = lines.some(({ name, result }) => name === "same_cluster" && result === "pass");
-    const origin = originIn(lines)?.kind ?? "unknown";
+    const origin = findOriginInChecks(lines)?.kind ?? "unknown";
     const isTargetEmpty = impact?.isTargetEmpty === true;
-    const newerAt = await newerThan(snapshot, target, isTargetEmpty);
-    const age = ageLine({
+    const newerAt = await findNewerSnapshotTime(snapshot, target, isTargetEmpty);
+    const age = checkSnapshotAge({
       newerAt,
       ageMs,
       snapshotIndex: snapshot.raftIndex,
@@ -160,7 +167,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
       impact,
       servers: findings.servers ?? servers,
       liveIndex: index,
-      lines: inOrder(allLines),
+      lines: sortChecksBySeverity(allLines),
     };
   }
 
@@ -169,10 +176,10 @@ export function createPreflightChecks(deps: PreflightDeps) {
 
     /** Repeats the quick checks right before a restore, which is already running at that time. */
     async repeatQuickChecks(target: PreflightTarget, token: string | undefined): Promise<CheckResult[]> {
-      const { current, lines } = await targetLines(target, token, { ownRestores: 1 });
+      const { current, lines } = await checkTargetState(target, token, { ownRestores: 1 });
       // A rollback has no preflight, and the servers may have another version now.
       const index = await contents.indexOf(await snapshots.stored(target.snapshotId));
-      const faults = loadFaultsIn(index);
+      const faults = getLoadFaults(index);
       const serverBuild = faults.some(needsEnterprise)
         ? await readServerBuild({
             client: await clusters.client(target.clusterId),

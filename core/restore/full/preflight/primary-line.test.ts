@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { primaryLine } from "./primary-line.ts";
+import { checkReplicatedRecords } from "./primary-line.ts";
 
 const primary = { datacenter: "dc1", acls: "tokens", isReplicating: true } as const;
 
@@ -12,12 +12,12 @@ it.each([
 ] as const)(
   "decides whether to warn about replicated records if %s",
   (_name, from, differing, result, reason) => {
-    expect(primaryLine("dc2", from, differing)).toMatchObject({ name: "primary", result, reason });
+    expect(checkReplicatedRecords("dc2", from, differing)).toMatchObject({ name: "primary", result, reason });
   },
 );
 
 it("doesn't mention tokens if the primary datacenter doesn't replicate them", () => {
-  expect(primaryLine("dc2", { ...primary, acls: "none" }, 1)).toMatchObject({
+  expect(checkReplicatedRecords("dc2", { ...primary, acls: "none" }, 1)).toMatchObject({
     title: "Config entries belong to dc1",
     detail: expect.not.stringContaining("tokens"),
     accept: "dc2 may use outdated config entries for a while",

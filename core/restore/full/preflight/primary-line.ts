@@ -1,6 +1,6 @@
 import type { Primary } from "#core/engine/consul/index.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import { type CheckResult, pass, warning } from "./line.ts";
+import { type CheckResult, createPreflightWarning, pass } from "./line.ts";
 
 /**
  * Warns about records that belong to another datacenter. A restore replaces them by the snapshot's version, until
@@ -8,13 +8,17 @@ import { type CheckResult, pass, warning } from "./line.ts";
  * newer records. A different record that isn't written again therefore stays until another process leads.
  * @param differing how many of these records differ between the live state and the snapshot; null: unknown.
  */
-export function primaryLine(target: string, primary: Primary, differing: number | null): CheckResult {
+export function checkReplicatedRecords(
+  target: string,
+  primary: Primary,
+  differing: number | null,
+): CheckResult {
   const { datacenter, acls, isReplicating } = primary;
   const what = acls === "none" ? "Config entries" : "ACLs and config entries";
   if (differing === 0)
     return pass("primary", `${what} belong to ${datacenter}`, "The snapshot has their current version");
   if (!isReplicating)
-    return warning("primary", `Replication from ${datacenter} is failing`, {
+    return createPreflightWarning("primary", `Replication from ${datacenter} is failing`, {
       reason: "failing",
       detail: `${what} of ${target} belong to ${datacenter}. After the restore, they stay as they are in the snapshot until replication works again: deleted tokens are valid, and new tokens aren't.`,
       todo: `Fix the replication first. Check the replication token of ${target} and its connection to ${datacenter}.`,
@@ -22,7 +26,7 @@ export function primaryLine(target: string, primary: Primary, differing: number 
     });
   const count = differing === null ? "Changed records" : pluralize(differing, "record");
   const tokens = acls === "tokens" ? " Until then, tokens deleted since the snapshot are valid again." : "";
-  return warning("primary", `${what} belong to ${datacenter}`, {
+  return createPreflightWarning("primary", `${what} belong to ${datacenter}`, {
     reason: "differs",
     extent: differing ?? 0,
     detail: `${count} will be outdated after the restore, until ${datacenter} replicates them again. That can take 5 minutes. Changed records can stay outdated until the leader restarts.${tokens}`,

@@ -9,7 +9,7 @@ export type RemovedCounts = Omit<RemovedRecords, "wasEmpty">;
 export const countedKinds = lossKinds.filter((kind) => kind !== "node" && kind !== "service");
 
 /** @param kinds from a comparison of the safety snapshot with the restored one */
-export const replacedIn = (kinds: readonly Replaced<string>[]): Replaced[] =>
+export const toReplacedCounts = (kinds: readonly Replaced<string>[]): Replaced[] =>
   countedKinds.flatMap((kind) =>
     kinds
       .filter((counts) => counts.kind === kind)
@@ -17,7 +17,7 @@ export const replacedIn = (kinds: readonly Replaced<string>[]): Replaced[] =>
   );
 
 /** With a comma before the last clause, because the clauses can contain "and". */
-const listed = (clauses: readonly string[]): string =>
+const joinClauses = (clauses: readonly string[]): string =>
   clauses.map((clause, at) => (at > 0 && at === clauses.length - 1 ? `and ${clause}` : clause)).join(", ");
 
 /** The text has no names, so notification channels can get it. */
@@ -25,11 +25,15 @@ export function describeReplaced(
   replaced: readonly Replaced[],
   action: "restore" | "rollback" | "copy" = "restore",
 ): RemovedCounts {
-  const total = (how: "removed" | "changed" | "added") => ({
+  const summarizeChange = (how: "removed" | "changed" | "added") => ({
     count: replaced.reduce((sum, counts) => sum + (counts[how] ?? 0), 0),
     words: formatLossCounts(replaced.map((counts) => ({ kind: counts.kind, count: counts[how] ?? 0 }))),
   });
-  const [removed, changed, added] = [total("removed"), total("changed"), total("added")];
+  const [removed, changed, added] = [
+    summarizeChange("removed"),
+    summarizeChange("changed"),
+    summarizeChange("added"),
+  ];
   const others = [
     ...(changed.count === 0 ? [] : [`${action === "copy" ? "replaced" : "reverted"} ${changed.words}`]),
     ...(added.count === 0 ? [] : [`added ${added.words}`]),
@@ -37,7 +41,7 @@ export function describeReplaced(
   const nothing = "no keys, ACL records or config entries";
   const text =
     removed.count === 0 && others.length > 0
-      ? `The ${action} ${listed(others)}. It removed ${nothing}.`
-      : `The ${action} ${listed([`removed ${removed.words || nothing}`, ...others])}.`;
+      ? `The ${action} ${joinClauses(others)}. It removed ${nothing}.`
+      : `The ${action} ${joinClauses([`removed ${removed.words || nothing}`, ...others])}.`;
   return { count: removed.count, reverted: changed.count, text };
 }

@@ -4,12 +4,12 @@ import { createLabelerForClusters } from "#core/kernel/datacenter-label.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { areOfOtherCluster, findOrigin } from "#core/restore/origin/index.ts";
 import { withSourceServers } from "../copy/source-servers.ts";
-import { addressLines, sharedServersLine } from "./address-lines.ts";
-import { drillLines } from "./archive-lines.ts";
+import { checkServiceAddresses, createSharedServersWarning } from "./address-lines.ts";
+import { checkDrillResult } from "./archive-lines.ts";
 import type { PreflightContext, PreflightDeps, PreflightTarget } from "./deps.ts";
-import { contentLines } from "./fit-lines.ts";
+import { checkSnapshotContents } from "./fit-lines.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
-import { versionOf } from "./snapshot-version.ts";
+import { resolveSnapshotVersion } from "./snapshot-version.ts";
 import { findVault } from "./vault.ts";
 
 /** At a million keys a second, this is enough for the largest state, and much less than its comparison takes. */
@@ -32,7 +32,10 @@ export function createSnapshotChecks(deps: PreflightDeps) {
     const { clusterId, datacenter } = target;
     const client = await clusters.client(clusterId);
     const index = await contents.indexOf(await snapshots.stored(snapshot.id));
-    const versions = { snapshotVersion: versionOf(snapshot, facts), targetVersion: current.consulVersion };
+    const versions = {
+      snapshotVersion: resolveSnapshotVersion(snapshot, facts),
+      targetVersion: current.consulVersion,
+    };
     const labelOf = createLabelerForClusters(await clusters.list());
     const { name: clusterName, addresses } = await clusters.get(clusterId);
     const route = {
@@ -51,10 +54,10 @@ export function createSnapshotChecks(deps: PreflightDeps) {
     const vaults = [await findVault(index, { budgetMs: vaultSearchMs, signal })];
     const fit = { client, datacenter, token, index, facts, ...versions };
     const hasLeader = current.state === "ok";
-    const lines = await contentLines(fit, { route, vaults, hasLeader });
+    const lines = await checkSnapshotContents(fit, { route, vaults, hasLeader });
     if (await areOfOtherCluster(deps, servers, target))
-      lines.unshift(sharedServersLine(labelOf(target), current.leader));
-    return [...lines, ...addressLines(addresses), ...drillLines(snapshot)];
+      lines.unshift(createSharedServersWarning(labelOf(target), current.leader));
+    return [...lines, ...checkServiceAddresses(addresses), ...checkDrillResult(snapshot)];
   }
 
   return { snapshotLines };

@@ -48,14 +48,14 @@ export async function readSnapshotFacts(index: ContentsIndex, nowMs: number): Pr
 /** The accessor of the token with this fingerprint; null where the snapshot has no such token. */
 export async function findTokenBySecret(index: ContentsIndex, fingerprint: string): Promise<string | null> {
   for await (const { fields } of readIndexRecords(index, "acl-token")) {
-    if (fingerprintOf(fields.SecretID) === fingerprint) return text(fields.AccessorID);
+    if (getRedactedFingerprint(fields.SecretID) === fingerprint) return toTextOrEmpty(fields.AccessorID);
   }
   return null;
 }
 
 export async function hasToken(index: ContentsIndex, accessorId: string): Promise<boolean> {
   for await (const { fields } of readIndexRecords(index, "acl-token")) {
-    if (text(fields.AccessorID) === accessorId) return true;
+    if (toTextOrEmpty(fields.AccessorID) === accessorId) return true;
   }
   return false;
 }
@@ -67,7 +67,7 @@ export async function hasValidToken(
   nowMs: number,
 ): Promise<boolean> {
   for await (const { fields } of readIndexRecords(index, "acl-token")) {
-    if (text(fields.AccessorID) === accessorId) return !hasExpired(fields, nowMs);
+    if (toTextOrEmpty(fields.AccessorID) === accessorId) return !hasExpired(fields, nowMs);
   }
   return false;
 }
@@ -77,9 +77,13 @@ export async function findAdministrators(index: ContentsIndex, nowMs: number): P
   const administrators: AdministratorToken[] = [];
   for await (const { fields } of readIndexRecords(index, "acl-token")) {
     const isByPolicy = hasManagementLink(fields);
-    if ((isByPolicy || text(fields.Type) === "management") && !hasExpired(fields, nowMs)) {
-      const accessorId = text(fields.AccessorID);
-      administrators.push({ accessorId, fingerprint: fingerprintOf(fields.SecretID), isByType: !isByPolicy });
+    if ((isByPolicy || toTextOrEmpty(fields.Type) === "management") && !hasExpired(fields, nowMs)) {
+      const accessorId = toTextOrEmpty(fields.AccessorID);
+      administrators.push({
+        accessorId,
+        fingerprint: getRedactedFingerprint(fields.SecretID),
+        isByType: !isByPolicy,
+      });
     }
   }
   return administrators;
@@ -95,10 +99,10 @@ export function isMap(value: FieldValue | undefined): value is RecordFields {
   );
 }
 
-export function text(value: FieldValue | undefined): string {
+export function toTextOrEmpty(value: FieldValue | undefined): string {
   return typeof value === "string" ? value : "";
 }
 
-function fingerprintOf(value: FieldValue | undefined): string | null {
+function getRedactedFingerprint(value: FieldValue | undefined): string | null {
   return isRedactedValue(value) ? value.fingerprint : null;
 }

@@ -21,7 +21,7 @@ export function createTargetFacts(deps: TargetFactsDeps) {
   const { store, snapshots, clusters, health, clock } = deps;
 
   /** Estimated from the last restore of the datacenter, in proportion to the size. */
-  async function expectedMs(clusterId: string, datacenter: string, bytes: number | null) {
+  async function estimateRestoreMs(clusterId: string, datacenter: string, bytes: number | null) {
     const last = await store.lastSucceeded(clusterId, datacenter);
     if (last?.firstByteSentAt == null || last.finishedAt === null || bytes === null) return null;
     const tookMs = Math.max(0, last.finishedAt.getTime() - last.firstByteSentAt.getTime());
@@ -64,7 +64,7 @@ export function createTargetFacts(deps: TargetFactsDeps) {
       needsApproval: restoreApproval === "second-person",
       lastSnapshotBytes: last.bytes,
       lastSnapshotMs: last.ms,
-      expectedMs: await expectedMs(clusterId, datacenter, archiveBytes),
+      expectedMs: await estimateRestoreMs(clusterId, datacenter, archiveBytes),
       withoutSafety: await maySkipSafety(deps, { clusterId, datacenter }, lines),
     };
   };

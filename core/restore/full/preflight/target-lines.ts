@@ -9,32 +9,32 @@ import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatCount, formatShortList, pluralize } from "#core/kernel/words.ts";
 import { type DatacenterHealth, findRestoreObstacle } from "#core/platform/clusters/contract.ts";
 import { describeLeader } from "#core/platform/clusters/names.ts";
-import { block, type CheckResult, pass, warning } from "./line.ts";
+import { type CheckResult, createPreflightBlocker, createPreflightWarning, pass } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 import { readTokenInUse } from "./token-lines.ts";
 
 /** Whether the target responds, has a leader, and has healthy servers. */
-export function healthLines(health: DatacenterHealth, label: string): CheckResult[] {
+export function checkTargetHealth(health: DatacenterHealth, label: string): CheckResult[] {
   const { state, problem, serversHealthy, serversTotal } = health;
   const trouble = findRestoreObstacle(health) ?? state;
   switch (trouble) {
     case "no_leader":
       return [
-        block("target", "The target has no leader", {
+        createPreflightBlocker("target", "The target has no leader", {
           detail: `${ensureFullStop(problem ?? "No cluster leader")} Consul can't restore without a leader.`,
           todo: "Start the servers that are down, or follow the steps on the datacenter's page. Then run the checks again.",
         }),
       ];
     case "unknown":
       return [
-        block("target", `${label} is rate-limiting requests`, {
+        createPreflightBlocker("target", `${label} is rate-limiting requests`, {
           detail: problem ?? "Its leader is unknown.",
           todo: "Run the checks again in a moment. If this continues, raise the limit, or add the address of another server to the cluster.",
         }),
       ];
     case "unreachable":
       return [
-        block("target", `${label} is unreachable`, {
+        createPreflightBlocker("target", `${label} is unreachable`, {
           detail: problem ?? "No response.",
           todo: hasConsulErrorText("unknownDatacenter", problem)
             ? "If the datacenter was renamed, choose its new name as the target."
@@ -44,16 +44,16 @@ export function healthLines(health: DatacenterHealth, label: string): CheckResul
     case "ok":
       return [
         pass("target", "The target is reachable and has a leader", `Leader: ${describeLeader(health)}`),
-        serversLine(serversHealthy, serversTotal),
+        checkServerHealth(serversHealthy, serversTotal),
       ];
     default:
       return trouble satisfies never;
   }
 }
 
-export function serversLine(healthy: number | null, total: number | null): CheckResult {
+export function checkServerHealth(healthy: number | null, total: number | null): CheckResult {
   if (healthy === null || total === null)
-    return warning("servers", "Server health unknown", {
+    return createPreflightWarning("servers", "Server health unknown", {
       reason: "unknown",
       detail: "Autopilot requires operator:read and isn't available right after an election.",
       todo: "Check the servers manually, or use a token with operator:read.",
@@ -61,19 +61,23 @@ export function serversLine(healthy: number | null, total: number | null): Check
     });
   if (healthy === total)
     return pass("servers", `All servers are healthy`, `Autopilot reports ${healthy} of ${total} as healthy`);
-  return warning("servers", `${formatCount(total - healthy)} of ${pluralize(total, "server")} unhealthy`, {
-    reason: "unhealthy",
-    // How many more servers can fail according to autopilot if every server votes.
-    extent: Math.floor(total / 2) + 1 - healthy,
-    detail:
-      "During a restore, the leader is ahead of its followers. With fewer healthy servers, there is less redundancy if it fails.",
-    todo: "Fix the unhealthy servers first if you can.",
-    accept: "I accept restoring with unhealthy servers",
-  });
+  return createPreflightWarning(
+    "servers",
+    `${formatCount(total - healthy)} of ${pluralize(total, "server")} unhealthy`,
+    {
+      reason: "unhealthy",
+      // How many more servers can fail according to autopilot if every server votes.
+      extent: Math.floor(total / 2) + 1 - healthy,
+      detail:
+        "During a restore, the leader is ahead of its followers. With fewer healthy servers, there is less redundancy if it fails.",
+      todo: "Fix the unhealthy servers first if you can.",
+      accept: "I accept restoring with unhealthy servers",
+    },
+  );
 }
 
 /** Nodes of the snapshot whose agents are not members now. */
-export async function nodesLine(
+export async function checkMissingNodes(
   client: ConsulClient,
   datacenter: string,
   facts: Pick<SnapshotFacts, "agentNodes">,
@@ -82,7 +86,10 @@ export async function nodesLine(
   const agents = await readAgentNodes(client, { datacenter, token }).catch(toAppError);
   if (isAppError(agents)) {
     const detail = `Could not read the catalog. ${ensureFullStop(agents.userMessage)}`;
-    return unseenLine(detail, agents.code === "consul_denied" ? otherToken : "run the checks again");
+    return createUnknownMembersWarning(
+      detail,
+      agents.code === "consul_denied" ? otherToken : "run the checks again",
+    );
   }
   // Consul ignores the case of node names.
   const members = new Set(agents.map(({ node }) => node.toLowerCase()));
@@ -101,15 +108,15 @@ export async function nodesLine(
   ).catch(nullIfExpected);
   // Without ACLs, Consul reports no permissions either, but it hides nothing.
   if (rights === null && (await readTokenInUse(client, datacenter, token)).acl)
-    return unseenLine(
+    return createUnknownMembersWarning(
       `Consul didn't list ${pluralize(missing.length, "node")} in the snapshot: ${formatShortList(missing)}. It didn't report whether the token can read ${missing.length === 1 ? "that node" : "those nodes"}.`,
       "run the checks again",
     );
   const hidden = missing.filter((_, at) => rights?.[at] === false);
   const gone = missing.filter((_, at) => rights?.[at] !== false);
   const unseen = `The token can't read ${pluralize(hidden.length, "node")} in the snapshot: ${formatShortList(hidden)}.`;
-  if (gone.length === 0) return unseenLine(unseen, otherToken);
-  return warning(
+  if (gone.length === 0) return createUnknownMembersWarning(unseen, otherToken);
+  return createPreflightWarning(
     "nodes",
     `${pluralize(gone.length, "node")} in the snapshot ${gone.length === 1 ? "is no longer a member" : "are no longer members"}`,
     {
@@ -123,8 +130,8 @@ export async function nodesLine(
 
 const otherToken = "use a token that can read all nodes";
 
-const unseenLine = (detail: string, remedy: string) =>
-  warning("nodes", "Current members unknown", {
+const createUnknownMembersWarning = (detail: string, remedy: string) =>
+  createPreflightWarning("nodes", "Current members unknown", {
     reason: "unknown",
     detail,
     todo: `Compare the members with the snapshot manually, or ${remedy}.`,
@@ -132,23 +139,23 @@ const unseenLine = (detail: string, remedy: string) =>
   });
 
 /** Other operations in the same datacenter. */
-export function othersLine(running: {
+export function checkRunningOperations(running: {
   restores: number;
   takes: number;
   partialRestores: number;
 }): CheckResult {
   if (running.restores > 0)
-    return block("others", "Another restore is running", {
+    return createPreflightBlocker("others", "Another restore is running", {
       detail: "With two restores at once, the result would be undefined.",
       todo: "Wait until it finishes, then run the checks again.",
     });
   if (running.partialRestores > 0)
-    return block("others", "A partial restore is running", {
+    return createPreflightBlocker("others", "A partial restore is running", {
       detail: "A full restore would overwrite the keys that the partial restore writes.",
       todo: "Wait until it finishes, then run the checks again.",
     });
   if (running.takes > 0)
-    return warning("others", "A snapshot is being taken", {
+    return createPreflightWarning("others", "A snapshot is being taken", {
       reason: "taking",
       detail: "It may contain the data from before or after the restore.",
       todo: "Wait a moment, then run the checks again.",

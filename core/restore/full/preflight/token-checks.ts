@@ -4,9 +4,9 @@ import { nullIfExpected } from "#core/kernel/errors.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { TokenCheck } from "../contract.ts";
 import type { PreflightDeps, PreflightTarget } from "./deps.ts";
-import { aclLines } from "./fit-lines.ts";
+import { checkAclAccess } from "./fit-lines.ts";
 import { findTokenBySecret, hasValidToken, readSnapshotFacts, type SnapshotFacts } from "./snapshot-facts.ts";
-import { versionOf } from "./snapshot-version.ts";
+import { resolveSnapshotVersion } from "./snapshot-version.ts";
 
 /** Checks the token that sends the restore, and whether a token still works afterwards. */
 export function createTokenChecks(deps: PreflightDeps) {
@@ -21,11 +21,11 @@ export function createTokenChecks(deps: PreflightDeps) {
     const { datacenter, clusterId, snapshotId } = target;
     const client = await clusters.client(clusterId);
     const index = await contents.indexOf(await snapshots.stored(snapshotId));
-    const snapshotVersion = versionOf(await snapshots.get(snapshotId), facts);
+    const snapshotVersion = resolveSnapshotVersion(await snapshots.get(snapshotId), facts);
     const hasToken = token !== undefined || (await clusters.get(clusterId)).hasToken;
     const accessorId = (await snapshots.openArchive(snapshotId).catch(nullIfExpected))?.tokenAccessorId;
     const hasPreviousToken = accessorId != null && (await hasValidToken(index, accessorId, clock.nowMs()));
-    return aclLines(
+    return checkAclAccess(
       { client, datacenter, token, index, facts, snapshotVersion, targetVersion: facts.consulVersion },
       { hasToken, hasPreviousToken, primary: facts.primary, fingerprintOf },
     );

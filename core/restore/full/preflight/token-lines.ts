@@ -11,7 +11,13 @@ import {
 import { isOlder, parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import { aclsDisabledReason, block, type CheckResult, pass, warning } from "./line.ts";
+import {
+  aclsDisabledReason,
+  type CheckResult,
+  createPreflightBlocker,
+  createPreflightWarning,
+  pass,
+} from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
 /** The token according to the target. `accessorId` null: ACLs are disabled or Consul can't tell. */
@@ -62,7 +68,7 @@ export async function readTokenInUse(
   }
 }
 
-const short = (accessorId: string): string => `${accessorId.slice(0, 4)}…${accessorId.slice(-4)}`;
+const shortenAccessorId = (accessorId: string): string => `${accessorId.slice(0, 4)}…${accessorId.slice(-4)}`;
 
 /** The facts about the snapshot that these checks need, and the version that will load its tokens. */
 type Tokens = Pick<SnapshotFacts, "tokens" | "administrators"> & {
@@ -80,36 +86,36 @@ type Tokens = Pick<SnapshotFacts, "tokens" | "administrators"> & {
  * token.
  * @param survivor the accessor of the token with the same secret in the snapshot; null: there is none.
  */
-export function tokenLines(token: TokenInUse, survivor: string | null, facts: Tokens): CheckResult[] {
+export function checkRestoreToken(token: TokenInUse, survivor: string | null, facts: Tokens): CheckResult[] {
   if (!token.acl) {
     const brings = facts.tokens > 0 ? "the ACL tokens in the snapshot won't be used" : "";
     return [{ ...pass("token", "ACLs are disabled in the target", brings), reason: aclsDisabledReason }];
   }
   if (token.mayRestore === false && !facts.hasToken)
     return [
-      block("token", "ACL token required", {
+      createPreflightBlocker("token", "ACL token required", {
         detail: "ACLs are enabled in the target, but no token is set.",
         todo: `Set a management token for the cluster, or enter one for this restore. ${describeFirstTokenHelp(facts.primary)}`,
       }),
     ];
   if (token.mayRestore === false)
     return [
-      block("token", "The token can't restore snapshots", {
+      createPreflightBlocker("token", "The token can't restore snapshots", {
         detail: token.problem ?? 'Consul requires acl = "write" (a management token) for a restore.',
         todo: "Set a management token for the cluster, or enter one for this restore.",
       }),
     ];
-  return [tokenLine(token, survivor, facts), administratorsLine(facts)];
+  return [checkTokenSurvives(token, survivor, facts), checkManagementTokens(facts)];
 }
 
-function tokenLine(
+function checkTokenSurvives(
   { accessorId, mayRestore, problem, isLocal }: TokenInUse,
   survivor: string | null,
   { hasPreviousToken, ...facts }: Tokens,
 ): CheckResult {
   const primary = facts.primary?.isReplicating ? facts.primary : null;
   if (accessorId === null || mayRestore === null)
-    return warning("token", "Token permissions unknown", {
+    return createPreflightWarning("token", "Token permissions unknown", {
       reason: "unknown",
       detail: problem ?? "Consul didn't report the token's permissions.",
       todo: "Make sure that the token is a management token.",
@@ -119,27 +125,27 @@ function tokenLine(
     return pass(
       "token",
       "The current token is in the snapshot",
-      `Accessor ${short(accessorId)}, a management token`,
+      `Accessor ${shortenAccessorId(accessorId)}, a management token`,
     );
   // Users and Consul identify a token by its secret.
   if (survivor !== null)
     return pass(
       "token",
       "The current token keeps working",
-      `The snapshot contains its SecretID with a different AccessorID: ${short(survivor)} instead of ${short(accessorId)}`,
+      `The snapshot contains its SecretID with a different AccessorID: ${shortenAccessorId(survivor)} instead of ${shortenAccessorId(accessorId)}`,
     );
   if (primary?.acls === "policies" && !isLocal)
     return pass("token", "The current token keeps working", `${primary.datacenter} validates the token`);
   if (primary?.acls === "tokens" && !isLocal)
-    return warning("token", "The current token stops working for a few minutes", {
+    return createPreflightWarning("token", "The current token stops working for a few minutes", {
       reason: "replicated",
-      detail: `Accessor ${short(accessorId)} isn't in the snapshot. Consul rejects it until it is replicated from ${primary.datacenter} again.`,
+      detail: `Accessor ${shortenAccessorId(accessorId)} isn't in the snapshot. Consul rejects it until it is replicated from ${primary.datacenter} again.`,
       todo: "To compare right after the restore, enter a token that is in the snapshot.",
       accept: "The token may be rejected for a few minutes after the restore",
     });
-  const line = warning("token", "The current token stops working after the restore", {
+  const line = createPreflightWarning("token", "The current token stops working after the restore", {
     reason: "gone",
-    detail: `Accessor ${short(accessorId)} isn't in the snapshot. After the restore, Consul rejects it with "ACL not found".`,
+    detail: `Accessor ${shortenAccessorId(accessorId)} isn't in the snapshot. After the restore, Consul rejects it with "ACL not found".`,
     todo: hasPreviousToken
       ? "Snapkeep verifies the result with the token that took the snapshot. Further snapshots need a token from the snapshot, too."
       : "Have a token ready that is in the snapshot.",
@@ -148,7 +154,7 @@ function tokenLine(
   return hasPreviousToken ? { ...line, hasPreviousToken } : line;
 }
 
-function administratorsLine({ administrators, tokens, targetVersion, primary }: Tokens): CheckResult {
+function checkManagementTokens({ administrators, tokens, targetVersion, primary }: Tokens): CheckResult {
   const target = parseConsulVersion(targetVersion);
   const countsType = target === null || isOlder(target, tokenRulesGone);
   const able = administrators.filter(({ isByType }) => countsType || !isByType);
@@ -168,7 +174,7 @@ function administratorsLine({ administrators, tokens, targetVersion, primary }: 
     primary === undefined
       ? "Consul didn't report whether this is a secondary datacenter, which gets its tokens from the primary."
       : "Otherwise you have to bootstrap ACLs again.";
-  return warning("administrators", "No management token after the restore", {
+  return createPreflightWarning("administrators", "No management token after the restore", {
     reason: "none",
     detail:
       tokens === 0

@@ -5,7 +5,7 @@ import {
   createTestKvRecord,
   makeIndex,
 } from "#core/engine/archive/contents-index/index-for-tests.ts";
-import { findVault, vaultLines } from "./vault.ts";
+import { checkVaultStorage, findVault } from "./vault.ts";
 
 const signal = new AbortController().signal;
 /** More than one batch, all before "vault" and after "app". */
@@ -38,7 +38,7 @@ describe("Vault's storage in a snapshot", () => {
   it("gets a warning if the search for it ran out of time", async () => {
     const found = await look([...many, `${late}core/seal-config`], 0);
     expect(found).toEqual({ path: null, isWhole: false });
-    expect(vaultLines(found, 20_001, null)).toMatchObject([
+    expect(checkVaultStorage(found, 20_001, null)).toMatchObject([
       {
         name: "vault",
         result: "warning",
@@ -55,7 +55,7 @@ describe("Vault's storage in a snapshot", () => {
       60_000,
     );
     expect(found).toEqual({ path: null, isWhole: true });
-    expect(vaultLines(found, 20_004, null)).toEqual([]);
+    expect(checkVaultStorage(found, 20_004, null)).toEqual([]);
     expect(await look([], 0)).toEqual({ path: null, isWhole: true });
   });
 

@@ -3,7 +3,7 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 import { parseVaultStoragePath, vaultMarks } from "#core/engine/archive/index.ts";
 import { createVaultWarning } from "#core/engine/consul/index.ts";
 import { formatCount } from "#core/kernel/words.ts";
-import { type CheckResult, warning } from "./line.ts";
+import { type CheckResult, createPreflightWarning } from "./line.ts";
 
 /** Matches both marks and few other keys, so that one search is enough. */
 const markPattern = "*core/?e*";
@@ -55,18 +55,18 @@ async function findUsual(kv: ContentsIndex["kv"]): Promise<string | null> {
 }
 
 /** @param isLocked whether an active Vault holds its lock now; null: not known. */
-export function vaultLines(
+export function checkVaultStorage(
   { path, isWhole }: VaultSearch,
   keys: number,
   isLocked: boolean | null,
 ): CheckResult[] {
   if (path === null) return isWhole ? [] : [searchTimedOutLine(keys)];
   const { title, ...words } = createVaultWarning(path, isLocked);
-  return [warning("vault", title, { reason: "found", ...words })];
+  return [createPreflightWarning("vault", title, { reason: "found", ...words })];
 }
 
 function searchTimedOutLine(keys: number): CheckResult {
-  return warning("vault", "The snapshot may contain Vault's storage", {
+  return createPreflightWarning("vault", "The snapshot may contain Vault's storage", {
     reason: "not_looked_through",
     detail: `The snapshot has too many keys (${formatCount(keys)}) to check them all. There is no Vault storage under paths starting with "${usualHead}".`,
     todo: "Check whether Vault uses this Consul as storage under another path. If so, seal or stop it before the restore and start it again afterwards.",

@@ -6,7 +6,7 @@ import {
   makeIndex,
 } from "#core/engine/archive/contents-index/index-for-tests.ts";
 import type { Inspection, RecordFields } from "#core/engine/archive/contract.ts";
-import { type VersionQuestion, versionLines } from "./version-lines.ts";
+import { checkEditionAndVersion, type VersionQuestion } from "./version-lines.ts";
 
 type Wanted = {
   from: string | null;
@@ -24,7 +24,7 @@ async function look({ from, into, types = [0], kinds = [], edition = "community"
     inspection: { edition } as Inspection,
   } satisfies VersionQuestion["facts"];
   const index = await openContentsIndex(createTestIndexSource(makeIndex(records)));
-  const [editionLine, versionLine] = await versionLines({
+  const [editionLine, versionLine] = await checkEditionAndVersion({
     facts,
     index,
     snapshotVersion: from,

@@ -14,8 +14,8 @@ import {
   parseConsulVersion,
 } from "#core/kernel/consul-version.ts";
 import { formatCount, formatShortList, pluralize } from "#core/kernel/words.ts";
-import { droppedBy, tokensByRules } from "./fields.ts";
-import { block, type CheckResult, pass, warning } from "./line.ts";
+import { countLegacyRuleTokens, findUnsupportedData } from "./fields.ts";
+import { type CheckResult, createPreflightBlocker, createPreflightWarning, pass } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
 export type VersionQuestion = {
@@ -29,14 +29,14 @@ export type VersionQuestion = {
 };
 
 /** Whether the target can load the archive's records. A server that can't would crash, and then all others. */
-export async function versionLines(question: VersionQuestion): Promise<CheckResult[]> {
-  return [editionLine(question), await versionLine(question)];
+export async function checkEditionAndVersion(question: VersionQuestion): Promise<CheckResult[]> {
+  return [checkConsulEdition(question), await checkConsulVersion(question)];
 }
 
 export const hasEnterpriseRecords = ({ inspection, configKinds }: VersionQuestion["facts"]): boolean =>
   inspection.edition === "enterprise" || configKinds.some(isEnterpriseKind);
 
-export function editionLine({ facts, serverBuild }: Omit<VersionQuestion, "index">): CheckResult {
+export function checkConsulEdition({ facts, serverBuild }: Omit<VersionQuestion, "index">): CheckResult {
   const types = facts.types.filter(({ type }) => isEnterpriseType(type));
   const kinds = facts.configKinds.filter(isEnterpriseKind);
   if (!hasEnterpriseRecords(facts)) return pass("edition", "Snapshot from Consul Community Edition", "");
@@ -46,30 +46,30 @@ export function editionLine({ facts, serverBuild }: Omit<VersionQuestion, "index
   const detail = `The snapshot contains Consul Enterprise records (${typeNames.length === 0 ? "namespaces or partitions" : formatShortList(typeNames)}).`;
   const version = parseConsulVersion(serverBuild);
   if (version === null)
-    return warning("edition", "The snapshot is from Consul Enterprise", {
+    return createPreflightWarning("edition", "The snapshot is from Consul Enterprise", {
       reason: "unknown",
       detail: `${detail} The target's edition is unknown.`,
       todo: "Make sure that the target runs Consul Enterprise.",
       accept: "The target runs Consul Enterprise",
     });
   if (hasDowngradeMode(version) && kinds.length === 0)
-    return warning("edition", "Enterprise snapshot, Community Edition target", {
+    return createPreflightWarning("edition", "Enterprise snapshot, Community Edition target", {
       reason: "downgrade mode",
       detail: `${detail} ${serverBuild} skips them only if every server was started with ${downgradeMode}. Otherwise, the leader crashes. Data from other namespaces and partitions is merged into the default one, and only one of several records with the same name is kept.`,
       todo: "Try it on a test server with this variable, and then set it on every server. Or use a partial restore.",
       accept: `Every server of the target was started with ${downgradeMode}`,
     });
-  return block("edition", "Enterprise snapshot, Community Edition target", {
+  return createPreflightBlocker("edition", "Enterprise snapshot, Community Edition target", {
     detail: `${detail} The target runs ${serverBuild}. Its leader crashes when it reads them.`,
     todo: "Restore into Consul Enterprise, or use a partial restore.",
   });
 }
 
-async function versionLine(question: VersionQuestion): Promise<CheckResult> {
+async function checkConsulVersion(question: VersionQuestion): Promise<CheckResult> {
   const { snapshotVersion, targetVersion } = question;
   const target = parseConsulVersion(targetVersion);
   if (target === null)
-    return warning("version", "Target version unknown", {
+    return createPreflightWarning("version", "Target version unknown", {
       reason: "unknown",
       detail: "Consul reports server versions only to tokens with operator:read.",
       todo: "Make sure that the servers run the same version that took the snapshot.",
@@ -83,17 +83,21 @@ async function versionLine(question: VersionQuestion): Promise<CheckResult> {
     targetVersion: `${target.join(".")}${isEnterprise(question.serverBuild) ? "+ent" : ""}`,
   });
   if (refused.length > 0)
-    return block("version", `Consul ${targetVersion} can't load this snapshot`, {
+    return createPreflightBlocker("version", `Consul ${targetVersion} can't load this snapshot`, {
       detail: `Unknown record types: ${formatShortList(refused)}. The leader crashes when it reads such a record.`,
       todo: `Restore into ${snapshotVersion ?? "the version that took it"}, or use a partial restore.`,
     });
   if (doubtful.length > 0)
-    return warning("version", `Consul ${targetVersion} may not be able to load this snapshot`, {
-      reason: "unheard of",
-      detail: `Snapkeep doesn't know ${formatShortList(doubtful)}. ${isOwn ? "The snapshot is from the same Consul version, which should be able to load them." : "If Consul doesn't know them either, the leader crashes."}`,
-      todo: "Run a drill with the target's Consul version first.",
-      accept: `Consul ${targetVersion} can load this snapshot`,
-    });
+    return createPreflightWarning(
+      "version",
+      `Consul ${targetVersion} may not be able to load this snapshot`,
+      {
+        reason: "unheard of",
+        detail: `Snapkeep doesn't know ${formatShortList(doubtful)}. ${isOwn ? "The snapshot is from the same Consul version, which should be able to load them." : "If Consul doesn't know them either, the leader crashes."}`,
+        todo: "Run a drill with the target's Consul version first.",
+        accept: `Consul ${targetVersion} can load this snapshot`,
+      },
+    );
   return compareVersions(question, target, parseConsulVersion(snapshotVersion));
 }
 
@@ -108,21 +112,23 @@ async function compareVersions(
     return pass("version", supportText, `${typeCountText}; the snapshot's Consul version is unknown`);
   const todo = "Run a drill with the target's Consul version first.";
   if (isOlder(target, source)) {
-    return warning("version", `Downgrade from Consul ${snapshotVersion} to ${targetVersion}`, {
+    return createPreflightWarning("version", `Downgrade from Consul ${snapshotVersion} to ${targetVersion}`, {
       reason: "downgrade",
-      detail: `${supportText} (${typeCountText}).${await lostWords(target, index)}`,
+      detail: `${supportText} (${typeCountText}).${await describeDroppedData(target, index)}`,
       todo,
       accept: `I want to downgrade to Consul ${targetVersion}`,
     });
   }
   if (source[0] === target[0] && source[1] === target[1]) return pass("version", supportText, typeCountText);
   const powerless =
-    isOlder(source, tokenRulesGone) && !isOlder(target, tokenRulesGone) ? await tokensByRules(index) : 0;
+    isOlder(source, tokenRulesGone) && !isOlder(target, tokenRulesGone)
+      ? await countLegacyRuleTokens(index)
+      : 0;
   const tokens =
     powerless === 0
       ? ""
       : ` ${pluralize(powerless, "token from before Consul 1.4 loses its", "tokens from before Consul 1.4 lose their")} permissions, because Consul 1.15 and later ignore token rules and types.`;
-  return warning(
+  return createPreflightWarning(
     "version",
     `The snapshot is from Consul ${snapshotVersion}, the target runs ${targetVersion}`,
     {
@@ -135,8 +141,8 @@ async function compareVersions(
 }
 
 /** Describes data that an older version silently drops. Empty if there is none. */
-async function lostWords(target: ConsulVersion, index: ContentsIndex): Promise<string> {
-  const { fields, portless, reversesMatch } = await droppedBy(target, index);
+async function describeDroppedData(target: ConsulVersion, index: ContentsIndex): Promise<string> {
+  const { fields, portless, reversesMatch } = await findUnsupportedData(target, index);
   const ports =
     portless.length === 0
       ? ""

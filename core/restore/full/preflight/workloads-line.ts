@@ -1,6 +1,6 @@
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import type { ExplainedStep } from "#core/restore/verdict/contract.ts";
-import { type CheckResult, warning } from "./line.ts";
+import { type CheckResult, createPreflightWarning } from "./line.ts";
 import type { WorkloadImpact } from "./workloads.ts";
 
 const manual = "/manual/restores#workloads";
@@ -8,7 +8,7 @@ const namesInWarning = 10;
 const namesInStep = 100;
 
 /** Warns if workloads started or stopped after the snapshot, and Consul doesn't correct that. */
-export function workloadLines(workloads: WorkloadImpact): CheckResult[] {
+export function checkAffectedWorkloads(workloads: WorkloadImpact): CheckResult[] {
   const { cutOff, tokens, registrations, stopped } = workloads;
   if (cutOff.count + stopped.count === 0) return [];
   const dead = pluralize(stopped.count, "stopped service instance comes", "stopped service instances come");
@@ -19,7 +19,7 @@ export function workloadLines(workloads: WorkloadImpact): CheckResult[] {
     ? `${pluralize(cutOff.count, "workload loses its", "workloads lose their")} ACL token or registration`
     : `${dead} back`;
   const act = isCutOff ? "restart these workloads" : "deregister the stopped instances";
-  const line = warning("workloads", title, {
+  const line = createPreflightWarning("workloads", title, {
     reason: "changed",
     extent: cutOff.count + stopped.count,
     detail: [...(isCutOff ? [lost] : []), ...(stopped.count > 0 ? [back] : [])].join(" "),
@@ -29,11 +29,11 @@ export function workloadLines(workloads: WorkloadImpact): CheckResult[] {
   return [{ ...line, workloads }];
 }
 
-export const workloadsIn = (lines: readonly CheckResult[]): WorkloadImpact | undefined =>
+export const findWorkloadImpactInChecks = (lines: readonly CheckResult[]): WorkloadImpact | undefined =>
   lines.find(({ name }) => name === "workloads")?.workloads;
 
 /** What to do for these workloads after the restore. */
-export function workloadSteps(workloads: WorkloadImpact | undefined): ExplainedStep[] {
+export function buildWorkloadSteps(workloads: WorkloadImpact | undefined): ExplainedStep[] {
   if (workloads === undefined) return [];
   const { cutOff, stopped } = workloads;
   const restart = {

@@ -4,7 +4,7 @@ import type { RecordFields } from "#core/engine/archive/contract.ts";
 import { isIssuedToken } from "#core/engine/archive/identity/index.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
-import { hasExpired, isMap, text } from "./snapshot-facts.ts";
+import { hasExpired, isMap, toTextOrEmpty } from "./snapshot-facts.ts";
 
 /** A number of tokens or instances, and the names of their services. */
 const affected = z.object({ count: z.number(), names: z.array(z.string()) });
@@ -34,21 +34,21 @@ export function findWorkloadImpact(
   sides: { live: Outline; snapshot: Outline },
   nowMs: number,
 ): WorkloadImpact {
-  const live = workloadsOf(sides.live, nowMs);
-  const snapshot = workloadsOf(sides.snapshot, nowMs);
-  const tokens = onlyIn(live.tokens, snapshot.tokens);
+  const live = extractWorkloads(sides.live, nowMs);
+  const snapshot = extractWorkloads(sides.snapshot, nowMs);
+  const tokens = subtractByKey(live.tokens, snapshot.tokens);
   const tokensOf = byName(tokens);
   // An agent registers its services again, unless their token is gone.
-  const instances = onlyIn(live.instances, snapshot.instances).filter(
+  const instances = subtractByKey(live.instances, snapshot.instances).filter(
     ({ name, hasAgent }) => !hasAgent || tokensOf.has(name),
   );
   const instancesOf = byName(instances);
   // A service without any instance may be what the user wants to have back.
   const running = byName([...live.instances.values()]);
-  const stopped = onlyIn(snapshot.instances, live.instances).filter(
+  const stopped = subtractByKey(snapshot.instances, live.instances).filter(
     ({ name, hasAgent }) => !hasAgent && running.has(name),
   );
-  const names = namesOf([...tokens, ...instances]);
+  const names = getSortedNames([...tokens, ...instances]);
   // Consul doesn't record which instance uses which token. Usually, each has its own.
   const counts = names.map((name) =>
     Math.max(tokensOf.get(name)?.length ?? 0, instancesOf.get(name)?.length ?? 0),
@@ -57,43 +57,52 @@ export function findWorkloadImpact(
     cutOff: { count: counts.reduce((sum, count) => sum + count, 0), names },
     tokens: tokens.length,
     registrations: instances.length,
-    stopped: { count: stopped.length, names: namesOf(stopped) },
+    stopped: { count: stopped.length, names: getSortedNames(stopped) },
     hasIntentionsBack: [...snapshot.intentions].some((id) => !live.intentions.has(id)),
   };
 }
 
 const byName = (workloads: readonly Named[]) => groupBy(workloads, ({ name }) => name);
-const namesOf = (workloads: readonly Named[]): string[] => [...byName(workloads).keys()].sort(compareNames);
-const onlyIn = <Value>(entries: ReadonlyMap<string, Value>, others: ReadonlyMap<string, Value>): Value[] =>
-  [...entries].filter(([id]) => !others.has(id)).map(([, value]) => value);
+const getSortedNames = (workloads: readonly Named[]): string[] =>
+  [...byName(workloads).keys()].sort(compareNames);
+const subtractByKey = <Value>(
+  entries: ReadonlyMap<string, Value>,
+  others: ReadonlyMap<string, Value>,
+): Value[] => [...entries].filter(([id]) => !others.has(id)).map(([, value]) => value);
 
-function workloadsOf({ records, instances, agentNodes }: Outline, nowMs: number): Workloads {
+function extractWorkloads({ records, instances, agentNodes }: Outline, nowMs: number): Workloads {
   const tokens = records.filter((record) => isIssuedToken(record) && !hasExpired(record.fields, nowMs));
   return {
-    tokens: new Map(tokens.map(({ identity, fields }) => [identity, { name: holderOf(fields) }])),
+    tokens: new Map(tokens.map(({ identity, fields }) => [identity, { name: describeTokenHolder(fields) }])),
     instances: new Map(instances.map(({ id, name, node }) => [id, { name, hasAgent: agentNodes.has(node) }])),
-    intentions: new Set(records.flatMap(intentionsIn)),
+    intentions: new Set(records.flatMap(toIntentionKeys)),
   };
 }
 
 /** Each intention with its effect. Since Consul 1.9, one config entry has all intentions of a destination. */
-function intentionsIn({ kind, identity, fields }: Outline["records"][number]): string[] {
-  if (kind === "intention") return [`${identity} ${text(fields.Action)}`];
-  const sources = isMap(fields.Entry) ? mapsIn(fields.Entry.Sources) : [];
-  return sources.map(({ Peer, Name, Action }) => [identity, Peer, Name, Action].map(text).join(" "));
+function toIntentionKeys({ kind, identity, fields }: Outline["records"][number]): string[] {
+  if (kind === "intention") return [`${identity} ${toTextOrEmpty(fields.Action)}`];
+  const sources = isMap(fields.Entry) ? toMapList(fields.Entry.Sources) : [];
+  return sources.map(({ Peer, Name, Action }) => [identity, Peer, Name, Action].map(toTextOrEmpty).join(" "));
 }
 
 /** The service of a token, or else where it is from. */
-function holderOf({ ServiceIdentities, TemplatedPolicies, AuthMethod, Description }: RecordFields): string {
-  const [identity] = mapsIn(ServiceIdentities);
-  const variables = mapsIn(TemplatedPolicies).find(
+function describeTokenHolder({
+  ServiceIdentities,
+  TemplatedPolicies,
+  AuthMethod,
+  Description,
+}: RecordFields): string {
+  const [identity] = toMapList(ServiceIdentities);
+  const variables = toMapList(TemplatedPolicies).find(
     ({ TemplateName }) => TemplateName === "builtin/service",
   )?.TemplateVariables;
-  const service = text(identity?.ServiceName) || (isMap(variables) ? text(variables.Name) : "");
+  const service =
+    toTextOrEmpty(identity?.ServiceName) || (isMap(variables) ? toTextOrEmpty(variables.Name) : "");
   if (service !== "") return service;
-  if (text(AuthMethod) !== "") return `logins with ${text(AuthMethod)}`;
-  return text(Description).startsWith("Vault") ? "tokens from Vault" : "tokens from Nomad";
+  if (toTextOrEmpty(AuthMethod) !== "") return `logins with ${toTextOrEmpty(AuthMethod)}`;
+  return toTextOrEmpty(Description).startsWith("Vault") ? "tokens from Vault" : "tokens from Nomad";
 }
 
-const mapsIn = (value: RecordFields[string] | undefined): RecordFields[] =>
+const toMapList = (value: RecordFields[string] | undefined): RecordFields[] =>
   Array.isArray(value) ? value.filter(isMap) : [];

@@ -7,9 +7,9 @@ import {
   repairNodesInput,
   restoreRef,
 } from "../contract.ts";
-import { secretsFrom } from "../new-row.ts";
+import { toRestoreSecrets } from "../new-row.ts";
 import type { RestoreService } from "../service.ts";
-import { previousTokenText, repairedText } from "./words.ts";
+import { describeRepairedNodes, describeSavedPreviousToken } from "./words.ts";
 
 type Target = {
   kind: string;
@@ -34,7 +34,7 @@ export function createRepairOperations(restores: RestoreService, targetOf: (id: 
       audit: "read",
       auditAction: "restore.plan_node_repair",
       target: (_, input) => targetOf(input.id),
-      run: async (_, input) => repairs.planNodes(await row(input.id), secretsFrom(input).token),
+      run: async (_, input) => repairs.planNodes(await row(input.id), toRestoreSecrets(input).token),
     }),
     "restores.repairNodes": defineOperation({
       api: ["POST /restores/{id}/nodes/repair", "Update the IDs and addresses of replaced nodes"],
@@ -47,9 +47,9 @@ export function createRepairOperations(restores: RestoreService, targetOf: (id: 
       auditAction: "restore.repair_nodes",
       target: (_, input) => targetOf(input.id),
       reason: (input) => input.reason,
-      judge: (repaired) => ({ outcome: "ok", detail: repairedText(repaired) }),
+      judge: (repaired) => ({ outcome: "ok", detail: describeRepairedNodes(repaired) }),
       run: async (_, input) =>
-        repairs.repairNodes(await row(input.id), secretsFrom(input).token, input.endSessions),
+        repairs.repairNodes(await row(input.id), toRestoreSecrets(input).token, input.endSessions),
     }),
     "restores.dismissRepairs": defineOperation({
       api: [
@@ -84,7 +84,7 @@ export function createRepairOperations(restores: RestoreService, targetOf: (id: 
         const target = await targetOf(input.id);
         return { ...target, scopes: target.scopes.map((scope) => ({ ...scope, datacenter: null })) };
       },
-      judge: ({ accessorId }) => ({ outcome: "ok", detail: previousTokenText(accessorId) }),
+      judge: ({ accessorId }) => ({ outcome: "ok", detail: describeSavedPreviousToken(accessorId) }),
       run: async (_, input) => ({ accessorId: await repairs.usePreviousToken(await row(input.id)) }),
     }),
   };

@@ -6,7 +6,7 @@ import {
   restoreRow,
 } from "#testing/fixtures/approval-fixture.ts";
 import { userWith } from "#testing/runtime.ts";
-import { previousAccessorOf, whyNotSaveToken } from "./previous-token.ts";
+import { explainSaveTokenRefusal, findRestoredSnapshotAccessor } from "./previous-token.ts";
 
 let fixture: ApprovalFixture;
 prepareApprovalFixture((opened) => {
@@ -35,7 +35,7 @@ it.each<[string, Situation, string | null]>([
     await fixture.changeCluster({ addressesJson: JSON.stringify(addresses) });
     const sent = { allSentAt: at(0), addressesJson: JSON.stringify([address]) };
     const restore = await fixture.prisma.restore.create({ data: restoreRow("r-1", { ...sent, ...row }) });
-    expect(await previousAccessorOf(fixture.services, restore)).toBe(found);
+    expect(await findRestoredSnapshotAccessor(fixture.services, restore)).toBe(found);
   },
 );
 
@@ -58,7 +58,7 @@ it.each([
   ["a restorer", userWith("restorer"), false],
   ["nobody", null, false],
 ])("decides whether a restore by %s saves that token", (_, caller, isSaved) => {
-  expect(whyNotSaveToken(caller, { clusterId: "c-1" }) === null).toBe(isSaved);
+  expect(explainSaveTokenRefusal(caller, { clusterId: "c-1" }) === null).toBe(isSaved);
 });
 
 it.each([

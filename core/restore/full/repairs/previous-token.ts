@@ -14,7 +14,7 @@ type Deps = { clusters: ClusterService; snapshots: SnapshotService; contents: Co
  * received the whole archive, and therefore learns nothing new.
  * @returns null if it is unknown or can't be used.
  */
-export async function previousAccessorOf(
+export async function findRestoredSnapshotAccessor(
   { clusters, snapshots }: Pick<Deps, "clusters" | "snapshots">,
   row: RestoreRecord,
 ): Promise<string | null> {
@@ -26,7 +26,7 @@ export async function previousAccessorOf(
 
 /** Reads that token's secret from the archive. Snapkeep never uses any other token from an archive. */
 export async function readPreviousToken(deps: Deps, row: RestoreRecord): Promise<string | null> {
-  const accessorId = await previousAccessorOf(deps, row);
+  const accessorId = await findRestoredSnapshotAccessor(deps, row);
   if (accessorId === null) return null;
   // A secondary datacenter's snapshot may not contain the token.
   const record = await deps.contents
@@ -40,7 +40,7 @@ export async function readPreviousToken(deps: Deps, row: RestoreRecord): Promise
 }
 
 /** Why this caller's restore can't save a token, or null. The token belongs to the whole cluster. */
-export function whyNotSaveToken(
+export function explainSaveTokenRefusal(
   caller: Caller | null,
   { clusterId }: Pick<RestoreRecord, "clusterId">,
 ): string | null {

@@ -5,7 +5,7 @@ import type { Where } from "#core/restore/new-servers/index.ts";
 import { assertSameServersAnswer } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { RepairsDeps } from "./deps.ts";
-import { previousAccessorOf, readPreviousToken } from "./previous-token.ts";
+import { findRestoredSnapshotAccessor, readPreviousToken } from "./previous-token.ts";
 
 /** @returns null if Consul can't tell now. */
 export const isRejected = ({ client, datacenter, token }: Where): Promise<boolean | null> =>
@@ -33,7 +33,7 @@ export function createSavedToken(deps: RepairsDeps) {
   }
 
   /** Why Snapkeep can't change the cluster's token at all, or null. */
-  async function whyFixed(row: RestoreRecord): Promise<string | null> {
+  async function findFixedTokenReason(row: RestoreRecord): Promise<string | null> {
     const cluster = await clusters.get(row.clusterId ?? "").catch(nullIfNotFound);
     return cluster && explainFixedToken(cluster);
   }
@@ -42,7 +42,10 @@ export function createSavedToken(deps: RepairsDeps) {
   async function whyNoPreviousToken(row: RestoreRecord): Promise<string | null> {
     const unknownText =
       "Snapkeep can't use the token that took this snapshot. Edit the cluster and enter a token from the snapshot.";
-    return (await whyFixed(row)) ?? ((await previousAccessorOf(deps, row)) === null ? unknownText : null);
+    return (
+      (await findFixedTokenReason(row)) ??
+      ((await findRestoredSnapshotAccessor(deps, row)) === null ? unknownText : null)
+    );
   }
 
   /** @returns the AccessorID of the new token. @throws AppError `conflict` unless Consul rejects the saved one. */
@@ -84,6 +87,6 @@ export function createSavedToken(deps: RepairsDeps) {
       replace(row, await whyNoPreviousToken(row), () => readPreviousToken(deps, row)),
     /** Saves a token that a user has entered. */
     saveToken: async (row: RestoreRecord, token: string): Promise<string> =>
-      replace(row, await whyFixed(row), async () => token),
+      replace(row, await findFixedTokenReason(row), async () => token),
   };
 }

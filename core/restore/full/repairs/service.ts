@@ -4,9 +4,9 @@ import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { createTurns } from "#core/kernel/turns.ts";
 import {
   areStillStranded,
+  buildNodeRepairPlan,
   findStaleNodes,
   hasSameAddress,
-  planRepair,
   type ReplacedNode,
   repairNodes,
   type Where,
@@ -20,7 +20,7 @@ import {
 } from "../contract.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
 import { readArchived } from "../preflight/new-servers-lines.ts";
-import { assertSameServersAnswer, clientForRepair, doOtherServersAnswer } from "../same-servers.ts";
+import { areOtherServersAnswering, assertSameServersAnswer, createRepairClient } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { RepairsDeps } from "./deps.ts";
 import { readPreviousToken } from "./previous-token.ts";
@@ -30,7 +30,7 @@ const storedRepairs = defineStoredJson("the open repairs of a restore", openRepa
 
 export type Repairs = ReturnType<typeof createRepairs>;
 
-export const openRepairsOf = ({
+export const parseOpenRepairs = ({
   openRepairsJson,
 }: Pick<RestoreRecord, "openRepairsJson">): OpenRepairs | null =>
   openRepairsJson === null ? null : storedRepairs.read(openRepairsJson);
@@ -51,12 +51,12 @@ export function createRepairs(deps: RepairsDeps) {
   });
   let isStopped = false;
 
-  async function whereOf({ clusterId, datacenter }: RestoreRecord, token?: string): Promise<Where> {
+  async function loadConsulAccess({ clusterId, datacenter }: RestoreRecord, token?: string): Promise<Where> {
     return { client: await clusters.client(clusterId ?? ""), datacenter, token };
   }
 
-  async function replacedOf(row: RestoreRecord): Promise<ReplacedNode[]> {
-    return (await store.linesOf(row)).flatMap(({ replaced }) => replaced ?? []);
+  async function readReplacedNodes(row: RestoreRecord): Promise<ReplacedNode[]> {
+    return (await store.readPreflightChecks(row)).flatMap(({ replaced }) => replaced ?? []);
   }
 
   /**
@@ -65,21 +65,21 @@ export function createRepairs(deps: RepairsDeps) {
    * then, so that a complete result can replace an unreadable one.
    */
   async function findOpen(row: RestoreRecord, token: string | undefined): Promise<OpenRepairs> {
-    const replaced = await replacedOf(row);
+    const replaced = await readReplacedNodes(row);
     // Until a check has seen otherwise, the nodes that the preflight found count as stale.
-    const last = () =>
-      openRepairsOf(row) ?? {
+    const getLastKnownRepairs = () =>
+      parseOpenRepairs(row) ?? {
         staleNodes: row.state === "succeeded" ? 0 : replaced.length,
         unsyncedNodes: 0,
         isTokenRejected: false,
       };
-    const saved = await whereOf(row);
+    const saved = await loadConsulAccess(row);
     const { hasToken } = await clusters.get(row.clusterId ?? "");
     const hasWorked = await hasWorkedSince(row);
-    const wasRejected = () => last().isTokenRejected && !hasWorked;
+    const wasRejected = () => getLastKnownRepairs().isTokenRejected && !hasWorked;
     const isRejectedNow = hasToken && ((await isRejected(saved)) ?? wasRejected());
     // If snapshots have worked since the restore, a new rejection has another cause, such as replaced servers.
-    const isTokenRejected = isRejectedNow && (!hasWorked || last().isTokenRejected);
+    const isTokenRejected = isRejectedNow && (!hasWorked || getLastKnownRepairs().isTokenRejected);
     const working = isTokenRejected
       ? (token ?? (await readPreviousToken(deps, row)) ?? undefined)
       : undefined;
@@ -87,11 +87,11 @@ export function createRepairs(deps: RepairsDeps) {
       findStaleNodes({ ...saved, token: used }, replaced).catch(nullIfExpected);
     const nodes = (await read(working)) ?? (token === working ? null : await read(token));
     for (const used of new Set([working, token]))
-      if (await doOtherServersAnswer(deps, row, used))
-        return { ...last(), isTokenRejected: wasRejected(), hasOtherServers: true };
-    if (nodes === null) return { ...last(), isTokenRejected };
+      if (await areOtherServersAnswering(deps, row, used))
+        return { ...getLastKnownRepairs(), isTokenRejected: wasRejected(), hasOtherServers: true };
+    if (nodes === null) return { ...getLastKnownRepairs(), isTokenRejected };
     const stranded = areStillStranded(nodes.members, clock.nowMs() - row.startedAt.getTime())
-      ? (await store.linesOf(row)).flatMap((line) => line.stranded ?? [])
+      ? (await store.readPreflightChecks(row)).flatMap((line) => line.stranded ?? [])
       : [];
     const absentNodes = Math.max(nodes.absent.length, stranded.length);
     return {
@@ -116,9 +116,9 @@ export function createRepairs(deps: RepairsDeps) {
   /** Saves the repairs that this restore still needs. */
   const check = (id: string, token?: string): Promise<void> => inTurn(() => checkNow(id, token), id);
 
-  async function dismissNow(id: string): Promise<void> {
+  async function dismissOpenRepairs(id: string): Promise<void> {
     const row = await store.find(id);
-    if (row === null || !openRepairsOf(row)?.hasOtherServers)
+    if (row === null || !parseOpenRepairs(row)?.hasOtherServers)
       throw createConflictError("Only open repairs can be dismissed, and only while other servers answer.");
     await store.update(id, { openRepairsJson: null });
   }
@@ -128,7 +128,7 @@ export function createRepairs(deps: RepairsDeps) {
     if (row.state !== "succeeded" && row.state !== "unknown")
       throw createConflictError("This restore hasn't replaced any data, so there is nothing to repair.");
     if (await isOtherConsul(clusters, row)) throw createConflictError(`${otherConsulText}.`);
-    if ((await store.busyIn(row.clusterId ?? "", row.datacenter)) > 0)
+    if ((await store.countBusyRestores(row.clusterId ?? "", row.datacenter)) > 0)
       throw createConflictError("A restore is running. Wait until it finishes.");
   }
 
@@ -139,7 +139,7 @@ export function createRepairs(deps: RepairsDeps) {
       archive === null
         ? { nodes: new Map(), sessions: new Map() }
         : await readArchived(await contents.indexOf(archive));
-    return { archived, replaced: await replacedOf(row) };
+    return { archived, replaced: await readReplacedNodes(row) };
   }
 
   async function checkEachOpen(): Promise<void> {
@@ -151,13 +151,13 @@ export function createRepairs(deps: RepairsDeps) {
     token: string | undefined,
     options: { endSessions: boolean },
   ) {
-    const client = await clientForRepair(deps, row, token);
+    const client = await createRepairClient(deps, row, token);
     return repairNodes({ client, datacenter: row.datacenter, token }, await readRepairBasis(row), options);
   }
 
   return {
     check,
-    dismiss: (id: string): Promise<void> => inTurn(() => dismissNow(id), id),
+    dismiss: (id: string): Promise<void> => inTurn(() => dismissOpenRepairs(id), id),
     /** For the running restore. These skip `assertRepairable`, which would refuse because of that very restore. */
     withinRun: { findOpen, savePreviousToken, saveToken, writeNodes },
 
@@ -169,16 +169,16 @@ export function createRepairs(deps: RepairsDeps) {
     },
 
     /** For the page of a restore. */
-    async openOf(row: RestoreRecord): Promise<RestoreDetail["openRepairs"]> {
-      const open = row.state === "succeeded" ? openRepairsOf(row) : null;
+    async readOpenRepairs(row: RestoreRecord): Promise<RestoreDetail["openRepairs"]> {
+      const open = row.state === "succeeded" ? parseOpenRepairs(row) : null;
       return open && { ...open, whyNoPreviousToken: await whyNoPreviousToken(row) };
     },
 
     async planNodes(row: RestoreRecord, token: string | undefined): Promise<NodeRepairPlan> {
       await assertRepairable(row);
       await assertSameServersAnswer(deps, row, token);
-      const { stale, unsynced, members, sessions } = await planRepair(
-        await whereOf(row, token),
+      const { stale, unsynced, members, sessions } = await buildNodeRepairPlan(
+        await loadConsulAccess(row, token),
         await readRepairBasis(row),
       );
       return {

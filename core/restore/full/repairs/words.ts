@@ -1,12 +1,12 @@
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import type { RepairedNodes } from "../contract.ts";
 
-export function repairedText({ repaired, endedSessions }: RepairedNodes): string {
+export function describeRepairedNodes({ repaired, endedSessions }: RepairedNodes): string {
   const names = repaired.length === 0 ? "" : ` (${formatShortList(repaired, 20)})`;
   return `Repaired ${pluralize(repaired.length, "node")}${names}, ended ${pluralize(endedSessions, "session")}`;
 }
 
-export const previousTokenText = (accessorId: string): string =>
+export const describeSavedPreviousToken = (accessorId: string): string =>
   `The cluster now uses the token with AccessorID ${accessorId}`;
 
 export const newTokenText = (accessorId: string): string =>

@@ -2,7 +2,7 @@ import { type CheckCounts, countChecks, readChecksIndex } from "#core/engine/con
 import type { Clock } from "#core/kernel/clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 
-export type CheckCounter = (...asked: Parameters<typeof countChecks>) => Promise<CheckCounts | null>;
+export type CheckCounter = (...args: Parameters<typeof countChecks>) => Promise<CheckCounts | null>;
 
 /** Up to 250 checks can be counted every five seconds, and 3,000 or more once a minute. */
 const pauseMsPerCheck = 20;

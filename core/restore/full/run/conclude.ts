@@ -8,7 +8,7 @@ import {
   type ExaminationResult,
   type Examined,
   examine,
-  pause,
+  sleepOrThrowOnAbort,
   type Unexamined,
 } from "#core/restore/verdict/index.ts";
 import type { RestoreSample } from "../contract.ts";
@@ -23,17 +23,17 @@ import { endRestore } from "./end.ts";
 import { readLateImpact } from "./late-impact.ts";
 import { createMonitoring } from "./monitoring.ts";
 import {
+  createNotComparedOutcome,
+  createStillProvenOutcome,
   fromExamination,
   isProvenBefore,
   mayServersDiffer,
-  notCompared,
-  stillProven,
 } from "./outcome-words.ts";
-import { type Counted, countRemoved, removedOf } from "./removed.ts";
+import { type Counted, countRemoved, summarizeRemovedRecords } from "./removed.ts";
 import { repairAndStoreSnapshot } from "./repair.ts";
-import { createFreshSnapshots, type FreshSnapshots, sideOf } from "./sides.ts";
+import { createFreshSnapshots, createSnapshotSide, type FreshSnapshots } from "./sides.ts";
 import { recordTokenStep } from "./token-step.ts";
-import { sample } from "./watch.ts";
+import { fetchDatacenterSample } from "./watch.ts";
 
 /** A leader is usually elected within moments. If not, the comparison shows the problem, too. */
 const leaderForMs = 30_000;
@@ -61,7 +61,7 @@ export function createConclusion(deps: RunDeps) {
       await deps
         .announceRestore({
           ...toRow(ended, null, { isRolledBack: false, reach: null }),
-          removed: removedOf(ended),
+          removed: summarizeRemovedRecords(ended),
         })
         .catch((error: unknown) =>
           log.warn({ err: error, restoreId: row.id }, "restore could not be announced"),
@@ -81,7 +81,7 @@ export function createConclusion(deps: RunDeps) {
         if (problem === null) return setText(`Leader: ${leaderName ?? leader}${servers}`);
         setText(problem);
         if (clock.monotonicMs() > untilMs) throw new Error(problem);
-        await pause(500, signal);
+        await sleepOrThrowOnAbort(500, signal);
       }
     });
     await work.catch(() => signal.throwIfAborted());
@@ -93,7 +93,7 @@ export function createConclusion(deps: RunDeps) {
     fresh: FreshSnapshots,
   ): Promise<{ outcome: Outcome; tokenAfter: string | undefined }> {
     const { row, job, secrets, steps } = restoring;
-    const tokens = tokensOf(secrets);
+    const tokens = getCandidateTokens(secrets);
     let previous: Promise<string | null> | null = null;
     const lastToken = () => (previous ??= readPreviousToken(deps, row));
     const question = { ...(await toExamination(row)), fresh, tokens, lastToken };
@@ -130,18 +130,18 @@ export function createConclusion(deps: RunDeps) {
     const snapshot = await snapshots.openArchive(row.snapshotId).catch(nullIfExpected);
     return {
       readPrimary: async () => readPrimary(await clusters.client(row.clusterId ?? ""), row.datacenter),
-      sent: sideOf(deps, row.snapshotId),
-      before: row.safetySnapshotId === null ? null : sideOf(deps, row.safetySnapshotId),
+      sent: createSnapshotSide(deps, row.snapshotId),
+      before: row.safetySnapshotId === null ? null : createSnapshotSide(deps, row.safetySnapshotId),
       liveIndex: row.liveIndex === null ? null : Number(row.liveIndex),
       sentIndex: snapshot?.raftIndex ?? null,
       isAnswered: row.consulStatus === 200,
-      stateBytes: await stateBytesOf(row),
+      stateBytes: await readStateBytes(row),
       settleMs: deps.settleMs,
     };
   }
 
   /** The unpacked size, as Consul writes it. For a deleted snapshot, only the archive's size is known. */
-  async function stateBytesOf(row: RestoreRecord): Promise<number> {
+  async function readStateBytes(row: RestoreRecord): Promise<number> {
     const snapshot = await snapshots.get(row.snapshotId).catch(nullIfExpected);
     return snapshot?.stateBytes ?? Number(row.bytesTotal);
   }
@@ -160,10 +160,13 @@ export function createConclusion(deps: RunDeps) {
   ): Promise<Outcome> {
     if ("problem" in result) {
       const resultText = `could not be compared: ${result.problem}`;
-      return isProvenBefore(row) ? stillProven(row, resultText) : notCompared(row, result);
+      return isProvenBefore(row)
+        ? createStillProvenOutcome(row, resultText)
+        : createNotComparedOutcome(row, result);
     }
     const { verdict, snapshot, safety } = result;
-    if (isProvenBefore(row) && verdict === "neither") return stillProven(row, `has ${dataWords[verdict]}`);
+    if (isProvenBefore(row) && verdict === "neither")
+      return createStillProvenOutcome(row, `has ${dataWords[verdict]}`);
     const checkedAt = new Date(clock.nowMs());
     const outcome = fromExamination(row, result);
     const removed = outcome.state === "succeeded" ? counted : {};
@@ -175,7 +178,7 @@ export function createConclusion(deps: RunDeps) {
 
   async function readSample(row: RestoreRecord, token: string | undefined, count?: CheckCounter) {
     const client = await clusters.client(row.clusterId ?? "");
-    return sample(client, row.datacenter, token, clock.nowMs(), count);
+    return fetchDatacenterSample(client, row.datacenter, token, clock.nowMs(), count);
   }
 
   /** Checks the datacenter and saves the result for the chart. Returns the result even if saving fails. */
@@ -199,7 +202,7 @@ export function createConclusion(deps: RunDeps) {
 }
 
 /** In the order of use. undefined is the cluster's own token. */
-function tokensOf({ tokenAfter, token }: Secrets): (string | undefined)[] {
+function getCandidateTokens({ tokenAfter, token }: Secrets): (string | undefined)[] {
   const tokens = [tokenAfter, undefined, token];
   return [...new Set(tokens.filter((candidate, at) => candidate !== undefined || at === 1))];
 }

@@ -13,7 +13,7 @@ const stored = defineStoredJson("the comparison after a restore", doubts.loose()
 type Doubts = z.infer<typeof doubts>;
 type Column = Pick<RestoreRecord, "verdictJson">;
 
-export const doubtsOf = ({ verdictJson }: Column): Doubts => stored.readOr(verdictJson, {});
+export const parseRestoreDoubts = ({ verdictJson }: Column): Doubts => stored.readOr(verdictJson, {});
 
 /** Changes these doubts, and keeps the rest of the comparison. */
 export function withDoubts({ verdictJson }: Column, changed: Doubts): Column {

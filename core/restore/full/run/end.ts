@@ -1,12 +1,12 @@
 import type { Outcome } from "#core/engine/consul/index.ts";
 import { createSaveEnd } from "#core/platform/jobs/index.ts";
-import { originWithin, storedLabelOf } from "#core/restore/origin/index.ts";
-import { sourceName } from "#core/restore/origin/names.ts";
-import { unacceptedWarnings, warningText } from "../preflight/line.ts";
-import { originOfRestore } from "../stored-origin.ts";
+import { redactHiddenOrigin, storedLabelOf } from "#core/restore/origin/index.ts";
+import { describeOriginSource } from "#core/restore/origin/names.ts";
+import { findUnacceptedWarnings, formatWarningWithName } from "../preflight/line.ts";
+import { parseRestoreOrigin } from "../stored-origin.ts";
 import type { Restoring, RunDeps } from "./deps.ts";
-import { doubtsOf, withDoubts } from "./doubts.ts";
-import { acceptedOf, auditOutcome, isProvenBefore } from "./outcome-words.ts";
+import { parseRestoreDoubts, withDoubts } from "./doubts.ts";
+import { auditOutcome, isProvenBefore, parseAcceptedWarningNames } from "./outcome-words.ts";
 
 type Deps = Pick<RunDeps, "db" | "store" | "snapshots" | "audit" | "clock" | "log" | "watchMs">;
 
@@ -36,8 +36,8 @@ export async function endRestore(deps: Deps, restoring: Restoring, outcome: Outc
   } as const;
   const saveEnd = createSaveEnd(deps);
   await job.write(async () => {
-    const text = `${sourceText(row)}${outcome.text}${await unacceptedText(deps, row)}`;
-    const doubts = ended.outcomeText === undefined ? {} : await changedDoubts(deps, row.id, outcome);
+    const text = `${describeDataSource(row)}${outcome.text}${await loadUnacceptedWarningsText(deps, row)}`;
+    const doubts = ended.outcomeText === undefined ? {} : await loadDoubtsUpdate(deps, row.id, outcome);
     const before = progress.phase;
     // Set before the row, because readers of the row ask for this state immediately. Reverted if the write fails.
     progress.phase = phase;
@@ -61,11 +61,11 @@ export async function endRestore(deps: Deps, restoring: Restoring, outcome: Outc
 }
 
 /** Stores the reason beside a new outcome's text, so that later versions can reword that text. */
-async function changedDoubts({ store }: Deps, id: string, { reason }: Outcome) {
+async function loadDoubtsUpdate({ store }: Deps, id: string, { reason }: Outcome) {
   const row = await store.find(id);
   if (row === null) return {};
   const hasMetOtherServers = reason === "other_servers";
-  const isChanged = hasMetOtherServers !== (doubtsOf(row).hasMetOtherServers ?? false);
+  const isChanged = hasMetOtherServers !== (parseRestoreDoubts(row).hasMetOtherServers ?? false);
   return isChanged ? withDoubts(row, { hasMetOtherServers }) : {};
 }
 
@@ -73,16 +73,16 @@ async function changedDoubts({ store }: Deps, id: string, { reason }: Outcome) {
  * For the target's audit log, whose readers may have no role in a connected source. Its own entry, `restore.send`, names
  * both datacenters.
  */
-function sourceText(row: Restoring["row"]): string {
-  const origin = originOfRestore(row);
+function describeDataSource(row: Restoring["row"]): string {
+  const origin = parseRestoreOrigin(row);
   if (origin === null || origin.kind === "same") return "";
-  return `The data is from ${sourceName(originWithin(origin, []), storedLabelOf)}. `;
+  return `The data is from ${describeOriginSource(redactHiddenOrigin(origin, []), storedLabelOf)}. `;
 }
 
 /** The warnings that the caller didn't have to accept, for the audit log. Empty if there are none. */
-async function unacceptedText({ store }: Deps, row: Restoring["row"]): Promise<string> {
-  const warnings = unacceptedWarnings(await store.linesToShow(row), acceptedOf(row));
+async function loadUnacceptedWarningsText({ store }: Deps, row: Restoring["row"]): Promise<string> {
+  const warnings = findUnacceptedWarnings(await store.linesToShow(row), parseAcceptedWarningNames(row));
   return warnings.length === 0
     ? ""
-    : ` Warnings that weren't accepted: ${warnings.map(warningText).join("; ")}.`;
+    : ` Warnings that weren't accepted: ${warnings.map(formatWarningWithName).join("; ")}.`;
 }

@@ -14,7 +14,7 @@ export function createEventWriter(log: Logger): WriteEvent {
   const waiting: (() => Promise<void>)[] = [];
   let tail: Promise<void> = Promise.resolve();
 
-  async function drain(): Promise<void> {
+  async function flushPendingEvents(): Promise<void> {
     for (let next = waiting[0]; next !== undefined; next = waiting[0]) {
       try {
         await next();
@@ -30,7 +30,7 @@ export function createEventWriter(log: Logger): WriteEvent {
     waiting.push(work);
     // Drops the second oldest event, because the oldest may be being written.
     if (waiting.length > keptMax) waiting.splice(1, 1);
-    tail = tail.then(drain);
+    tail = tail.then(flushPendingEvents);
     return tail;
   };
 }

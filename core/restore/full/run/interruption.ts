@@ -36,7 +36,7 @@ export function markInterrupted(
 }
 
 /** No data was sent. The row is reliable, because it is written before the first byte. */
-export function unsentEnd(
+export function buildUnsentRestoreEnd(
   { store, clock }: Deps,
   { row, why, subject }: { row: RestoreRecord; why: Interruption; subject: AuditSubject },
 ): JobEnd {

@@ -3,7 +3,7 @@ import type { TemporaryToKeep } from "#core/backup/snapshots/index.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId, newRequestId } from "#core/kernel/ids.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
-import { previousAccessorOf } from "../repairs/previous-token.ts";
+import { findRestoredSnapshotAccessor } from "../repairs/previous-token.ts";
 import type { Restoring, RunDeps } from "./deps.ts";
 import type { Compared } from "./sides.ts";
 
@@ -45,7 +45,7 @@ async function storeAndLog(
   // A snapshot with another token says nothing about the saved one. The health check reports if Consul rejects that.
   if (token !== undefined) await deps.health.check(dc.clusterId, dc.datacenter);
   const isPrevious = ![undefined, secrets.token, secrets.tokenAfter].includes(token);
-  const previousAccessorId = isPrevious ? await previousAccessorOf(deps, row) : null;
+  const previousAccessorId = isPrevious ? await findRestoredSnapshotAccessor(deps, row) : null;
   const { id, failureText } = await storeSnapshot(
     deps,
     restoring,

@@ -5,7 +5,7 @@ import type { PreflightDeps } from "../preflight/deps.ts";
 import { findLateImpact, type LateImpact } from "../preflight/late-impact.ts";
 import { type CheckResult, checkResult } from "../preflight/line.ts";
 import { workloadImpact } from "../preflight/workloads.ts";
-import { workloadsIn } from "../preflight/workloads-line.ts";
+import { findWorkloadImpactInChecks } from "../preflight/workloads-line.ts";
 import type { RestoreRecord } from "../store.ts";
 
 /**
@@ -19,10 +19,10 @@ export async function readLateImpact(
   safetyOutline: Outline | undefined,
 ): Promise<LateImpact | undefined> {
   if (safetySnapshotId === null) return undefined;
-  const indexOf = async (id: string) => contents.indexOf(await snapshots.stored(id));
+  const loadSnapshotIndex = async (id: string) => contents.indexOf(await snapshots.stored(id));
   try {
-    const safety = safetyOutline ?? (await loadIndexOutline(await indexOf(safetySnapshotId)));
-    return await findLateImpact(safety, await indexOf(snapshotId), clock.nowMs());
+    const safety = safetyOutline ?? (await loadIndexOutline(await loadSnapshotIndex(safetySnapshotId)));
+    return await findLateImpact(safety, await loadSnapshotIndex(snapshotId), clock.nowMs());
   } catch (error) {
     log.warn({ err: error, snapshotId }, "workloads and tokens of a restore could not be compared");
     return undefined;
@@ -35,10 +35,10 @@ const stored = defineStoredJson(
 );
 
 /** The affected workloads and tokens as saved after the restore, or otherwise as the preflight predicted them. */
-export function lateImpactOf({ verdictJson }: RestoreRecord, lines: readonly CheckResult[]) {
+export function resolveLateImpact({ verdictJson }: RestoreRecord, lines: readonly CheckResult[]) {
   const { workloads, deletedTokens } = stored.readOr(verdictJson, {});
   return {
-    workloads: workloads ?? workloadsIn(lines),
+    workloads: workloads ?? findWorkloadImpactInChecks(lines),
     deletedTokens: deletedTokens ?? lines.filter(({ name }) => name === "deleted_tokens"),
   };
 }

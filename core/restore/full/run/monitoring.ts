@@ -3,12 +3,12 @@ import { createConflictError, isAppError, nullIfExpected } from "#core/kernel/er
 import { otherServersText } from "#core/platform/clusters/names.ts";
 import type { RestoreSample } from "../contract.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
-import { duration } from "../preflight/line.ts";
-import { doOtherServersAnswer } from "../same-servers.ts";
+import { formatPreflightDuration } from "../preflight/line.ts";
+import { areOtherServersAnswering } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
 import { type CheckCounter, createCheckCounter } from "./check-counter.ts";
 import type { RestoreProgress, Restoring, RunDeps } from "./deps.ts";
-import { stateLine, watch } from "./watch.ts";
+import { describeSampleState, watch } from "./watch.ts";
 
 type Look = (row: RestoreRecord, token: string | undefined, count: CheckCounter) => Promise<RestoreSample>;
 
@@ -17,14 +17,14 @@ export function createMonitoring(deps: RunDeps, recordSample: Look) {
   const { store, clusters, clock, log } = deps;
 
   /** Why the cluster no longer leads to the restored datacenter, or null. */
-  async function whyOutOfReach(row: RestoreRecord, token: string | undefined): Promise<string | null> {
+  async function findOutOfReachReason(row: RestoreRecord, token: string | undefined): Promise<string | null> {
     if (row.clusterId !== null && !(await clusters.exists(row.clusterId)))
       return "The cluster was removed from Snapkeep.";
     if (await isOtherConsul(clusters, row)) return `${otherConsulText}.`;
     // Without a leader, Consul holds the request for its servers back, and the outage would be recorded late.
     const client = await clusters.client(row.clusterId ?? "");
     const leader = await readLeader(client, row.datacenter).catch(nullIfExpected);
-    return leader !== null && (await doOtherServersAnswer(deps, row, token)) ? otherServersText : null;
+    return leader !== null && (await areOtherServersAnswering(deps, row, token)) ? otherServersText : null;
   }
 
   return async function watchOn({ row, job, secrets, steps }: Restoring): Promise<void> {
@@ -36,7 +36,7 @@ export function createMonitoring(deps: RunDeps, recordSample: Look) {
     const count = createCheckCounter(clock);
     const last = await watch({
       look: async () => {
-        const reason = await whyOutOfReach(row, secrets.tokenAfter);
+        const reason = await findOutOfReachReason(row, secrets.tokenAfter);
         if (reason !== null) {
           watching.abort(createConflictError(reason));
           return null;
@@ -55,11 +55,12 @@ export function createMonitoring(deps: RunDeps, recordSample: Look) {
     if (job.signal.aborted) return;
     const at = new Date(clock.nowMs());
     const watchedMs = at.getTime() - (row.finishedAt ?? at).getTime();
-    if (last === null) await ended("skipped", `Monitoring was not possible.${whyEnded(job.progress)}`);
+    if (last === null)
+      await ended("skipped", `Monitoring was not possible.${describeEarlyEnd(job.progress)}`);
     else
       await ended(
         "done",
-        `${duration(Math.max(0, watchedMs))}: ${stateLine(last)}.${whyEnded(job.progress)}`,
+        `${formatPreflightDuration(Math.max(0, watchedMs))}: ${describeSampleState(last)}.${describeEarlyEnd(job.progress)}`,
       );
     await job.write(() => store.update(row.id, { phase: "done", watchEndedAt: at, runner: null }));
     job.progress.phase = "done";
@@ -67,7 +68,7 @@ export function createMonitoring(deps: RunDeps, recordSample: Look) {
 }
 
 /** Why the monitoring ended early. Empty if it ran for its full time. */
-function whyEnded({ watching: { signal } }: RestoreProgress): string {
+function describeEarlyEnd({ watching: { signal } }: RestoreProgress): string {
   if (!signal.aborted) return "";
   return isAppError(signal.reason) ? ` ${signal.reason.userMessage}` : " Ended manually.";
 }

@@ -4,18 +4,18 @@ import { toAppError } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import {
+  describeFailedComparison,
+  describeRestoreProof,
   type Examination,
   isUnchanged,
   type Proof,
-  proofOf,
   type Unexamined,
-  unexaminedText,
 } from "#core/restore/verdict/index.ts";
 import type { PreflightName } from "../contract.ts";
 import { preflightNames } from "../names.ts";
-import { moment } from "../preflight/line.ts";
+import { formatUtcMoment } from "../preflight/line.ts";
 import type { RestoreRecord } from "../store.ts";
-import { doubtsOf } from "./doubts.ts";
+import { parseRestoreDoubts } from "./doubts.ts";
 
 const storedAccepted = defineStoredJson(
   "the accepted warnings of a restore",
@@ -29,17 +29,17 @@ export const auditOutcome: Record<Outcome["state"], "ok" | "failed" | "unknown">
   cancelled: "failed",
   unknown: "unknown",
 };
-export function acceptedOf(row: Pick<RestoreRecord, "acceptedJson">): PreflightName[] {
+export function parseAcceptedWarningNames(row: Pick<RestoreRecord, "acceptedJson">): PreflightName[] {
   return storedAccepted.readOr(row.acceptedJson, []);
 }
 
 /** The datacenter could not be compared, so nothing new is known. */
-export function notCompared(row: RestoreRecord, failure: Unexamined): Outcome {
+export function createNotComparedOutcome(row: RestoreRecord, failure: Unexamined): Outcome {
   const { datacenter, consulStatus, finishedAt, outcomeText } = row;
   // For a repeated comparison, the text starts again, so that it doesn't grow each time.
   const before = (finishedAt === null ? outcomeText : null) ?? "The restore was interrupted, and";
   const isDoubted = mayServersDiffer(row, failure);
-  const text = unexaminedText(failure, {
+  const text = describeFailedComparison(failure, {
     datacenter,
     isAnswered: consulStatus === 200,
     before,
@@ -62,7 +62,7 @@ const stateOf: Record<Proof["end"], Outcome["state"]> = {
 export function fromExamination(row: RestoreRecord, examination: Examination): Outcome {
   const { datacenter, consulStatus, cutBy, safetySnapshotId } = row;
   const hasSafety = safetySnapshotId !== null;
-  const { end, text } = proofOf(examination, {
+  const { end, text } = describeRestoreProof(examination, {
     datacenter,
     consulStatus,
     cutBy,
@@ -83,7 +83,7 @@ export function isProvenBefore(row: RestoreRecord): boolean {
  * doubt. An election after the proof that nothing was replaced doesn't raise it.
  */
 export function mayServersDiffer(row: RestoreRecord, examination?: Examination | Unexamined): boolean {
-  if (doubtsOf(row).mayServersDiffer) return true;
+  if (parseRestoreDoubts(row).mayServersDiffer) return true;
   if (!examination?.isMissingOnNewLeader || row.consulStatus === 200) return false;
   return row.bytesSent >= row.bytesTotal && !isProvenBefore(row);
 }
@@ -92,16 +92,16 @@ export function mayServersDiffer(row: RestoreRecord, examination?: Examination |
  * A later comparison without a result, or with newer changes, doesn't invalidate the proof.
  * @param seen the result of this comparison: `holds neither of the two`.
  */
-export function stillProven(
+export function createStillProvenOutcome(
   { datacenter, checkedAt, consulStatus }: RestoreRecord,
   resultText: string,
 ): Outcome {
-  const at = checkedAt === null ? "before" : moment(checkedAt.toISOString());
+  const at = checkedAt === null ? "before" : formatUtcMoment(checkedAt.toISOString());
   const text = `Compared again: ${datacenter} ${resultText.replace(/\.$/, "")}. The result from ${at} still applies: nothing was replaced.`;
   return { state: "failed", text, consulStatus };
 }
 
-export function responseWords(outcome: Outcome): string {
+export function describeConsulResponse(outcome: Outcome): string {
   return outcome.consulStatus === null ? "got no response" : `returned ${outcome.consulStatus}`;
 }
 

@@ -9,9 +9,9 @@ import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { isCopy } from "#core/restore/origin/names.ts";
 import type { RemovedRecords } from "../contract.ts";
 import { isEmpty } from "../preflight/empty-target.ts";
-import { countedKinds, describeReplaced, replacedIn } from "../preflight/replaced-counts.ts";
+import { countedKinds, describeReplaced, toReplacedCounts } from "../preflight/replaced-counts.ts";
 import type { RestoreRecord } from "../store.ts";
-import { originOfRestore } from "../stored-origin.ts";
+import { parseRestoreOrigin } from "../stored-origin.ts";
 import type { Restoring, RunDeps } from "./deps.ts";
 
 type Deps = Pick<RunDeps, "snapshots" | "contents">;
@@ -52,7 +52,7 @@ export async function countRemoved(deps: Deps, { row, job, steps }: Restoring): 
     const { safetyOutline } = job.progress;
     const wasEmpty = safetyOutline !== undefined && isEmpty(safetyOutline);
     const kinds = await (wasEmpty ? countInIndexes(deps, sides) : countInArchives(sides, job.signal));
-    return { replaced: replacedIn(kinds), wasEmpty };
+    return { replaced: toReplacedCounts(kinds), wasEmpty };
   } catch (error) {
     job.signal.throwIfAborted();
     await steps.log(`Could not count the removed records: ${ensureFullStop(toAppError(error).userMessage)}`);
@@ -88,10 +88,10 @@ async function countInIndexes({ contents }: Deps, [safety, restored]: Sides) {
 }
 
 /** null: they weren't counted. */
-export function removedOf(
+export function summarizeRemovedRecords(
   row: Pick<RestoreRecord, "verdictJson" | "returnOf" | "originJson">,
 ): RemovedRecords | null {
   const { replaced, wasEmpty = false } = stored.readOr(row.verdictJson, {});
-  const action = isCopy(originOfRestore(row)) ? "copy" : row.returnOf === null ? "restore" : "rollback";
+  const action = isCopy(parseRestoreOrigin(row)) ? "copy" : row.returnOf === null ? "restore" : "rollback";
   return replaced === undefined ? null : { ...describeReplaced(replaced, action), wasEmpty };
 }

@@ -1,6 +1,6 @@
 import type { createConclusion } from "./conclude.ts";
 import type { Restoring, RunDeps } from "./deps.ts";
-import { failedInternally, markInterrupted, unsentEnd } from "./interruption.ts";
+import { buildUnsentRestoreEnd, failedInternally, markInterrupted } from "./interruption.ts";
 
 /**
  * Continues a run that failed because of a bug, as the next start would, until its row has an outcome. Nothing else can
@@ -19,7 +19,7 @@ export function createResume(deps: RunDeps, conclusion: ReturnType<typeof create
     job.progress.phase = "comparing";
     await steps.log(failedInternally.line);
     if (row.firstByteSentAt === null) {
-      await job.end(unsentEnd(deps, { row, why: failedInternally, subject }));
+      await job.end(buildUnsentRestoreEnd(deps, { row, why: failedInternally, subject }));
       job.progress.phase = "done";
       return;
     }

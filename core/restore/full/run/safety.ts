@@ -8,7 +8,7 @@ import type { AuditSubject } from "#core/platform/audit/index.ts";
 
 import type { RestoreRecord } from "../store.ts";
 import type { Restoring, RunDeps } from "./deps.ts";
-import { acceptedOf } from "./outcome-words.ts";
+import { parseAcceptedWarningNames } from "./outcome-words.ts";
 
 /** A rollback after more than a month is unlikely. Until then, nothing deletes the snapshot. */
 const safetyPinnedMs = 30 * 24 * 3_600_000;
@@ -47,7 +47,8 @@ export async function takeSafety(deps: SafetyDeps, restoring: Restoring): Promis
  * problem is new. A rollback itself has no preflight, and should replace the current data in any case.
  */
 function assertLoadProblemAccepted(row: RestoreRecord, { loadProblem }: SnapshotDetail): void {
-  if (loadProblem === null || row.returnOf !== null || acceptedOf(row).includes("way_back")) return;
+  if (loadProblem === null || row.returnOf !== null || parseAcceptedWarningNames(row).includes("way_back"))
+    return;
   const userMessage = `The safety snapshot can't be used for a rollback: ${loadProblem.title}. ${loadProblem.detail}`;
   throw new AppError({ code: "conflict", userMessage });
 }

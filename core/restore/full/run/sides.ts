@@ -10,7 +10,10 @@ import type { RestoreRecord } from "../store.ts";
 import type { RunDeps } from "./deps.ts";
 
 /** A stored snapshot as one of the two sides of the comparison. */
-export function sideOf({ snapshots, contents }: Pick<RunDeps, "snapshots" | "contents">, id: string): Side {
+export function createSnapshotSide(
+  { snapshots, contents }: Pick<RunDeps, "snapshots" | "contents">,
+  id: string,
+): Side {
   return {
     open: async () => (await snapshots.openArchive(id)).open(),
     async endsByItself(endsBeforeMs) {

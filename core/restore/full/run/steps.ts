@@ -28,10 +28,10 @@ export function createSteps(deps: { store: RestoreStore; clock: Clock; log: Logg
       const event = { restoreId, at, kind: "step", step, state: "running", text } as const;
       id = (await store.addEvent(event)).id;
     });
-    return (state: EndState, words: string) => end(() => id, state, words, beganMs);
+    return (state: EndState, words: string) => endStep(() => id, state, words, beganMs);
   }
 
-  function end(idOf: () => number | null, state: EndState, text: string, beganMs: number): Promise<void> {
+  function endStep(idOf: () => number | null, state: EndState, text: string, beganMs: number): Promise<void> {
     const at = new Date(clock.nowMs());
     const tookMs = Math.round(clock.monotonicMs() - beganMs);
     return write(async () => {
@@ -64,7 +64,7 @@ export function createSteps(deps: { store: RestoreStore; clock: Clock; log: Logg
       const open = written.find((event) => event.step === step && event.state === "running");
       if (open === undefined) return begin(step, "");
       const agoMs = Math.max(0, clock.nowMs() - open.at.getTime());
-      return (state, text) => end(() => open.id, state, text, clock.monotonicMs() - agoMs);
+      return (state, text) => endStep(() => open.id, state, text, clock.monotonicMs() - agoMs);
     },
 
     /** Runs a step. If `work` throws, the step ends as failed with its message. */

@@ -3,7 +3,7 @@ import { isAppError } from "#core/kernel/errors.ts";
 import type { ExaminationResult, Unexamined } from "#core/restore/verdict/index.ts";
 import type { RestoreRecord, RestoreStore } from "../store.ts";
 import type { Secrets } from "./deps.ts";
-import { acceptedOf } from "./outcome-words.ts";
+import { parseAcceptedWarningNames } from "./outcome-words.ts";
 import type { Steps } from "./steps.ts";
 
 export type TokensTried = {
@@ -24,7 +24,7 @@ export async function recordTokenStep(
   result: ExaminationResult | Unexamined,
 ): Promise<void> {
   const { steps, store } = deps;
-  if (!acceptedOf(row).includes("token")) return;
+  if (!parseAcceptedWarningNames(row).includes("token")) return;
   if ("problem" in result) {
     if (result.code === "consul_denied")
       await steps.failed("token", `Consul rejects every token that Snapkeep has: ${result.problem}`);
@@ -32,29 +32,29 @@ export async function recordTokenStep(
   }
   if (result.verdict !== "snapshot" && result.verdict !== "both") return;
   const client = await deps.client();
-  const accessorOf = (token: string | undefined) => selfOf(client, row.datacenter, token);
-  const oldAccessor = await accessorOf(secrets.token);
+  const fetchAccessor = (token: string | undefined) => fetchTokenAccessor(client, row.datacenter, token);
+  const oldAccessor = await fetchAccessor(secrets.token);
   if (oldAccessor === "denied") {
-    const nameOfOldToken = await nameBefore(store, row);
+    const nameOfOldToken = await readPreviousTokenName(store, row);
     const used = previousToken ?? tokens[result.tokenAt];
-    const usedAccessor = await accessorOf(used);
+    const usedAccessor = await fetchAccessor(used);
     const typed = used === undefined ? "the saved token" : "the token entered for this restore";
     const whose = previousToken === null ? typed : "the token that took the snapshot";
     if (usedAccessor !== null && usedAccessor !== "denied")
       await steps.done(
         "token",
-        `${nameOfOldToken} no longer exists. Snapkeep used ${whose}: accessor ${short(usedAccessor)}.`,
+        `${nameOfOldToken} no longer exists. Snapkeep used ${whose}: accessor ${shortenAccessorId(usedAccessor)}.`,
       );
     return;
   }
   // In a later comparison or after a restart, it is unknown whether another token was typed for the restore itself.
   const isOwn = row.finishedAt === null && secrets.areLost !== true;
   if (oldAccessor !== null && isOwn)
-    await steps.skipped("token", `Accessor ${short(oldAccessor)} still works.`);
+    await steps.skipped("token", `Accessor ${shortenAccessorId(oldAccessor)} still works.`);
 }
 
 /** The accessor of a token. null: ACLs are disabled or Consul can't tell. */
-async function selfOf(client: ConsulClient, datacenter: string, token: string | undefined) {
+async function fetchTokenAccessor(client: ConsulClient, datacenter: string, token: string | undefined) {
   try {
     return (await readTokenSelf(client, token, datacenter))?.accessorId ?? null;
   } catch (error) {
@@ -63,11 +63,11 @@ async function selfOf(client: ConsulClient, datacenter: string, token: string | 
 }
 
 /** How the preflight's warning named the old token, such as `Accessor 1a2b…3c4d`. */
-async function nameBefore(store: RestoreStore, { preflightId }: RestoreRecord): Promise<string> {
+async function readPreviousTokenName(store: RestoreStore, { preflightId }: RestoreRecord): Promise<string> {
   const preflight = preflightId === null ? null : await store.findPreflight(preflightId);
   const [, name] =
     /"(Accessor [^ "]+) (?:isn't|is not) in the snapshot/.exec(preflight?.linesJson ?? "") ?? [];
   return name ?? "The previous token";
 }
 
-const short = (accessorId: string): string => `${accessorId.slice(0, 4)}…${accessorId.slice(-4)}`;
+const shortenAccessorId = (accessorId: string): string => `${accessorId.slice(0, 4)}…${accessorId.slice(-4)}`;

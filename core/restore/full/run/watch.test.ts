@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { RestoreSample } from "../contract.ts";
-import { changeLine, indexLine, stateLine } from "./watch.ts";
+import { describeIndexDrop, describeSampleChange, describeSampleState } from "./watch.ts";
 
 const seen = (change: Partial<RestoreSample> = {}): RestoreSample => ({
   at: "2026-07-23T03:18:20.000Z",
@@ -16,20 +16,20 @@ const seen = (change: Partial<RestoreSample> = {}): RestoreSample => ({
 
 describe("monitoring after a restore", () => {
   it("reports only a decrease of the raft index", () => {
-    expect(indexLine(1_284_466, seen())).toBe("the raft index dropped from 1,284,466 to 1,284,405");
-    expect(indexLine(1_284_405, seen())).toBeNull();
-    expect(indexLine(1_284_404, seen())).toBeNull();
-    expect(indexLine(null, seen())).toBeNull();
-    expect(indexLine(1_284_466, seen({ raftIndex: null }))).toBeNull();
+    expect(describeIndexDrop(1_284_466, seen())).toBe("the raft index dropped from 1,284,466 to 1,284,405");
+    expect(describeIndexDrop(1_284_405, seen())).toBeNull();
+    expect(describeIndexDrop(1_284_404, seen())).toBeNull();
+    expect(describeIndexDrop(null, seen())).toBeNull();
+    expect(describeIndexDrop(1_284_466, seen({ raftIndex: null }))).toBeNull();
   });
 
   it("names the leader if its name is known", () => {
-    expect(stateLine({ ...seen(), leaderName: "consul-1" })).toMatch(/, leader consul-1$/);
+    expect(describeSampleState({ ...seen(), leaderName: "consul-1" })).toMatch(/, leader consul-1$/);
   });
 
   it("reports changes, but not a growing index", () => {
-    expect(changeLine(seen(), seen({ raftIndex: 1_284_500 }))).toBeNull();
-    expect(changeLine(seen(), seen({ serversHealthy: 2 }))).toBe(
+    expect(describeSampleChange(seen(), seen({ raftIndex: 1_284_500 }))).toBeNull();
+    expect(describeSampleChange(seen(), seen({ serversHealthy: 2 }))).toBe(
       "612 of 612 checks passing, 2 of 3 servers healthy, leader 10.0.3.11:8300",
     );
   });

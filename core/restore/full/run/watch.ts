@@ -2,7 +2,7 @@ import { type ConsulClient, countChecks, readAutopilot, readLeader } from "#core
 import type { Clock } from "#core/kernel/clock.ts";
 import { nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { formatCount } from "#core/kernel/words.ts";
-import { pause } from "#core/restore/verdict/index.ts";
+import { sleepOrThrowOnAbort } from "#core/restore/verdict/index.ts";
 import type { RestoreSample } from "../contract.ts";
 import type { CheckCounter } from "./check-counter.ts";
 
@@ -12,7 +12,7 @@ const sampleEveryMs = 5_000;
 export type NamedSample = RestoreSample & { leaderName?: string | undefined };
 
 /** Checks a datacenter's leader, servers and health checks. Unreadable values are null. */
-export async function sample(
+export async function fetchDatacenterSample(
   client: ConsulClient,
   datacenter: string,
   token: string | undefined,
@@ -75,7 +75,7 @@ export async function watch(options: WatchOptions): Promise<NamedSample | null> 
     try {
       const now: NamedSample | null = await options.look();
       if (now === null) break;
-      for (const line of [changeLine(before, now), indexLine(index, now)])
+      for (const line of [describeSampleChange(before, now), describeIndexDrop(index, now)])
         if (line !== null) await options.log(line);
       before = now;
       // The new base after a decrease, so that it is only reported once.
@@ -83,9 +83,10 @@ export async function watch(options: WatchOptions): Promise<NamedSample | null> 
     } catch (error) {
       onFailure(error);
     }
-    await pause(Math.max(0, Math.min(sampleEveryMs, untilMs - clock.monotonicMs())), signal).catch(
-      () => undefined,
-    );
+    await sleepOrThrowOnAbort(
+      Math.max(0, Math.min(sampleEveryMs, untilMs - clock.monotonicMs())),
+      signal,
+    ).catch(() => undefined);
   }
   return before;
 }
@@ -96,13 +97,13 @@ export async function watch(options: WatchOptions): Promise<NamedSample | null> 
  * moment.
  * @param before the last known index; null: none.
  */
-export function indexLine(before: number | null, now: RestoreSample): string | null {
+export function describeIndexDrop(before: number | null, now: RestoreSample): string | null {
   if (before === null || now.raftIndex === null || now.raftIndex >= before) return null;
   return `the raft index dropped from ${formatCount(before)} to ${formatCount(now.raftIndex)}`;
 }
 
 /** Describes the changes since the last check as a log line, or returns null. */
-export function changeLine(before: RestoreSample | null, now: NamedSample): string | null {
+export function describeSampleChange(before: RestoreSample | null, now: NamedSample): string | null {
   if (now.problem !== null) return before?.problem === now.problem ? null : now.problem;
   const isSame =
     before !== null &&
@@ -111,11 +112,11 @@ export function changeLine(before: RestoreSample | null, now: NamedSample): stri
     before.serversHealthy === now.serversHealthy &&
     before.checksPassing === now.checksPassing &&
     before.checksTotal === now.checksTotal;
-  return isSame ? null : stateLine(now);
+  return isSame ? null : describeSampleState(now);
 }
 
 /** Checks, servers and leader, or why none could be seen. */
-export function stateLine(now: NamedSample): string {
+export function describeSampleState(now: NamedSample): string {
   if (now.problem !== null) return now.problem;
   const servers =
     now.serversTotal === null

@@ -7,11 +7,11 @@ import {
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { RestorableKind } from "../contract.ts";
 import type { WantedRecord } from "../planning/plan-archive.ts";
-import { type PlainFields, textIn } from "../records/kind.ts";
+import { getPlainText, type PlainFields } from "../records/kind.ts";
 
 export type AclSet = ReturnType<typeof toAclSet>;
 
-export const nameOf = ({ fields }: { fields: PlainFields }): string => textIn(fields, "Name");
+export const getAclName = ({ fields }: { fields: PlainFields }): string => getPlainText(fields, "Name");
 
 /** Looks up the ACL records of a snapshot. */
 export function toAclSet(records: readonly WantedRecord[]) {
@@ -21,14 +21,14 @@ export function toAclSet(records: readonly WantedRecord[]) {
   const linkable = [...of("acl-policy"), ...of("acl-role")];
   const byId = new Map(localRecords.map((record) => [`${record.kind}:${record.identity}`, record]));
   const byName = new Map(
-    [...linkable, ...of("acl-auth-method")].map((record) => [`${record.kind}:${nameOf(record)}`, record]),
+    [...linkable, ...of("acl-auth-method")].map((record) => [`${record.kind}:${getAclName(record)}`, record]),
   );
   return {
     of,
     /** The records that can have links. */
     holders: [...of("acl-role"), ...of("acl-token")],
     /** The names of policies and roles by their ID. */
-    names: new Map(linkable.map((record) => [record.identity, nameOf(record)])),
+    names: new Map(linkable.map((record) => [record.identity, getAclName(record)])),
     get: (kind: RestorableKind, identity: string) => byId.get(`${kind}:${identity}`),
     named: (kind: RestorableKind, name: string) => byName.get(`${kind}:${name}`),
     /** Finds the same record in this set, given its version from another snapshot: by ID, and then by name. */
@@ -38,4 +38,4 @@ export function toAclSet(records: readonly WantedRecord[]) {
 }
 
 export const isManagementPolicy = ({ identity, fields }: WantedRecord): boolean =>
-  identity === globalManagementId || hasAclWriteRule(textIn(fields, "Rules"));
+  identity === globalManagementId || hasAclWriteRule(getPlainText(fields, "Rules"));

@@ -5,7 +5,7 @@ import type { PartialRestoreFiles } from "../plan-files/files.ts";
 import { parsePlanItem } from "../plan-files/plan-item.ts";
 import { loadResults } from "../plan-files/results.ts";
 import { parseSelections } from "../rows.ts";
-import { selectsAcls } from "../selection/selection.ts";
+import { hasAclSelection } from "../selection/selection.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "../store.ts";
 
 /**
@@ -25,8 +25,8 @@ export async function readEarlierPlans(
   dc: Pick<PartialRestoreRecord, "clusterId" | "datacenter">,
 ): Promise<EarlierPlans> {
   const earlier: EarlierPlans = { oldIds: new Map(), erased: new Map() };
-  const rows = await store.appliedIn(dc, new Date(clock.nowMs() - valuesKeptDays * dayMs));
-  for (const { id } of rows.filter((row) => selectsAcls(parseSelections(row)))) {
+  const rows = await store.listApplied(dc, new Date(clock.nowMs() - valuesKeptDays * dayMs));
+  for (const { id } of rows.filter((row) => hasAclSelection(parseSelections(row)))) {
     const results = await loadResults(files, id);
     for await (const { text } of files.lines(id, "items")) {
       const { n, kind, action, deadLinks, id: oldId } = parsePlanItem(text);

@@ -1,9 +1,9 @@
 import type { Wanted, WantedRecord } from "../planning/plan-archive.ts";
-import { endpointOf } from "../records/index.ts";
+import { getKindEndpoint } from "../records/index.ts";
 import type { Choice } from "../selection/selection.ts";
 import { toAclSet } from "./acl-set.ts";
 import type { LiveAcls } from "./live-acls.ts";
-import { needsOf } from "./needs.ts";
+import { findAclDependencies } from "./needs.ts";
 
 /**
  * Takes the policies and roles whose deletion was marked as intended out of a snapshot, unless they are selected or exist
@@ -20,9 +20,9 @@ export function withoutIntended({ acls, records }: Wanted, choice: Choice, live:
     snapshot: intendedIds.size === 0 ? whole : toAclSet(acls.filter((record) => !isIntended(record))),
     intendedIds,
     /** The labels of the intended policies and roles that a record had in the snapshot. */
-    intendedNeedsOf: ({ kind, fields }: WantedRecord): string[] =>
-      needsOf(kind, endpointOf(kind).toBody(fields, whole.names), whole)
+    findIntendedDependencies: ({ kind, fields }: WantedRecord): string[] =>
+      findAclDependencies(kind, getKindEndpoint(kind).toBody(fields, whole.names), whole)
         .filter(isIntended)
-        .map((needed) => endpointOf(needed.kind).label(needed.fields)),
+        .map((needed) => getKindEndpoint(needed.kind).label(needed.fields)),
   };
 }

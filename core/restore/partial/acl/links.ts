@@ -2,12 +2,12 @@ import { groupBy } from "#core/kernel/group-by.ts";
 import { formatShortList } from "#core/kernel/words.ts";
 import type { WantedRecord } from "../planning/plan-archive.ts";
 import type { Compared } from "../planning/plan-record.ts";
-import { linkFields, linkIds, linkNames, toLinks } from "../records/acl.ts";
-import { expiryMsOf } from "../records/acl-token.ts";
-import { indexOf } from "../records/ask.ts";
-import { endpointOf } from "../records/index.ts";
+import { getAclLinkIds, getAclLinkNames, linkFields, toLinks } from "../records/acl.ts";
+import { parseTokenExpiryMs } from "../records/acl-token.ts";
+import { getModifyIndex } from "../records/ask.ts";
+import { getKindEndpoint } from "../records/index.ts";
 import type { PlainFields } from "../records/kind.ts";
-import { type AclSet, nameOf } from "./acl-set.ts";
+import { type AclSet, getAclName } from "./acl-set.ts";
 import type { LiveAcls } from "./live-acls.ts";
 
 type Linking = {
@@ -17,15 +17,18 @@ type Linking = {
 };
 export type Link = Compared & { holder: WantedRecord };
 
-const fieldOf = ({ kind }: WantedRecord) => (kind === "acl-role" ? "Roles" : "Policies");
-const bodyOf = ({ kind, fields }: WantedRecord, acls: AclSet) => endpointOf(kind).toBody(fields, acls.names);
-const labelOf = (holder: WantedRecord): string => endpointOf(holder.kind).label(holder.fields);
+const getLinkField = ({ kind }: WantedRecord) => (kind === "acl-role" ? "Roles" : "Policies");
+const toRequestBody = ({ kind, fields }: WantedRecord, acls: AclSet) =>
+  getKindEndpoint(kind).toBody(fields, acls.names);
+const formatHolderLabel = (holder: WantedRecord): string => getKindEndpoint(holder.kind).label(holder.fields);
 const hasLink = (body: PlainFields, target: WantedRecord): boolean =>
-  linkNames(body, fieldOf(target)).includes(nameOf(target));
+  getAclLinkNames(body, getLinkField(target)).includes(getAclName(target));
 
 /** The targets that a live token or role lost when they were deleted. */
-function lostBy(holder: WantedRecord, { live, targets }: Linking): WantedRecord[] {
-  return [...new Set(live.deadLinksOf(holder).flatMap((ids) => ids.flatMap((id) => targets.get(id) ?? [])))];
+function findLostTargets(holder: WantedRecord, { live, targets }: Linking): WantedRecord[] {
+  return [
+    ...new Set(live.findDeadLinks(holder).flatMap((ids) => ids.flatMap((id) => targets.get(id) ?? []))),
+  ];
 }
 
 /**
@@ -35,59 +38,60 @@ function lostBy(holder: WantedRecord, { live, targets }: Linking): WantedRecord[
 export function planLinks(holders: readonly WantedRecord[], linking: Linking, nowMs: number): Link[] {
   return holders.flatMap((holder): Link[] => {
     const { kind, identity, fields } = holder;
-    const lost = lostBy(holder, linking);
-    if (lost.length === 0 || (expiryMsOf(fields) ?? nowMs) < nowMs) return [];
-    const before = bodyOf(holder, linking.live);
+    const lost = findLostTargets(holder, linking);
+    if (lost.length === 0 || (parseTokenExpiryMs(fields) ?? nowMs) < nowMs) return [];
+    const before = toRequestBody(holder, linking.live);
     const added = lost.filter((target) => !hasLink(before, target));
     if (added.length === 0) return [];
-    const parts = linkFields.filter((field) => added.some((target) => fieldOf(target) === field));
+    const parts = linkFields.filter((field) => added.some((target) => getLinkField(target) === field));
     const body = { ...before };
     for (const field of parts)
       body[field] = toLinks([
-        ...linkNames(before, field),
-        ...added.filter((target) => fieldOf(target) === field).map(nameOf),
+        ...getAclLinkNames(before, field),
+        ...added.filter((target) => getLinkField(target) === field).map(getAclName),
       ]);
-    const label = `Link ${added.map(nameOf).join(", ")} to ${labelOf(holder).replace(/^ACL /, "")}`;
-    const live = { body: before, index: indexOf(fields), ref: identity };
+    const label = `Link ${added.map(getAclName).join(", ")} to ${formatHolderLabel(holder).replace(/^ACL /, "")}`;
+    const live = { body: before, index: getModifyIndex(fields), ref: identity };
     return [{ holder, kind, identity, label, parts, live, wanted: { body, ref: identity }, dropped: [] }];
   });
 }
 
 /** The names of the tokens and roles whose write erases links to deleted records that someone may still want back. */
-export function losingLinks(
+export function findHoldersLosingLinks(
   written: readonly WantedRecord[],
   { live, targets }: Linking,
   intendedIds: ReadonlySet<string>,
 ): string[] {
   const isSettled = (id: string): boolean => targets.has(id) || intendedIds.has(id);
   return written
-    .filter((holder) => live.deadLinksOf(holder).some((ids) => !ids.some(isSettled)))
-    .map(labelOf);
+    .filter((holder) => live.findDeadLinks(holder).some((ids) => !ids.some(isSettled)))
+    .map(formatHolderLabel);
 }
 
 /**
  * A note for each target about the tokens and roles that only have their link in the snapshot.
  * @param holders those that the plan doesn't reset to the snapshot.
  */
-export function unlinkedNotes(
+export function describeUnlinkedHolders(
   holders: readonly WantedRecord[],
   snapshot: AclSet,
   linking: Linking,
 ): string[] {
   const unlinked = holders.flatMap((holder) => {
-    return linkIds(snapshot.same(holder)?.fields ?? {})
+    return getAclLinkIds(snapshot.same(holder)?.fields ?? {})
       .flatMap((id) => linking.targets.get(id) ?? [])
       .filter(
         (target) =>
-          !hasLink(bodyOf(holder, linking.live), target) && !lostBy(holder, linking).includes(target),
+          !hasLink(toRequestBody(holder, linking.live), target) &&
+          !findLostTargets(holder, linking).includes(target),
       )
       .map((target) => ({ target, holder }));
   });
   return [...groupBy(unlinked, ({ target }) => target)].map(([target, pairs]) => {
     const names = formatShortList(
-      pairs.map(({ holder }) => labelOf(holder)),
+      pairs.map(({ holder }) => formatHolderLabel(holder)),
       10,
     );
-    return `${labelOf(target)} isn't linked to ${names}. Only the snapshot has this link, so it may have been removed on purpose. To restore it, select the token or role.`;
+    return `${formatHolderLabel(target)} isn't linked to ${names}. Only the snapshot has this link, so it may have been removed on purpose. To restore it, select the token or role.`;
   });
 }

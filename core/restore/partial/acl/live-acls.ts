@@ -4,9 +4,9 @@ import { AppError } from "#core/kernel/errors.ts";
 import { isAclKind } from "../contract.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import { toWantedRecord, type WantedRecord } from "../planning/plan-archive.ts";
-import { linkIds } from "../records/acl.ts";
-import { indexOf } from "../records/ask.ts";
-import { textIn } from "../records/kind.ts";
+import { getAclLinkIds } from "../records/acl.ts";
+import { getModifyIndex } from "../records/ask.ts";
+import { getPlainText } from "../records/kind.ts";
 import { toAclSet } from "./acl-set.ts";
 import type { EarlierPlans } from "./earlier-plans.ts";
 
@@ -31,13 +31,13 @@ export async function readLiveAcls(reading: Reading, timeouts: SnapshotTimeouts,
     /** An ID, and those that its policy or role had before Snapkeep restored it. */
     withOldIds,
     /** The AccessorID of the token with each secret. */
-    accessors: new Map(tokens.map(({ identity, fields }) => [textIn(fields, "SecretID"), identity])),
+    accessors: new Map(tokens.map(({ identity, fields }) => [getPlainText(fields, "SecretID"), identity])),
 
     /** Its links to deleted policies and roles. Each has its ID, and those that it had before Snapkeep restored it. */
-    deadLinksOf({ identity, fields }: WantedRecord): string[][] {
-      const currentLinks = linkIds(fields).map(withOldIds);
+    findDeadLinks({ identity, fields }: WantedRecord): string[][] {
+      const currentLinks = getAclLinkIds(fields).map(withOldIds);
       const erased = earlier.erased.get(identity);
-      const remembered = erased?.index === indexOf(fields) ? erased.ids : [];
+      const remembered = erased?.index === getModifyIndex(fields) ? erased.ids : [];
       const links = [
         ...currentLinks,
         ...remembered.filter((id) => !currentLinks.flat().includes(id)).map(withOldIds),

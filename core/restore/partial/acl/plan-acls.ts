@@ -6,17 +6,17 @@ import { isAclKind } from "../contract.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import type { NewItem } from "../plan-files/plan-item.ts";
 import type { Wanted, WantedRecord } from "../planning/plan-archive.ts";
-import { type Compared, isWritten, type LeftOut, leftOutBecause } from "../planning/plan-record.ts";
-import { expiryMsOf } from "../records/acl-token.ts";
+import { type Compared, isWritten, type LeftOut, toLeftOut } from "../planning/plan-record.ts";
+import { parseTokenExpiryMs } from "../records/acl-token.ts";
 import type { PlainFields } from "../records/kind.ts";
-import { localAgentOf, noLocalAgentText } from "../records/local-agent.ts";
+import { describeMissingLocalAgent, findLocalAgent } from "../records/local-agent.ts";
 import { type Choice, toKindAndIdentity } from "../selection/selection.ts";
-import { nameOf } from "./acl-set.ts";
+import { getAclName } from "./acl-set.ts";
 import { withoutIntended } from "./intended.ts";
-import { losingLinks, planLinks, unlinkedNotes } from "./links.ts";
+import { describeUnlinkedHolders, findHoldersLosingLinks, planLinks } from "./links.ts";
 import type { LiveAcls } from "./live-acls.ts";
 import { findRenames } from "./renames.ts";
-import { isManagement, permissionWords, whyNotToken } from "./tokens.ts";
+import { describeTokenPermissions, findTokenSkipReason, isManagement } from "./tokens.ts";
 
 export type AclSources = { reading: Reading; nowMs: number; readLiveAcls: () => Promise<LiveAcls> };
 export type AclPlanner = Awaited<ReturnType<typeof createAclPlanner>>;
@@ -41,26 +41,29 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
       })
     : null;
   const live = typeof read === "string" ? null : read;
-  const { snapshot, intendedIds, intendedNeedsOf } = withoutIntended(wanted, choice, live);
+  const { snapshot, intendedIds, findIntendedDependencies } = withoutIntended(wanted, choice, live);
   const sets = live === null ? [snapshot] : [snapshot, live];
   const { names, liveNames, renameLinks } = findRenames(snapshot, live, choice);
-  const hasAgent = !sets.some((set) => set.holders.some(isLocal)) || (await localAgentOf(reading)) !== null;
+  const hasAgent = !sets.some((set) => set.holders.some(isLocal)) || (await findLocalAgent(reading)) !== null;
   const effects = new Set<string>();
 
-  function whyNot(record: WantedRecord, body: PlainFields): string | null {
+  function findSkipReason(record: WantedRecord, body: PlainFields): string | null {
     const { kind, identity } = record;
     const namesake = snapshot.get(kind, live?.same(record)?.identity ?? identity);
     if (namesake !== undefined && namesake.identity !== identity)
-      return `${nameOf(namesake)} was renamed and now has its name. Restore that record first`;
-    if (isLinkable(record) && names.get(identity) !== nameOf(record))
+      return `${getAclName(namesake)} was renamed and now has its name. Restore that record first`;
+    if (isLinkable(record) && names.get(identity) !== getAclName(record))
       return `it is now called ${names.get(identity)}, and another record has its old name. Rename or delete that record first`;
     if (kind === "acl-binding-rule" && effects.size === effects.add(toRecordName(kind, body)).size)
       return sameRule;
     if (kind !== "acl-token") return null;
     if (live === null) return `the live tokens can't be read: ${read}`;
-    if (isLocal(record) && !hasAgent) return noLocalAgentText(reading);
+    if (isLocal(record) && !hasAgent) return describeMissingLocalAgent(reading);
     const isSelected = choice.records.has(toKindAndIdentity(kind, identity));
-    return whyNotToken(record, live, nowMs) ?? (isSelected || !isManagement(body, sets) ? null : management);
+    return (
+      findTokenSkipReason(record, live, nowMs) ??
+      (isSelected || !isManagement(body, sets) ? null : management)
+    );
   }
 
   return {
@@ -70,7 +73,7 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
     problem: typeof read === "string" ? read : null,
     names,
     renameLinks,
-    intendedNeedsOf,
+    findIntendedDependencies,
 
     /** null: only Consul's API knows. Snapshots of some versions lack auth methods, and rules have no names. */
     exists(record: WantedRecord): boolean | null {
@@ -79,12 +82,12 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
     },
 
     leftOut(record: WantedRecord, body: PlainFields): LeftOut | null {
-      const reason = whyNot(record, body);
-      const hasExpired = (expiryMsOf(record.fields) ?? nowMs) < nowMs;
+      const reason = findSkipReason(record, body);
+      const hasExpired = (parseTokenExpiryMs(record.fields) ?? nowMs) < nowMs;
       const isNamed = choice.records.has(toKindAndIdentity(record.kind, record.identity));
       if (reason === null) return null;
       const isNeedless = reason === sameRule || (hasExpired && !isNamed);
-      return { ...leftOutBecause(reason, isNeedless), mayBeRevoked: reason === management };
+      return { ...toLeftOut(reason, isNeedless), mayBeRevoked: reason === management };
     },
 
     /** The parts of an item that only ACL records have. */
@@ -93,9 +96,9 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
       const ids =
         holder === undefined
           ? []
-          : (live?.deadLinksOf(holder) ?? []).flatMap((idHistory) => idHistory.slice(0, 1));
+          : (live?.findDeadLinks(holder) ?? []).flatMap((idHistory) => idHistory.slice(0, 1));
       return {
-        ...(kind === "acl-token" ? { detail: permissionWords(body, isManagement(body, sets)) } : {}),
+        ...(kind === "acl-token" ? { detail: describeTokenPermissions(body, isManagement(body, sets)) } : {}),
         ...(holder === undefined || ids.length === 0 ? {} : { deadLinks: { of: holder.identity, ids } }),
       };
     },
@@ -116,7 +119,7 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
         (record) =>
           isLinkable(record) &&
           findRecordOwner(record) !== "elsewhere" &&
-          (created.has(record.identity) || live.named(record.kind, nameOf(record)) !== undefined),
+          (created.has(record.identity) || live.named(record.kind, getAclName(record)) !== undefined),
       );
       const linking = {
         live: { ...live, names: liveNames },
@@ -141,20 +144,24 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
       return {
         links,
         unlinked: hasAgent ? [] : needed.filter(({ holder }) => isLocal(holder)).map(({ label }) => label),
-        losing: losingLinks([...reset, ...links.map(({ holder }) => holder)], linking, intendedIds),
+        losing: findHoldersLosingLinks(
+          [...reset, ...links.map(({ holder }) => holder)],
+          linking,
+          intendedIds,
+        ),
         notes: [
           ...(links.length < needed.length
-            ? [`${leftOut} links back, because ${noLocalAgentText(reading)}.`]
+            ? [`${leftOut} links back, because ${describeMissingLocalAgent(reading)}.`]
             : []),
-          ...unlinkedNotes(holders, snapshot, linking),
-          ...(created.size === 0 ? [] : await otherDatacenterNotes(reading)),
+          ...describeUnlinkedHolders(holders, snapshot, linking),
+          ...(created.size === 0 ? [] : await fetchOtherDatacenterNotes(reading)),
         ],
       };
     },
   };
 }
 
-async function otherDatacenterNotes({ client, datacenter }: Reading): Promise<string[]> {
+async function fetchOtherDatacenterNotes({ client, datacenter }: Reading): Promise<string[]> {
   const others = ((await readDatacenters(client).catch(nullIfExpected)) ?? []).filter(
     (name) => name !== datacenter,
   );

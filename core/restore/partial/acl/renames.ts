@@ -1,7 +1,7 @@
-import { linkFields, linkNames, toLinks } from "../records/acl.ts";
+import { getAclLinkNames, linkFields, toLinks } from "../records/acl.ts";
 import type { PlainFields } from "../records/kind.ts";
 import type { Choice } from "../selection/selection.ts";
-import { type AclSet, nameOf } from "./acl-set.ts";
+import { type AclSet, getAclName } from "./acl-set.ts";
 
 const linkedKinds = { Policies: "acl-policy", Roles: "acl-role" } as const;
 
@@ -17,8 +17,8 @@ export function findRenames(snapshot: AclSet, live: AclSet | null, choice: Choic
     const { kind, identity } = record;
     const liveName = liveNames.get(identity);
     if (liveName === undefined) continue;
-    const isNameFree = live?.named(kind, nameOf(record)) === undefined;
-    if (isNameFree && choice.mayChangeRecord(kind, identity)) liveNames.set(identity, nameOf(record));
+    const isNameFree = live?.named(kind, getAclName(record)) === undefined;
+    if (isNameFree && choice.mayChangeRecord(kind, identity)) liveNames.set(identity, getAclName(record));
     else names.set(identity, liveName);
   }
   return {
@@ -29,8 +29,10 @@ export function findRenames(snapshot: AclSet, live: AclSet | null, choice: Choic
     renameLinks(body: PlainFields): PlainFields {
       const renamed = { ...body };
       for (const field of linkFields.filter((name) => name in body)) {
-        const idOf = (name: string) => live?.named(linkedKinds[field], name)?.identity ?? "";
-        renamed[field] = toLinks(linkNames(body, field).map((name) => liveNames.get(idOf(name)) ?? name));
+        const findLiveId = (name: string) => live?.named(linkedKinds[field], name)?.identity ?? "";
+        renamed[field] = toLinks(
+          getAclLinkNames(body, field).map((name) => liveNames.get(findLiveId(name)) ?? name),
+        );
       }
       return renamed;
     },

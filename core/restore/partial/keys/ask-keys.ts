@@ -4,7 +4,7 @@ import { type Answer, toLost, toOtherAnswer, toOutcome } from "./answers.ts";
 import { needsOwnRequest } from "./chunks.ts";
 import type { KeyChange } from "./key-changes.ts";
 import { isPathKey } from "./keys.ts";
-import { casOp, parseTransaction } from "./kv-json.ts";
+import { formatCasOperation, parseTransaction } from "./kv-json.ts";
 import type { Reading } from "./read-keys.ts";
 import { sendByPath } from "./send-by-path.ts";
 
@@ -13,7 +13,7 @@ export async function sendKeysOnce(reading: Reading, chunk: readonly KeyChange[]
   const [first] = chunk;
   if (first !== undefined && chunk.length === 1 && needsOwnRequest(first)) return sendByPath(reading, first);
   const { client, datacenter, token } = reading;
-  const body = `[${chunk.map(({ key, index, to }) => casOp(key, index, to)).join(",")}]`;
+  const body = `[${chunk.map(({ key, index, to }) => formatCasOperation(key, index, to)).join(",")}]`;
   try {
     // A sent request isn't aborted, so that its response arrives.
     const path = `/v1/txn?dc=${encodeURIComponent(datacenter)}`;

@@ -15,7 +15,7 @@ export type Settled =
   /** `index` 0: the value is there, but its writer is unknown. */
   { kind: "done"; index: number } | { kind: "untouched" | "moved" | "hidden" };
 
-const keyOf = (item: PlanItem): Buffer => Buffer.from(item.id, "base64url");
+const decodeItemKey = (item: PlanItem): Buffer => Buffer.from(item.id, "base64url");
 
 async function read(values: ValueReader, stored: StoredValue): Promise<KeyState> {
   return { value: await values.read(stored.at), flags: stored.flags };
@@ -25,7 +25,7 @@ async function read(values: ValueReader, stored: StoredValue): Promise<KeyState>
 export async function toApplyChange(item: PlanItem, values: ValueReader): Promise<KeyChange | null> {
   if (!needsWrite(item)) return null;
   const to = item.want === null ? null : await read(values, item.want);
-  return { n: item.n, key: keyOf(item), index: item.index, to };
+  return { n: item.n, key: decodeItemKey(item), index: item.index, to };
 }
 
 /** Restores the previous state if the key still has our write. */
@@ -35,7 +35,7 @@ export async function toUndoChange(
   values: ValueReader,
 ): Promise<KeyChange> {
   const to = item.before === null ? null : await read(values, item.before);
-  return { n: item.n, key: keyOf(item), index: applied.index, to };
+  return { n: item.n, key: decodeItemKey(item), index: applied.index, to };
 }
 
 export function settle(change: KeyChange, now: KeyReading): Settled {

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { toChoice } from "../selection/selection.ts";
-import { isPathKey, isTransactionKey, shorterPrefix, toKeyPath, toListPath } from "./keys.ts";
+import { isPathKey, isTransactionKey, shortenKeyPrefix, toKeyPath, toListPath } from "./keys.ts";
 
 const bytes = (text: string) => Buffer.from(text);
 
@@ -34,7 +34,7 @@ it("lists the parent folder if a prefix can't be sent in a URL path", () => {
 });
 
 it("shortens a prefix that Consul rejects, up to all keys", () => {
-  const shorter = (text: string) => shorterPrefix(bytes(text)).toString();
+  const shorter = (text: string) => shortenKeyPrefix(bytes(text)).toString();
   const steps: [string, string][] = [
     ["my ", "my"],
     ["a/b  ", "a/b"],

@@ -45,10 +45,10 @@ export function toKeyPath(key: Buffer): string {
 }
 
 /** The start of the names below a key. */
-export const folderOf = (name: string): string => (name.endsWith("/") ? name : `${name}/`);
+export const ensureTrailingSlash = (name: string): string => (name.endsWith("/") ? name : `${name}/`);
 
 /** A shorter prefix to use if this one is refused: without trailing blanks, or otherwise one folder up. */
-export function shorterPrefix(prefix: Buffer): Buffer {
+export function shortenKeyPrefix(prefix: Buffer): Buffer {
   const text = prefix.toString("latin1");
   const trimmed = text.replace(/ +$/, "");
   const shorter = trimmed === text ? text.slice(0, text.lastIndexOf("/", text.length - 2) + 1) : trimmed;

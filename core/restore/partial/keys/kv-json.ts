@@ -22,10 +22,10 @@ const entry = z.object({
 });
 
 /** Flags have 64 bits, which JSON.parse would round, so they are read as text. Quotes inside of strings are escaped. */
-const flagsExactly = (text: string): string => text.replace(/"Flags":\s*(\d+)/g, '"Flags":"$1"');
+const quoteFlags = (text: string): string => text.replace(/"Flags":\s*(\d+)/g, '"Flags":"$1"');
 
 export function parseKey(text: string): { key: string; live: LiveKey } {
-  return toLive(entry.parse(JSON.parse(flagsExactly(text))));
+  return toLive(entry.parse(JSON.parse(quoteFlags(text))));
 }
 
 function toLive(kv: z.output<typeof entry>): { key: string; live: LiveKey } {
@@ -35,7 +35,7 @@ function toLive(kv: z.output<typeof entry>): { key: string; live: LiveKey } {
 }
 
 export function parseKeyList(text: string): LiveKey | null {
-  const [kv] = z.array(entry).parse(JSON.parse(flagsExactly(text)));
+  const [kv] = z.array(entry).parse(JSON.parse(quoteFlags(text)));
   return kv === undefined ? null : toLive(kv).live;
 }
 
@@ -52,7 +52,7 @@ export type TransactionAnswer = {
 export function parseTransaction(text: string): TransactionAnswer | null {
   let json: unknown;
   try {
-    json = JSON.parse(flagsExactly(text));
+    json = JSON.parse(quoteFlags(text));
   } catch {
     return null;
   }
@@ -65,7 +65,7 @@ export function parseTransaction(text: string): TransactionAnswer | null {
 }
 
 /** An operation of a transaction. Not built with JSON.stringify, because a JavaScript number can't hold all flags. */
-export function casOp(key: Buffer, index: number, to: KeyState | null): string {
+export function formatCasOperation(key: Buffer, index: number, to: KeyState | null): string {
   const name = JSON.stringify(key.toString("utf8"));
   if (to === null) return `{"KV":{"Verb":"delete-cas","Key":${name},"Index":${index}}}`;
   const value = to.value.toString("base64");

@@ -80,10 +80,10 @@ async function readBatch(
       const key = remaining[at];
       if (key === undefined) continue;
       if (!hasConsulErrorText("keyNotFound", what) && !hasConsulErrorText("denied", what))
-        throw unclear(what);
+        throw createUnreadableKeysError(what);
       readings.set(key.toString("latin1"), hasConsulErrorText("keyNotFound", what) ? "absent" : "hidden");
     }
-    if (answer.errors.length === 0) throw unclear("409 without a reason");
+    if (answer.errors.length === 0) throw createUnreadableKeysError("409 without a reason");
     remaining = remaining.filter((key) => !readings.has(key.toString("latin1")));
   }
 }
@@ -111,6 +111,6 @@ export function isHidden(error: unknown): boolean {
   return isAppError(error) && error.code === "consul_denied" && hasConsulErrorText("denied", error);
 }
 
-function unclear(what: string): AppError {
+function createUnreadableKeysError(what: string): AppError {
   return new AppError({ code: "consul_error", userMessage: `Could not read the keys from Consul: ${what}.` });
 }

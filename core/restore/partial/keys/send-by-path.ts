@@ -31,7 +31,7 @@ export async function sendByPath(reading: Reading, change: KeyChange): Promise<A
     if (response.status !== 200 || (word !== "true" && word !== "false")) return toOtherAnswer(response);
     if (word === "false")
       return { kind: "answered", outcomes: [{ change, kind: "stale", index: 0, text: "" }] };
-    const ours = await indexAfter(reading, change);
+    const ours = await fetchIndexAfterWrite(reading, change);
     return { kind: "answered", outcomes: [{ change, kind: "done", index: ours, text: "" }] };
   } catch (error) {
     return toLost(error);
@@ -40,7 +40,7 @@ export async function sendByPath(reading: Reading, change: KeyChange): Promise<A
 
 const pathText = "Consul doesn't accept this name";
 
-async function indexAfter(reading: Reading, change: KeyChange): Promise<number> {
+async function fetchIndexAfterWrite(reading: Reading, change: KeyChange): Promise<number> {
   const [now = "hidden"] = (await readKeys(reading, [change.key]).catch(nullIfExpected)) ?? [];
   const settled = settle(change, now);
   return settled.kind === "done" ? settled.index : 0;

@@ -5,9 +5,9 @@ import type { PartialRestoreFiles } from "../plan-files/files.ts";
 import { parsePlanItem } from "../plan-files/plan-item.ts";
 import { loadResults } from "../plan-files/results.ts";
 import { type Facts, parseSelections, toFactsJson } from "../rows.ts";
-import { namesBeyond } from "../selection/selection-names.ts";
+import { findNamesMissingFromLabel } from "../selection/selection-names.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "../store.ts";
-import { keyNamesText } from "./key-names.ts";
+import { readKeyNamesText } from "./key-names.ts";
 import type { Outcome } from "./outcome.ts";
 
 export type EndDeps = { store: PartialRestoreStore; files: PartialRestoreFiles; audit: AuditService };
@@ -17,7 +17,10 @@ type Ended = { row: PartialRestoreRecord; outcome: Outcome; facts: Facts; subjec
 const entryCharsMax = 2_000;
 
 /** Writes the outcome of an operation. */
-export async function endOf({ store, files, audit }: EndDeps, ended: Ended): Promise<JobEnd> {
+export async function buildPartialRestoreEnd(
+  { store, files, audit }: EndDeps,
+  ended: Ended,
+): Promise<JobEnd> {
   const { row, outcome, facts, subject } = ended;
   const { state, text } = outcome;
   const countsJson = toFactsJson(facts);
@@ -25,9 +28,11 @@ export async function endOf({ store, files, audit }: EndDeps, ended: Ended): Pro
   const hasWritten = state !== "planned" && state !== "failed";
   const isUndo = state === "undone" || state === "undone-partial";
   const hasSentData = subject.action === "recovery.apply" && facts.counts.applied + facts.counts.unknown > 0;
-  const names = hasWritten ? await namesOf(files, ended, isUndo) : [];
+  const names = hasWritten ? await readAuditNames(files, ended, isUndo) : [];
   // The outcome has to be recorded even if the plan's files are gone.
-  const keyNames = hasWritten ? await keyNamesText(files, { id: row.id, facts, isUndo }).catch(() => "") : "";
+  const keyNames = hasWritten
+    ? await readKeyNamesText(files, { id: row.id, facts, isUndo }).catch(() => "")
+    : "";
   const approvalOf = await audit.approvals.ofPartialRestores(
     hasSentData && facts.origin?.source ? [row.id] : [],
   );
@@ -55,13 +60,15 @@ export async function endOf({ store, files, audit }: EndDeps, ended: Ended): Pro
  * The names for extra audit entries, so that a search finds them: the selections that the target omits, and each
  * written record.
  */
-async function namesOf(
+async function readAuditNames(
   files: PartialRestoreFiles,
   { row, subject }: Ended,
   isUndo: boolean,
 ): Promise<string[]> {
   const selections = parseSelections(row);
-  const names = namesBeyond(subject.target.label, selections).map((name) => `Selected: ${name}`);
+  const names = findNamesMissingFromLabel(subject.target.label, selections).map(
+    (name) => `Selected: ${name}`,
+  );
   if (!selections.some((selection) => "kind" in selection)) return names;
   const { of, open } = await loadResults(files, row.id);
   for await (const { text } of files.lines(row.id, "items")) {

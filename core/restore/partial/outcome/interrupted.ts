@@ -6,10 +6,10 @@ import type { Reading } from "../keys/read-keys.ts";
 import type { PartialRestoreState } from "../names.ts";
 import type { PlanCleanup } from "../plan-files/plan-cleanup.ts";
 import { type PartialRestoreProgress, parseFacts, parseSelections } from "../rows.ts";
-import { labelOf } from "../selection/selection-names.ts";
+import { formatPartialRestoreLabel } from "../selection/selection-names.ts";
 import type { PartialRestoreRecord } from "../store.ts";
 import { settleOpen } from "../writing/settle-open.ts";
-import { type EndDeps, endOf } from "./end.ts";
+import { buildPartialRestoreEnd, type EndDeps } from "./end.ts";
 import { withLeftToDo } from "./left-to-do.ts";
 import { toApplyOutcome, toUndoOutcome } from "./outcome.ts";
 
@@ -39,7 +39,7 @@ type Left = { row: PartialRestoreRecord; token: string | undefined; subject: Aud
  * The outcome of an interrupted partial restore. Its results have the known part. For requests without a response, it
  * reads the keys.
  */
-export async function outcomeOfInterrupted(
+export async function resolveInterruptedPartialRestore(
   deps: Deps,
   { row, token, subject }: Left,
   { isStop, stopping }: { isStop: boolean; stopping: AbortSignal },
@@ -50,7 +50,12 @@ export async function outcomeOfInterrupted(
     await files.remove(row.id);
     const why = isStop ? "Snapkeep stopped" : brokeOffText;
     const text = `${why} before the plan was ready. Nothing was written.`;
-    return endOf(deps, { row, outcome: { state: "failed", text, audit: "failed" }, facts, subject });
+    return buildPartialRestoreEnd(deps, {
+      row,
+      outcome: { state: "failed", text, audit: "failed" },
+      facts,
+      subject,
+    });
   }
   await readTransactionResult(deps, { row, token }, stopping);
   const counts = await deps.planCleanup.count(row.id, facts.counts);
@@ -67,7 +72,7 @@ export async function outcomeOfInterrupted(
         );
         return facts;
       });
-  return endOf(deps, { row, outcome, facts: { ...ended, counts }, subject });
+  return buildPartialRestoreEnd(deps, { row, outcome, facts: { ...ended, counts }, subject });
 }
 
 const brokeOffText = "Snapkeep had an internal error";
@@ -92,9 +97,9 @@ const actions: Partial<Record<PartialRestoreState, string>> = {
   undoing: "recovery.undo",
 };
 
-export function subjectOfInterrupted(row: PartialRestoreRecord): AuditSubject {
+export function createInterruptedPlanSubject(row: PartialRestoreRecord): AuditSubject {
   const { id, snapshotId, clusterId, datacenter, correlationId } = row;
-  const label = labelOf({ ...row, selections: parseSelections(row) });
+  const label = formatPartialRestoreLabel({ ...row, selections: parseSelections(row) });
   const target = { id, label, snapshotId, scopes: [{ clusterId, datacenter }] };
   const action = actions[row.state] ?? "recovery.apply";
   const reason = row.reason === "" ? null : row.reason;

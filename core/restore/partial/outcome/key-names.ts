@@ -10,7 +10,7 @@ const namedKeysMax = 5;
 const nameCharsMax = 300;
 
 /** The end of the audit entry of a plan that writes few keys, so that a search for one of them finds it. */
-export async function keyNamesText(
+export async function readKeyNamesText(
   files: PartialRestoreFiles,
   { id, facts, isUndo }: { id: string; facts: Facts; isUndo: boolean },
 ): Promise<string> {

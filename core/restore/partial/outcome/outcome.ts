@@ -22,7 +22,7 @@ export function toApplyOutcome(counts: PartialRestoreCounts, how: RunEnd, leftOu
     counts.matched > 0 ? `${formatCount(counts.matched)} already done by someone else.` : "",
     leftOut > 0 ? `${formatCount(leftOut)} left out of the plan.` : "",
     counts.conflict > 0 ? `${formatCount(counts.conflict)} skipped because of newer changes.` : "",
-    counts.refused > 0 ? refusedWords(counts.refused, how) : "",
+    counts.refused > 0 ? describeRejectedItems(counts.refused, how) : "",
     counts.unknown > 0 ? `For ${formatCount(counts.unknown)} of them, the result is unknown.` : "",
     stopped ? stoppedWords : "",
     stoppedBy === null ? "" : ensureFullStop(stoppedBy),
@@ -42,7 +42,7 @@ export function toApplyOutcome(counts: PartialRestoreCounts, how: RunEnd, leftOu
   return stopped ? { state: "interrupted", text, audit: "failed" } : { state: "partial", text, audit: "ok" };
 }
 
-function refusedWords(count: number, { stoppedBy, firstRefusal = null }: RunEnd): string {
+function describeRejectedItems(count: number, { stoppedBy, firstRefusal = null }: RunEnd): string {
   const refused = `${formatCount(count)} rejected by Consul`;
   // A refusal that ended the run follows later.
   if (firstRefusal === null || stoppedBy !== null) return `${refused}.`;

@@ -3,7 +3,7 @@ import { type PlanItem, parsePlanItem } from "./plan-item.ts";
 import { loadResults } from "./results.ts";
 
 /** What a partial restore has deleted or is deleting right now, without what it has skipped or undone. */
-export async function* deletedItems(files: PartialRestoreFiles, id: string): AsyncGenerator<PlanItem> {
+export async function* readDeletedItems(files: PartialRestoreFiles, id: string): AsyncGenerator<PlanItem> {
   const { of, open } = await loadResults(files, id);
   for await (const { text } of files.lines(id, "items")) {
     const item = parsePlanItem(text);

@@ -25,10 +25,10 @@ export type ValueReader = Awaited<ReturnType<PartialRestoreFiles["openValues"]>>
 
 /** The files of partial restores, in a folder that only Snapkeep can read. */
 export function createPartialRestoreFiles(folder: string, box: SecretBox) {
-  const contextOf = (id: string) => `recovery:${id}:record`;
-  const fileOf = (id: string, which: PartialRestoreFile) => path.join(folder, `${id}.${which}`);
+  const toEncryptionContext = (id: string) => `recovery:${id}:record`;
+  const buildFilePath = (id: string, which: PartialRestoreFile) => path.join(folder, `${id}.${which}`);
   const has = (id: string, which: PartialRestoreFile) =>
-    stat(fileOf(id, which)).then(
+    stat(buildFilePath(id, which)).then(
       () => true,
       () => false,
     );
@@ -39,7 +39,7 @@ export function createPartialRestoreFiles(folder: string, box: SecretBox) {
     /** Opens a file for adding at its end. `sync` returns once everything added is on the disk. */
     async append(id: string, which: PartialRestoreFile) {
       await mkdir(folder, { recursive: true, mode: 0o700 });
-      const handle = await open(fileOf(id, which), "a", 0o600);
+      const handle = await open(buildFilePath(id, which), "a", 0o600);
       const [{ size }] = await Promise.all([handle.stat(), syncFolder(folder)]).catch(
         async (error: unknown) => {
           await handle.close();
@@ -48,13 +48,13 @@ export function createPartialRestoreFiles(folder: string, box: SecretBox) {
       );
       const appender = createAppender(handle, size);
       const addRecord = (record: StoredRecord): ByteRange =>
-        appender.add(Buffer.from(box.encrypt(JSON.stringify(record), contextOf(id))));
+        appender.add(Buffer.from(box.encrypt(JSON.stringify(record), toEncryptionContext(id))));
       return { ...appender, addRecord };
     },
 
     /** After a crash, the file has either the old lines or the new ones. */
     async replaceItems(id: string, lines: readonly string[]): Promise<void> {
-      const file = fileOf(id, "items");
+      const file = buildFilePath(id, "items");
       await writeFile(`${file}.new`, lines.map((line) => `${line}\n`).join(""), { mode: 0o600, flush: true });
       await rename(`${file}.new`, file);
       await syncFolder(folder);
@@ -65,7 +65,7 @@ export function createPartialRestoreFiles(folder: string, box: SecretBox) {
       if (!(await has(id, which))) return;
       let at = from;
       let rest: Buffer = Buffer.alloc(0);
-      const source = createReadStream(fileOf(id, which), { start: from, highWaterMark: 256 * 1024 });
+      const source = createReadStream(buildFilePath(id, which), { start: from, highWaterMark: 256 * 1024 });
       for await (const piece of source as AsyncIterable<Buffer>) {
         rest = rest.length === 0 ? piece : Buffer.concat([rest, piece]);
         let start = 0;
@@ -81,7 +81,7 @@ export function createPartialRestoreFiles(folder: string, box: SecretBox) {
 
     /** @throws AppError `not_found` when the values are no longer kept. */
     async openValues(id: string) {
-      const handle = await open(fileOf(id, "plan"), constants.O_RDONLY).catch(nullIfAbsent);
+      const handle = await open(buildFilePath(id, "plan"), constants.O_RDONLY).catch(ignoreMissingFile);
       if (handle === null)
         throw new AppError({
           code: "not_found",
@@ -98,7 +98,7 @@ export function createPartialRestoreFiles(folder: string, box: SecretBox) {
         async readRecord(range: ByteRange): Promise<StoredRecord> {
           const text = (await read(range)).toString("utf8");
           // Older versions didn't encrypt them.
-          return parseStoredRecord(text.startsWith("{") ? text : box.decrypt(text, contextOf(id)));
+          return parseStoredRecord(text.startsWith("{") ? text : box.decrypt(text, toEncryptionContext(id)));
         },
         close: () => handle.close(),
       };
@@ -106,23 +106,23 @@ export function createPartialRestoreFiles(folder: string, box: SecretBox) {
 
     /** The ids whose values are kept. */
     async withValues(): Promise<string[]> {
-      const names = (await readdir(folder).catch(nullIfAbsent)) ?? [];
+      const names = (await readdir(folder).catch(ignoreMissingFile)) ?? [];
       return names.filter((name) => name.endsWith(".plan")).map((name) => name.slice(0, -".plan".length));
     },
 
-    async bytesOf(id: string, which: PartialRestoreFile): Promise<number> {
-      return (await stat(fileOf(id, which)).catch(nullIfAbsent))?.size ?? 0;
+    async readFileSize(id: string, which: PartialRestoreFile): Promise<number> {
+      return (await stat(buildFilePath(id, which)).catch(ignoreMissingFile))?.size ?? 0;
     },
 
     /** Deletes the values and keeps the items and results. */
-    removeValues: (id: string) => rm(fileOf(id, "plan"), { force: true }),
+    removeValues: (id: string) => rm(buildFilePath(id, "plan"), { force: true }),
     remove: async (id: string) => {
-      for (const which of fileKinds) await rm(fileOf(id, which), { force: true });
+      for (const which of fileKinds) await rm(buildFilePath(id, which), { force: true });
     },
   };
 }
 
-function nullIfAbsent(error: unknown): null {
+function ignoreMissingFile(error: unknown): null {
   if (error instanceof Error && "code" in error && error.code === "ENOENT") return null;
   throw error;
 }

@@ -18,7 +18,7 @@ export async function readItems(
   files: PartialRestoreFiles,
   input: z.output<typeof partialRestoreItemsInput>,
 ): Promise<PartialRestoreItemsPage> {
-  const from = toOffset(input.cursor, await files.bytesOf(input.id, "items"));
+  const from = toOffset(input.cursor, await files.readFileSize(input.id, "items"));
   const show = toShown(input.show);
   const results = await loadResults(files, input.id);
   const rows: PartialRestoreItem[] = [];
@@ -85,11 +85,11 @@ function toOffset(cursor: string | undefined, fileBytes: number): number {
   throw new AppError({ code: "invalid_input", field: "cursor", userMessage: "Invalid page." });
 }
 
-const shown: readonly string[] = [...partialRestoreActions, ...partialRestoreResults];
+const allowedFilters: readonly string[] = [...partialRestoreActions, ...partialRestoreResults];
 
 function toShown(show: string | undefined): ReadonlySet<string> | null {
   const words = (show ?? "").split(",").flatMap((word) => (word.trim() === "" ? [] : [word.trim()]));
-  const wrong = words.find((word) => !shown.includes(word));
+  const wrong = words.find((word) => !allowedFilters.includes(word));
   if (wrong !== undefined)
     throw new AppError({
       code: "invalid_input",

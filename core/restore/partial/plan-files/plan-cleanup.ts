@@ -2,7 +2,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { PartialRestoreCounts } from "../contract.ts";
-import { valuesKeptUntilMs } from "../rows.ts";
+import { computeValuesExpiryMs } from "../rows.ts";
 import type { PartialRestoreStore } from "../store.ts";
 import { countResults } from "../writing/run.ts";
 import type { PartialRestoreFiles } from "./files.ts";
@@ -22,7 +22,8 @@ export function createPlanCleanup(deps: {
   async function sweep(): Promise<void> {
     const rows = await store.findAll(await files.withValues());
     const old = rows.filter(
-      (row) => valuesKeptUntilMs(row) <= clock.nowMs() && row.state !== "applying" && row.state !== "undoing",
+      (row) =>
+        computeValuesExpiryMs(row) <= clock.nowMs() && row.state !== "applying" && row.state !== "undoing",
     );
     for (const { id } of old) await files.removeValues(id);
     if (old.length > 0) log.info({ recoveries: old.length }, "saved values of old partial restores deleted");

@@ -48,7 +48,7 @@ export async function loadResults(files: PartialRestoreFiles, id: string): Promi
 }
 
 /** Consul's reason for the first rejected item, or null. */
-export function firstRefusalIn({ of }: Results): string | null {
+export function findFirstRefusal({ of }: Results): string | null {
   const refused = [...of].filter(([, { result }]) => result === "refused").sort(([a], [b]) => a - b);
   return refused[0]?.[1].text ?? null;
 }
@@ -60,7 +60,7 @@ export async function openJournal(files: PartialRestoreFiles, id: string, isUndo
   const results = await loadResults(files, id);
   const file = await files.append(id, "results");
   // The last line may be incomplete after a crash.
-  if ((await files.bytesOf(id, "results")) > 0) file.add(Buffer.from("\n"));
+  if ((await files.readFileSize(id, "results")) > 0) file.add(Buffer.from("\n"));
   return {
     results,
     /** Call it before sending. An empty list means that the previous request was never sent. */

@@ -8,7 +8,7 @@ export type WrittenItem = Pick<PlanItem, "id" | "kind">;
  * The keys and records that had the snapshot's value after a partial restore, whether it wrote them or someone else
  * did.
  */
-export async function* writtenItems(files: PartialRestoreFiles, id: string): AsyncGenerator<WrittenItem> {
+export async function* readWrittenItems(files: PartialRestoreFiles, id: string): AsyncGenerator<WrittenItem> {
   const results = await loadResults(files, id);
   for await (const { text } of files.lines(id, "items")) {
     const item = parsePlanItem(text);

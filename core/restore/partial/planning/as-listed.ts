@@ -2,7 +2,7 @@
 // the list, the plan must not overwrite that repair.
 import type { NewItem } from "../plan-files/plan-item.ts";
 import { type Choice, toKindAndIdentity } from "../selection/selection.ts";
-import { quotedNames } from "./plan-notes.ts";
+import { formatQuotedNames } from "./plan-notes.ts";
 
 /** `index`: its ModifyIndex in the datacenter now, or 0 if it is missing. */
 type Write = Pick<NewItem, "kind" | "id" | "label" | "index">;
@@ -21,6 +21,6 @@ export function createListCheck({ listedIndexes }: Pick<Choice, "listedIndexes">
     notes: (): string[] =>
       skippedLabels.length === 0
         ? []
-        : [`The plan skips items that changed after the comparison: ${quotedNames(skippedLabels)}.`],
+        : [`The plan skips items that changed after the comparison: ${formatQuotedNames(skippedLabels)}.`],
   };
 }

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { whyKeyStays } from "./plan-deletions.ts";
+import { findKeyDeletionObstacle } from "./plan-deletions.ts";
 
 const live = { index: 1, flags: "0", value: Buffer.from("1"), session: "", lockIndex: 0 };
 const large = { ...live, value: Buffer.alloc(400_000) };
@@ -12,5 +12,5 @@ it.each([
   ["keeps a key with a rejected name", "a/b", "refused", "Consul rejects its name"],
   ["keeps a key that it couldn't write again", "a//b", large, "an undo can't write it"],
 ] as const)("a plan %s", (_, key, reading, reason) => {
-  expect(whyKeyStays(Buffer.from(key), reading)).toBe(reason);
+  expect(findKeyDeletionObstacle(Buffer.from(key), reading)).toBe(reason);
 });

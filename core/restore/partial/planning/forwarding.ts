@@ -16,7 +16,7 @@ export async function findForwarding({ client, datacenter }: Reading): Promise<W
 }
 
 /** Why a plan leaves out such a record, as the end of a sentence. */
-export const whyForwarded = ({ datacenter, isOwner }: WriteTarget): string =>
+export const describeForwardingReason = ({ datacenter, isOwner }: WriteTarget): string =>
   isOwner
     ? `it belongs to ${datacenter}. Restore it there`
     : `Consul would change it in ${datacenter}. Restore it through an agent of the datacenter that owns it`;

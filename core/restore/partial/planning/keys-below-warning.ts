@@ -2,16 +2,16 @@
 import { isUtf8 } from "node:buffer";
 import { pluralize } from "#core/kernel/words.ts";
 import { prefixCharsMax, selectionsMax, transactionOpsMax } from "../contract.ts";
-import { folderOf } from "../keys/keys.ts";
+import { ensureTrailingSlash } from "../keys/keys.ts";
 import { type Reading, readKeys } from "../keys/read-keys.ts";
-import { keyOfName, labelOfName } from "../selection/selection.ts";
+import { formatLatin1KeyLabel, latin1ToKey } from "../selection/selection.ts";
 import type { KeysBelow } from "./keys-below.ts";
 import type { Words } from "./overwrite-warnings.ts";
 import { listKeys } from "./plan-live.ts";
-import { quotedNames } from "./plan-notes.ts";
+import { formatQuotedNames } from "./plan-notes.ts";
 
 /** @param below only for the keys that are in the plan. */
-export async function keysBelowWarning(reading: Reading, below: KeysBelow): Promise<Words> {
+export async function checkKeysBelow(reading: Reading, below: KeysBelow): Promise<Words> {
   const { missing, unreadable } = await findMissing(reading, below);
   const parents = [...below]
     .filter(
@@ -24,8 +24,9 @@ export async function keysBelowWarning(reading: Reading, below: KeysBelow): Prom
     unreadable.size > 0 || [...below.values()].some(({ names, count }) => names.length < count);
   const where = `below ${parents.length === 1 ? "a selected key" : "selected keys"}`;
   const sentences = [
-    `In the snapshot, ${quotedNames(parents.map(labelOfName))} ${parents.length === 1 ? "is also a folder" : "are also folders"}.`,
-    missing.size > 0 && `Missing and not in this plan: ${quotedNames([...missing].map(labelOfName))}.`,
+    `In the snapshot, ${formatQuotedNames(parents.map(formatLatin1KeyLabel))} ${parents.length === 1 ? "is also a folder" : "are also folders"}.`,
+    missing.size > 0 &&
+      `Missing and not in this plan: ${formatQuotedNames([...missing].map(formatLatin1KeyLabel))}.`,
     isUnsure && "Snapkeep could not check all keys there.",
     "A value that refers to such keys, like a large Terraform state, is unreadable without them.",
   ];
@@ -37,8 +38,8 @@ export async function keysBelowWarning(reading: Reading, below: KeysBelow): Prom
     detail: sentences.filter(Boolean).join(" "),
     todo: "Restore them, too, unless they were deleted on purpose.",
     accept: "The missing keys aren't needed",
-    folders: [...new Set(parents.map(folderOf))]
-      .map(keyOfName)
+    folders: [...new Set(parents.map(ensureTrailingSlash))]
+      .map(latin1ToKey)
       .filter((folder) => isUtf8(folder) && folder.length <= prefixCharsMax)
       .slice(0, selectionsMax)
       .map(String),
@@ -50,12 +51,12 @@ async function findMissing(reading: Reading, below: KeysBelow) {
   const unseen = new Set([...below.values()].flatMap(({ names }) => names));
   for (const [parent, { names }] of below)
     if (names.length > transactionOpsMax)
-      for await (const { name } of listKeys(reading, folderOf(parent))) unseen.delete(name);
+      for await (const { name } of listKeys(reading, ensureTrailingSlash(parent))) unseen.delete(name);
   const [missing, unreadable] = [new Set<string>(), new Set<string>()];
   const names = [...unseen];
   for (let from = 0; from < names.length; from += transactionOpsMax) {
     const batch = names.slice(from, from + transactionOpsMax);
-    const answers = await readKeys(reading, batch.map(keyOfName));
+    const answers = await readKeys(reading, batch.map(latin1ToKey));
     for (const [at, name] of batch.entries())
       if (typeof answers[at] !== "object") (answers[at] === "absent" ? missing : unreadable).add(name);
   }

@@ -1,6 +1,6 @@
 import type { KvRecord } from "#core/engine/archive/index.ts";
 import { plannedKeysMax } from "../contract.ts";
-import { folderOf } from "../keys/keys.ts";
+import { ensureTrailingSlash } from "../keys/keys.ts";
 import { isLock } from "../keys/locks.ts";
 
 /** By selected key: the snapshot's keys below it that aren't selected. `count` includes those that `names` has no space for. */
@@ -18,7 +18,7 @@ export function createKeysBelow() {
       while (!name.startsWith(starts.at(-1) ?? "")) starts.pop();
       if (isSelected) starts.push(name);
       if (isSelected || starts.length === 0 || isLock({ ...record, flags: String(record.flags) })) return;
-      for (const parent of starts.filter((start) => name.startsWith(folderOf(start)))) {
+      for (const parent of starts.filter((start) => name.startsWith(ensureTrailingSlash(start)))) {
         const keys = below.get(parent) ?? { names: [], count: 0 };
         below.set(parent, keys);
         keys.count += 1;

@@ -4,11 +4,11 @@ import type { Reading } from "../keys/read-keys.ts";
 import type { PartialRestoreFiles, ValueSink } from "../plan-files/files.ts";
 import { parsePlanItem } from "../plan-files/plan-item.ts";
 import type { Facts } from "../rows.ts";
-import { type Choice, nameOfKey, toChoice } from "../selection/selection.ts";
+import { type Choice, keyToLatin1, toChoice } from "../selection/selection.ts";
 import { isLockIn } from "./plan.ts";
 import { readWanted } from "./plan-archive.ts";
 import { readLive } from "./plan-live.ts";
-import { locksNote } from "./plan-notes.ts";
+import { describeLeftOutLocks } from "./plan-notes.ts";
 
 type Deps = {
   files: PartialRestoreFiles;
@@ -32,19 +32,19 @@ export async function updateOlderPlan(deps: Deps, selections: readonly Selection
   const choice = toChoice(selections);
   const isLeftOut = choice.prefixes.length === 0 ? () => false : await readLocks(deps, choice);
   const counts = { ...facts.counts };
-  const [kept, locks]: [string[], string[]] = [[], []];
+  const [remainingLines, locks]: [string[], string[]] = [[], []];
   for await (const { text } of files.lines(id, "items")) {
     const { kind, id: keyId, label, action } = parsePlanItem(text);
-    if (kind === "kv" && isLeftOut(nameOfKey(Buffer.from(keyId, "base64url")))) {
+    if (kind === "kv" && isLeftOut(keyToLatin1(Buffer.from(keyId, "base64url")))) {
       counts[action] -= 1;
       locks.push(label);
-    } else kept.push(text);
+    } else remainingLines.push(text);
   }
-  if (locks.length > 0) await files.replaceItems(id, kept);
+  if (locks.length > 0) await files.replaceItems(id, remainingLines);
   const notes =
     locks.length === 0
       ? facts.notes
-      : [locksNote(locks), ...facts.notes.filter((note) => !olderLockNote.test(note))];
+      : [describeLeftOutLocks(locks), ...facts.notes.filter((note) => !olderLockNote.test(note))];
   return { ...facts, counts, notes: choice.hasAcls ? [linksNote, ...notes] : notes };
 }
 

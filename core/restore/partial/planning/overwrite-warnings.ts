@@ -2,15 +2,15 @@
 import { groupBy } from "#core/kernel/group-by.ts";
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
 import { isAclKind, type PlanWarning, warnedNamesMax } from "../contract.ts";
-import { deletedItemNames } from "../records/entry-items.ts";
-import { intentionsIn, isDeny } from "../records/wildcards.ts";
+import { findDeletedItemNames } from "../records/entry-items.ts";
+import { extractIntentions, isDeny } from "../records/wildcards.ts";
 import type { PlannedRecords } from "./plan-records.ts";
 import type { Change } from "./surroundings.ts";
 
 type Planned = { records: PlannedRecords };
 export type Words = Omit<PlanWarning, "name"> | null;
 
-export function changedAcls({ records }: Planned): Words {
+export function checkChangedAcls({ records }: Planned): Words {
   const changed = records.restored.filter(({ kind, live }) => isAclKind(kind) && live !== null);
   if (changed.length === 0) return null;
   const names = changed.map(({ label, parts }) => `${label} (${parts.join(", ")})`);
@@ -22,8 +22,8 @@ export function changedAcls({ records }: Planned): Words {
   };
 }
 
-export function droppedFields({ records }: Planned): Words {
-  const [unwritten, changed] = [unwrittenFields(records), changedSettings(records)];
+export function checkDroppedFields({ records }: Planned): Words {
+  const [unwritten, changed] = [checkUnwrittenFields(records), checkChangedSettings(records)];
   if (unwritten === null || changed === null) return unwritten ?? changed;
   return {
     title: unwritten.title,
@@ -33,8 +33,8 @@ export function droppedFields({ records }: Planned): Words {
   };
 }
 
-function changedSettings(records: PlannedRecords): Words {
-  const names = [...changesByItem(records, "setting")].map(([item, fields]) => `${item} (${fields})`);
+function checkChangedSettings(records: PlannedRecords): Words {
+  const names = [...groupChangesByItem(records, "setting")].map(([item, fields]) => `${item} (${fields})`);
   if (names.length === 0) return null;
   return {
     title: `${pluralize(names.length, "intention or service comes", "intentions or services come")} back with other settings`,
@@ -44,7 +44,7 @@ function changedSettings(records: PlannedRecords): Words {
   };
 }
 
-function unwrittenFields({ dropped }: PlannedRecords): Words {
+function checkUnwrittenFields({ dropped }: PlannedRecords): Words {
   if (dropped.length === 0) return null;
   const more = dropped.length - warnedNamesMax;
   return {
@@ -57,9 +57,9 @@ function unwrittenFields({ dropped }: PlannedRecords): Words {
   };
 }
 
-export function deletedEntryItems({ records }: Planned): Words {
+export function checkDeletedEntryItems({ records }: Planned): Words {
   const names = records.restored.flatMap(({ wanted, live }) =>
-    deletedItemNames(wanted.body, live?.body ?? {}),
+    findDeletedItemNames(wanted.body, live?.body ?? {}),
   );
   if (names.length === 0) return null;
   return {
@@ -70,18 +70,18 @@ export function deletedEntryItems({ records }: Planned): Words {
   };
 }
 
-export function liftedDenies({ records }: Planned): Words {
+export function checkLiftedDenies({ records }: Planned): Words {
   const overwritten = records.restored.flatMap(({ wanted, live }) => {
     const denied = new Set(
-      intentionsIn(live?.body ?? {})
+      extractIntentions(live?.body ?? {})
         .filter(isDeny)
         .map(({ name }) => name),
     );
-    return intentionsIn(wanted.body).flatMap((intention) =>
+    return extractIntentions(wanted.body).flatMap((intention) =>
       !isDeny(intention) && denied.has(intention.name) ? intention.name : [],
     );
   });
-  const overriding = changesByItem(records, "deny");
+  const overriding = groupChangesByItem(records, "deny");
   const names = [
     ...overwritten.filter((name) => !overriding.has(name)),
     ...[...overriding].map(([item, denies]) => `${item} (despite ${denies})`),
@@ -96,7 +96,7 @@ export function liftedDenies({ records }: Planned): Words {
 }
 
 /** For each intention or service, the names of the wildcard denies or settings that have changed. */
-function changesByItem({ restored }: PlannedRecords, type: Change["type"]): Map<string, string> {
+function groupChangesByItem({ restored }: PlannedRecords, type: Change["type"]): Map<string, string> {
   const changes = restored
     .flatMap(({ wanted }) => wanted.surroundings?.changes ?? [])
     .filter((change) => change.type === type);

@@ -19,10 +19,10 @@ import {
 import { isLock } from "../keys/locks.ts";
 import type { ValueSink } from "../plan-files/files.ts";
 import type { StoredValue } from "../plan-files/plan-item.ts";
-import { entryIn } from "../records/config-entry.ts";
+import { unwrapSnapshotEntry } from "../records/config-entry.ts";
 import type { PlainFields } from "../records/kind.ts";
-import { hasWildcard, type Intention, intentionsIn } from "../records/wildcards.ts";
-import { type Choice, listedName, nameOfKey } from "../selection/selection.ts";
+import { extractIntentions, hasWildcard, type Intention } from "../records/wildcards.ts";
+import { type Choice, keyToLatin1, toListedKeyName } from "../selection/selection.ts";
 import { createKeysBelow, type KeysBelow } from "./keys-below.ts";
 
 export type WantedKey = { value: StoredValue; bytes: number; digest: string; isLock: boolean };
@@ -56,7 +56,8 @@ export type Wanted = {
   ambiguous: ReadonlySet<string>;
 };
 
-export const digestOf = (value: Uint8Array): string => createHash("sha256").update(value).digest("base64");
+export const hashPlanValue = (value: Uint8Array): string =>
+  createHash("sha256").update(value).digest("base64");
 
 /**
  * Reads the selected data from an archive and verifies it in the same pass. Values go into the plan's file, so memory
@@ -91,11 +92,11 @@ export async function readWanted(
   const vaults = createVaultFinder();
   let plannedBytes = 0;
   const kv = (record: KvRecord): void => {
-    const name = nameOfKey(record.key);
+    const name = keyToLatin1(record.key);
     const isHere = !isEnterpriseOnly(record);
     if (isHere) wanted.allKeys += 1;
     vaults.take(record.key);
-    absent.keys.delete(listedName(name));
+    absent.keys.delete(toListedKeyName(name));
     for (const prefix of absent.prefixes) if (name.startsWith(prefix)) absent.prefixes.delete(prefix);
     for (const { has } of choice.keysToFind) if (isHere && has(record.key)) absent.lostKeys -= 1;
     const isSelected = choice.wantsKey(name);
@@ -103,19 +104,20 @@ export async function readWanted(
     if (!isSelected) return;
     if (isHere ? elsewhere.has(name) : wanted.keys.delete(name)) ambiguous.add(name);
     if (!isHere) {
-      if (elsewhere.size >= plannedKeysMax) throw tooMuch();
+      if (elsewhere.size >= plannedKeysMax) throw createSelectionTooLargeError();
       elsewhere.add(name);
     }
     if (!isHere || ambiguous.has(name)) return;
     plannedBytes += record.valueBytes;
-    if (wanted.keys.size >= plannedKeysMax || plannedBytes > plannedBytesMax) throw tooMuch();
+    if (wanted.keys.size >= plannedKeysMax || plannedBytes > plannedBytesMax)
+      throw createSelectionTooLargeError();
     // Copied, because the reader reuses the buffer after this call.
     const bytes = Buffer.from(record.value ?? new Uint8Array());
     const value = { at: plan.add(bytes), flags: String(record.flags) };
     wanted.keys.set(name, {
       value,
       bytes: bytes.length,
-      digest: digestOf(bytes),
+      digest: hashPlanValue(bytes),
       isLock: isLock({ session: record.session, flags: value.flags, lockIndex: record.lockIndex }),
     });
   };
@@ -128,8 +130,9 @@ export async function readWanted(
     if (isWanted) wanted.records.push(plainRecord);
     if (isAcl) wanted.acls.push(plainRecord);
     if (hasIntentions) {
-      const body = plainRecord.kind === "intention" ? plainRecord.fields : entryIn(plainRecord.fields);
-      wanted.wildcards.push(...intentionsIn(body).filter(hasWildcard));
+      const body =
+        plainRecord.kind === "intention" ? plainRecord.fields : unwrapSnapshotEntry(plainRecord.fields);
+      wanted.wildcards.push(...extractIntentions(body).filter(hasWildcard));
     }
   };
   await visitArchive(archive, choice.hasKeys ? { kv, other } : { other }, plan, signal);
@@ -185,7 +188,7 @@ function isEnterpriseOnly({ namespace, partition }: KvRecord): boolean {
   return [namespace, partition].some((ns) => ns !== "" && ns !== "default");
 }
 
-export function tooMuch(): AppError {
+export function createSelectionTooLargeError(): AppError {
   const keys = plannedKeysMax.toLocaleString("en-US");
   const userMessage = `The selection exceeds ${keys} keys or 512 MB. Select less, or restore the whole snapshot.`;
   return new AppError({ code: "too_large", userMessage });

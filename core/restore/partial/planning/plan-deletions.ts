@@ -8,11 +8,11 @@ import { isLock } from "../keys/locks.ts";
 import { isHidden, type KeyReading, type Reading, readKeys } from "../keys/read-keys.ts";
 import type { Appender } from "../plan-files/files.ts";
 import type { NewItem } from "../plan-files/plan-item.ts";
-import { endpointOf, versionOf } from "../records/index.ts";
+import { getKindEndpoint, getLiveRecordVersion } from "../records/index.ts";
 import type { Deletions } from "../selection/selection.ts";
 import type { ListCheck } from "./as-listed.ts";
 import { findForwarding } from "./forwarding.ts";
-import { tooMuch } from "./plan-archive.ts";
+import { createSelectionTooLargeError } from "./plan-archive.ts";
 
 type Sources = { reading: Reading; listCheck: ListCheck };
 type KeptItem = { label: string; why: string };
@@ -30,35 +30,38 @@ export async function planDeletions(
   plan: Appender,
   add: (item: NewItem) => Promise<void>,
 ) {
-  const kept: KeptItem[] = [];
+  const keptItems: KeptItem[] = [];
   let savedBytes = 0;
-  for (const items of [keyItems(sources, keys, plan), entryItems(sources, configEntries, plan)])
+  for (const items of [
+    planKeyDeletions(sources, keys, plan),
+    planEntryDeletions(sources, configEntries, plan),
+  ])
     for await (const item of items) {
       if ("why" in item) {
-        kept.push(item);
+        keptItems.push(item);
         continue;
       }
       savedBytes += item.liveBytes ?? 0;
-      if (savedBytes > plannedBytesMax) throw tooMuch();
+      if (savedBytes > plannedBytesMax) throw createSelectionTooLargeError();
       await add(item);
       if (plan.isFull()) await plan.flush();
     }
-  const labelsOf = (items: KeptItem[]) => items.map(({ label }) => label);
-  const notes = [...groupBy(kept, ({ why }) => why)].map(
-    ([why, items]) => `The plan doesn't delete an item if ${why}: ${formatShortList(labelsOf(items), 10)}.`,
+  const toLabels = (items: KeptItem[]) => items.map(({ label }) => label);
+  const notes = [...groupBy(keptItems, ({ why }) => why)].map(
+    ([why, items]) => `The plan doesn't delete an item if ${why}: ${formatShortList(toLabels(items), 10)}.`,
   );
-  return { labels: labelsOf(kept), notes };
+  return { labels: toLabels(keptItems), notes };
 }
 
 /** Returns null if the key can be deleted. */
-export function whyKeyStays(key: Buffer, live: Exclude<KeyReading, "absent">): string | null {
+export function findKeyDeletionObstacle(key: Buffer, live: Exclude<KeyReading, "absent">): string | null {
   if (live === "hidden") return unreadable;
   if (live === "refused") return "Consul rejects its name";
   if (isLock(live)) return "it is a lock";
   return live.value.length > transactionValueBytesMax && !isPathKey(key) ? "an undo can't write it" : null;
 }
 
-async function* keyItems(
+async function* planKeyDeletions(
   { reading, listCheck }: Sources,
   keys: readonly Buffer[],
   plan: Appender,
@@ -71,7 +74,7 @@ async function* keyItems(
       if (live === "absent") continue;
       const id = key.toString("base64url");
       const label = toShortName(id).text;
-      const why = whyKeyStays(key, live);
+      const why = findKeyDeletionObstacle(key, live);
       if (why !== null) yield { label, why };
       else if (typeof live === "object" && !listCheck.skips({ kind: "kv", id, label, index: live.index }))
         yield {
@@ -89,12 +92,12 @@ async function* keyItems(
   }
 }
 
-async function* entryItems(
+async function* planEntryDeletions(
   { reading, listCheck }: Sources,
   identities: readonly string[],
   plan: Appender,
 ): AsyncGenerator<NewItem | KeptItem> {
-  const endpoint = endpointOf("config-entry");
+  const endpoint = getKindEndpoint("config-entry");
   const forwarding = identities.length === 0 ? null : await findForwarding(reading);
   for (const id of identities) {
     const slash = id.indexOf("/");
@@ -116,7 +119,7 @@ async function* entryItems(
         label,
         parts: [],
         closed: null,
-        index: versionOf(live),
+        index: getLiveRecordVersion(live),
         liveBytes: Buffer.byteLength(JSON.stringify(record)),
         before: { at: plan.addRecord({ ...record, atCreation: live.atCreation ?? {} }), flags: "0" },
       };

@@ -1,12 +1,12 @@
 import { plannedBytesMax, transactionOpsMax } from "../contract.ts";
-import { isClearInLists, shorterPrefix, toListPath } from "../keys/keys.ts";
+import { isClearInLists, shortenKeyPrefix, toListPath } from "../keys/keys.ts";
 import { type LiveKey, parseKey } from "../keys/kv-json.ts";
 import { isLock } from "../keys/locks.ts";
 import { isHidden, isPathRefused, type Reading, readKeys } from "../keys/read-keys.ts";
 import type { ValueSink } from "../plan-files/files.ts";
 import type { StoredValue } from "../plan-files/plan-item.ts";
-import { type Choice, keyOfName, nameOfKey } from "../selection/selection.ts";
-import { digestOf, tooMuch, type Wanted, type WantedKey } from "./plan-archive.ts";
+import { type Choice, keyToLatin1, latin1ToKey } from "../selection/selection.ts";
+import { createSelectionTooLargeError, hashPlanValue, type Wanted, type WantedKey } from "./plan-archive.ts";
 
 /** The current state of a wanted key in the datacenter. */
 export type LiveMatch = {
@@ -61,10 +61,10 @@ export async function readLive(
       return;
     }
     const parts: string[] = [];
-    if (live.value.length !== want.bytes || digestOf(live.value) !== want.digest) parts.push("value");
+    if (live.value.length !== want.bytes || hashPlanValue(live.value) !== want.digest) parts.push("value");
     if (live.flags !== want.value.flags) parts.push("flags");
     plannedBytes += parts.length > 0 ? live.value.length : 0;
-    if (plannedBytes > plannedBytesMax) throw tooMuch();
+    if (plannedBytes > plannedBytesMax) throw createSelectionTooLargeError();
     const before = parts.length === 0 ? null : { at: plan.add(live.value), flags: live.flags };
     liveKeys.matches.set(name, {
       index: live.index,
@@ -75,7 +75,7 @@ export async function readLive(
     });
   };
 
-  const deleted = new Set(choice.deletions.keys.map(nameOfKey));
+  const deleted = new Set(choice.deletions.keys.map(keyToLatin1));
   for (const prefix of choice.prefixes) {
     for await (const { name, live } of listKeys(reading, prefix)) {
       const want = wanted.keys.get(name);
@@ -89,7 +89,7 @@ export async function readLive(
   );
   for (let from = 0; from < single.length; from += transactionOpsMax) {
     const names = single.slice(from, from + transactionOpsMax);
-    const answers = await readKeys(reading, names.map(keyOfName));
+    const answers = await readKeys(reading, names.map(latin1ToKey));
     for (const [at, name] of names.entries()) {
       const live = answers[at] ?? "hidden";
       const want = wanted.keys.get(name);
@@ -104,12 +104,12 @@ export async function readLive(
 
 export async function* listKeys(reading: Reading, prefix: string) {
   const { client, datacenter, token, signal } = reading;
-  for (let head = keyOfName(prefix); ; head = shorterPrefix(head)) {
+  for (let head = latin1ToKey(prefix); ; head = shortenKeyPrefix(head)) {
     const path = `${toListPath(head)}?recurse=&dc=${encodeURIComponent(datacenter)}&consistent=`;
     try {
       for await (const text of client.getItems(path, { token, signal, ...listing })) {
         const { key, live } = parseKey(text);
-        const name = nameOfKey(Buffer.from(key));
+        const name = keyToLatin1(Buffer.from(key));
         if (isClearInLists(key) && name.startsWith(prefix)) yield { name, live };
       }
       return;

@@ -24,61 +24,64 @@ export type PlanNotes = {
   records: string[];
 };
 
-const keys = (count: number, singular: string, plural: string): string =>
+const formatKeyCount = (count: number, singular: string, plural: string): string =>
   count === 1 ? `1 key ${singular}` : `${count.toLocaleString("en-US")} keys ${plural}`;
 
 const namesMax = 10;
 
 /** `"a", "b", 3 more` */
-export function quotedNames(names: readonly string[]): string {
+export function formatQuotedNames(names: readonly string[]): string {
   const more = names.length - namesMax;
-  const named = names.slice(0, namesMax).map((name) => JSON.stringify(name));
-  return [...named, ...(more > 0 ? [`${more.toLocaleString("en-US")} more`] : [])].join(", ");
+  const quotedNameList = names.slice(0, namesMax).map((name) => JSON.stringify(name));
+  return [...quotedNameList, ...(more > 0 ? [`${more.toLocaleString("en-US")} more`] : [])].join(", ");
 }
 
 /** `3 keys are left out, <why>: "a", "b", "c".` */
-const leftOut = (names: readonly string[], why: string): string =>
-  `${keys(names.length, "is", "are")} not included, ${why}: ${quotedNames(names)}.`;
+const describeLeftOutKeys = (names: readonly string[], why: string): string =>
+  `${formatKeyCount(names.length, "is", "are")} not included, ${why}: ${formatQuotedNames(names)}.`;
 
-export const locksNote = (locks: readonly string[]): string =>
-  `${leftOut(locks, "because locks aren't data")} A key counts as a lock if a session holds it now or in the snapshot, or if it is a released lock or a semaphore of Consul. To restore a lock anyway, select it by its full name.`;
+export const describeLeftOutLocks = (locks: readonly string[]): string =>
+  `${describeLeftOutKeys(locks, "because locks aren't data")} A key counts as a lock if a session holds it now or in the snapshot, or if it is a released lock or a semaphore of Consul. To restore a lock anyway, select it by its full name.`;
 
 /** Describes what the plan leaves out and what users might not expect, one sentence each. */
 export function toNotes(notes: PlanNotes): string[] {
   const { locks, liveOnly, left, elsewhere, missing, emptyPrefixes, withoutCas } = notes;
   const { ambiguous, hidden, refused, unreachable, absentLostKeys } = notes;
   const lines: [number, string][] = [
-    [locks.length, locksNote(locks)],
+    [locks.length, describeLeftOutLocks(locks)],
     [
       liveOnly,
-      `${keys(liveOnly, "exists", "exist")} only in the live data. A partial restore doesn't delete or change them.`,
+      `${formatKeyCount(liveOnly, "exists", "exist")} only in the live data. A partial restore doesn't delete or change them.`,
     ],
-    [left, `${keys(left, "still exists", "still exist")} in the live data and won't be changed.`],
-    [missing.length, `${keys(missing.length, "you selected isn't", "you selected aren't")} in the snapshot.`],
+    [left, `${formatKeyCount(left, "still exists", "still exist")} in the live data and won't be changed.`],
+    [
+      missing.length,
+      `${formatKeyCount(missing.length, "you selected isn't", "you selected aren't")} in the snapshot.`,
+    ],
     [
       absentLostKeys,
-      `${keys(absentLostKeys, "from this loss isn't", "from this loss aren't")} in the snapshot.`,
+      `${formatKeyCount(absentLostKeys, "from this loss isn't", "from this loss aren't")} in the snapshot.`,
     ],
-    [emptyPrefixes.length, `The snapshot has no keys that start with ${quotedNames(emptyPrefixes)}.`],
-    [hidden.length, leftOut(hidden, "because the ACL token can't read their current value")],
+    [emptyPrefixes.length, `The snapshot has no keys that start with ${formatQuotedNames(emptyPrefixes)}.`],
+    [hidden.length, describeLeftOutKeys(hidden, "because the ACL token can't read their current value")],
     [
       refused.length,
-      `${leftOut(refused, "because Consul doesn't accept their names")} Set disable_kv_key_validation on the Consul agent that Snapkeep connects to, or restore the whole snapshot.`,
+      `${describeLeftOutKeys(refused, "because Consul doesn't accept their names")} Set disable_kv_key_validation on the Consul agent that Snapkeep connects to, or restore the whole snapshot.`,
     ],
     [
       unreachable.length,
-      `${leftOut(unreachable, "because Consul's API can't write such a name or a value of this size")} These keys need a full restore.`,
+      `${describeLeftOutKeys(unreachable, "because Consul's API can't write such a name or a value of this size")} These keys need a full restore.`,
     ],
     [
       ambiguous.length,
-      leftOut(
+      describeLeftOutKeys(
         ambiguous,
         "because partial restores don't support keys that several Enterprise namespaces or partitions have",
       ),
     ],
     [
       elsewhere,
-      `${keys(elsewhere, "is", "are")} not included, because they are in Enterprise namespaces or partitions.`,
+      `${formatKeyCount(elsewhere, "is", "are")} not included, because they are in Enterprise namespaces or partitions.`,
     ],
   ];
   // What is left out matters more than a race that is rare.

@@ -3,11 +3,17 @@ import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import type { Appender } from "../plan-files/files.ts";
 import type { NewItem, StoredRecord } from "../plan-files/plan-item.ts";
-import { itemChangeWords } from "../records/entry-items.ts";
-import { differingFields, endpointOf, fitted, type LiveRecord, versionOf } from "../records/index.ts";
-import { effectWords } from "../records/intention.ts";
-import { type PlainFields, textIn, without } from "../records/kind.ts";
-import { unwrittenFields } from "../records/unknown-fields.ts";
+import { describeItemChanges } from "../records/entry-items.ts";
+import {
+  adaptToConsulVersion,
+  findDifferingFields,
+  getKindEndpoint,
+  getLiveRecordVersion,
+  type LiveRecord,
+} from "../records/index.ts";
+import { describeIntentionEffect } from "../records/intention.ts";
+import { getPlainText, type PlainFields, without } from "../records/kind.ts";
+import { findUnwrittenFields } from "../records/unknown-fields.ts";
 import { withMissingRules } from "./missing-rules.ts";
 import type { Wanted, WantedRecord } from "./plan-archive.ts";
 import { compareSurroundings } from "./surroundings.ts";
@@ -39,7 +45,7 @@ type Comparing = {
   wildcards: Wanted["wildcards"];
 };
 
-export const leftOutBecause = (reason: string, isNeedless = false): LeftOut => ({
+export const toLeftOut = (reason: string, isNeedless = false): LeftOut => ({
   why: `, because ${ensureFullStop(reason)}`,
   isNeedless,
 });
@@ -55,32 +61,34 @@ export async function compareRecord(
   how: Comparing,
 ): Promise<Compared | LeftOut | null> {
   const { fields, ...record } = selected;
-  const endpoint = endpointOf(record.kind, record.isEntryItem);
-  const ref = textIn(fields, "ID");
-  async function unreadable(error: unknown): Promise<LeftOut> {
+  const endpoint = getKindEndpoint(record.kind, record.isEntryItem);
+  const ref = getPlainText(fields, "ID");
+  async function explainUnreadableRecord(error: unknown): Promise<LeftOut> {
     if (!isAppError(error) || (error.code !== "consul_denied" && error.code !== "consul_error")) throw error;
     return { why: `: ${await withMissingRules(reading, error.userMessage, endpoint.rights(full))}` };
   }
-  let live = how.isMissing ? null : await endpoint.find(reading, full, ref).catch(unreadable);
+  let live = how.isMissing ? null : await endpoint.find(reading, full, ref).catch(explainUnreadableRecord);
   if (live !== null && "why" in live) return live;
   if (live !== null && !how.mayChange) return null;
   live &&= { ...live, body: how.renameLinks(live.body) };
   const label = endpoint.label(full);
   const atCreation = (live === null && endpoint.atCreation?.(fields)) || {};
-  const unwritten = unwrittenFields(fields, full, live?.unknown ?? {});
+  const unwritten = findUnwrittenFields(fields, full, live?.unknown ?? {});
   const dropped = unwritten.map(
     (name) => `${label} doesn't get its ${name} back, because Snapkeep doesn't know this field.`,
   );
   const same = { ...record, label, wanted: { body: full, ref, atCreation }, live, parts: [], dropped };
-  if (live !== null && differingFields(full, live.body).length === 0) return same;
+  if (live !== null && findDifferingFields(full, live.body).length === 0) return same;
   const obstacle = await endpoint.whyUnwritable?.(reading);
-  if (obstacle) return leftOutBecause(obstacle);
+  if (obstacle) return toLeftOut(obstacle);
   const writable = await endpoint.writable?.(reading, { ...full, ...atCreation }, live);
-  const fit = await fitted(endpoint, reading, writable?.body ?? { ...full, ...atCreation });
-  if ("refusal" in fit) return leftOutBecause(fit.refusal);
+  const fit = await adaptToConsulVersion(endpoint, reading, writable?.body ?? { ...full, ...atCreation });
+  if ("refusal" in fit) return toLeftOut(fit.refusal);
   const body = without(fit.body, new Set(Object.keys(atCreation)));
-  const parts = live === null ? [] : differingFields(body, live.body);
-  const surroundings = await compareSurroundings(reading, selected, body, how.wildcards).catch(unreadable);
+  const parts = live === null ? [] : findDifferingFields(body, live.body);
+  const surroundings = await compareSurroundings(reading, selected, body, how.wildcards).catch(
+    explainUnreadableRecord,
+  );
   if (surroundings !== null && "why" in surroundings) return surroundings;
   return {
     ...same,
@@ -90,31 +98,44 @@ export async function compareRecord(
   };
 }
 
-const bytesOf = ({ body, ref }: StoredRecord): number => Buffer.byteLength(JSON.stringify({ body, ref }));
+const measureRecordBytes = ({ body, ref }: StoredRecord): number =>
+  Buffer.byteLength(JSON.stringify({ body, ref }));
 
-function entryFacts({ kind, isEntryItem, wanted, live }: Compared): Pick<NewItem, "isEntryItem" | "detail"> {
-  const effect = kind === "intention" ? { detail: effectWords(wanted.body) } : {};
+function toEntryItemFacts({
+  kind,
+  isEntryItem,
+  wanted,
+  live,
+}: Compared): Pick<NewItem, "isEntryItem" | "detail"> {
+  const effect = kind === "intention" ? { detail: describeIntentionEffect(wanted.body) } : {};
   if (isEntryItem) return { isEntryItem, ...effect };
-  return kind === "config-entry" ? { detail: itemChangeWords(wanted.body, live?.body ?? {}) } : effect;
+  return kind === "config-entry" ? { detail: describeItemChanges(wanted.body, live?.body ?? {}) } : effect;
 }
 
 /** Saves the values in the plan's file. */
 export function toRecordItem(compared: Compared, plan: Appender): NewItem {
   const { kind, identity: id, label, wanted, live, parts } = compared;
-  const store = (record: StoredRecord) => ({ at: plan.addRecord(record), flags: "0" });
+  const storeRecord = (record: StoredRecord) => ({ at: plan.addRecord(record), flags: "0" });
   const common = {
     kind,
     id,
     label,
     parts,
     closed: null,
-    snapshotBytes: bytesOf(wanted),
-    ...entryFacts(compared),
+    snapshotBytes: measureRecordBytes(wanted),
+    ...toEntryItemFacts(compared),
   };
   if (live === null)
-    return { ...common, action: "create", index: 0, liveBytes: null, want: store(wanted), before: null };
+    return {
+      ...common,
+      action: "create",
+      index: 0,
+      liveBytes: null,
+      want: storeRecord(wanted),
+      before: null,
+    };
   const before = { body: live.body, ref: live.ref };
-  const existing = { ...common, index: versionOf(live), liveBytes: bytesOf(before) };
+  const existing = { ...common, index: getLiveRecordVersion(live), liveBytes: measureRecordBytes(before) };
   if (parts.length === 0) return { ...existing, action: "unchanged", want: null, before: null };
-  return { ...existing, action: "update", want: store(wanted), before: store(before) };
+  return { ...existing, action: "update", want: storeRecord(wanted), before: storeRecord(before) };
 }

@@ -8,27 +8,27 @@ import type { WriteTarget } from "#core/engine/consul/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
-import { lostPoliciesOf, needsOf } from "../acl/needs.ts";
+import { findAclDependencies, findLostPolicies } from "../acl/needs.ts";
 import { type AclPlanner, type AclSources, createAclPlanner } from "../acl/plan-acls.ts";
 import { isAclKind } from "../contract.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import type { Appender } from "../plan-files/files.ts";
 import type { NewItem } from "../plan-files/plan-item.ts";
-import { entryIn } from "../records/config-entry.ts";
+import { unwrapSnapshotEntry } from "../records/config-entry.ts";
 import { toEntryItem } from "../records/entry-item.ts";
 import { filterItems } from "../records/entry-items.ts";
-import { differingFields, endpointOf, orderOf } from "../records/index.ts";
+import { findDifferingFields, getKindEndpoint, getWriteOrder } from "../records/index.ts";
 import type { PlainFields } from "../records/kind.ts";
 import { type Choice, toKindAndIdentity } from "../selection/selection.ts";
 import type { ListCheck } from "./as-listed.ts";
-import { findForwarding, whyForwarded } from "./forwarding.ts";
+import { describeForwardingReason, findForwarding } from "./forwarding.ts";
 import type { Wanted, WantedRecord } from "./plan-archive.ts";
 import {
   type Compared,
   compareRecord,
   isWritten,
   type LeftOut,
-  leftOutBecause,
+  toLeftOut,
   toRecordItem,
 } from "./plan-record.ts";
 import { withoutWarnedItems } from "./unattended.ts";
@@ -69,7 +69,7 @@ export async function planRecords(
     items.push({ ...toRecordItem(change, plan), ...acls.describe(change) });
     if (plan.isFull()) await plan.flush();
   }
-  const inSnapshot = new Set(wanted.records.flatMap(keysOf));
+  const inSnapshot = new Set(wanted.records.flatMap(toSelectionKeys));
   const notInSnapshot = [...new Set([...choice.records, ...choice.lostRecords])].filter(
     (key) => !inSnapshot.has(key),
   );
@@ -110,17 +110,17 @@ async function compareAll(planning: Planning, wanted: Wanted) {
   let existing = 0;
   // The loop adds the records that others depend on. The value is the label of the dependent record, or null if it was selected.
   const queue = new Map<WantedRecord, string | null>(
-    inOrder(wanted.records).map((selected) => [withWantedItems(selected, choice), null]),
+    sortInWriteOrder(wanted.records).map((selected) => [withWantedItems(selected, choice), null]),
   );
   const lost = new Set<WantedRecord>();
   for (const [record, neededBy] of queue) {
     reading.signal.throwIfAborted();
-    const endpoint = endpointOf(record.kind, record.isEntryItem);
+    const endpoint = getKindEndpoint(record.kind, record.isEntryItem);
     const body = endpoint.toBody(record.fields, acls.names);
     const label = endpoint.label(body);
     const result = await compare(planning, record, body, wanted.wildcards);
     if (result === null) {
-      const items = lostItemsOf(record, choice);
+      const items = toLostItemRecords(record, choice);
       for (const item of items) queue.set(item, null);
       existing += neededBy === null && items.length === 0 ? 1 : 0;
       // A dependency that exists isn't part of the plan, so no tokens are linked to it. The exception is a policy that a
@@ -142,24 +142,31 @@ async function compareAll(planning: Planning, wanted: Wanted) {
       if (rest !== null) compared.push(rest);
       if (neededBy !== null)
         remarks.push({ label, why: ` is added, because it is missing and ${neededBy} needs it.` });
-      for (const intended of isWritten(result) ? acls.intendedNeedsOf(record) : [])
+      for (const intended of isWritten(result) ? acls.findIntendedDependencies(record) : [])
         remarks.push({
           label,
           why: ` is restored without ${intended}, whose deletion was marked as intended.`,
         });
-      const needs = needsOf(record.kind, body, acls.snapshot);
-      const ofRoles = needs.flatMap((needed) => lostPoliciesOf(needed, acls.snapshot, acls.live));
+      const needs = findAclDependencies(record.kind, body, acls.snapshot);
+      const ofRoles = needs.flatMap((needed) => findLostPolicies(needed, acls.snapshot, acls.live));
       for (const policy of ofRoles) lost.add(policy);
       for (const needed of [...needs, ...ofRoles]) if (!queue.has(needed)) queue.set(needed, label);
     }
   }
-  return { records: [...queue.keys()], compared: inOrder(compared), remarks, leftOut, withheld, existing };
+  return {
+    records: [...queue.keys()],
+    compared: sortInWriteOrder(compared),
+    remarks,
+    leftOut,
+    withheld,
+    existing,
+  };
 }
 
 const isEntry = ({ kind, isEntryItem }: WantedRecord): boolean => kind === "config-entry" && !isEntryItem;
 
 /** A record and its items, as selections name them. */
-const keysOf = (record: WantedRecord): string[] => [
+const toSelectionKeys = (record: WantedRecord): string[] => [
   toKindAndIdentity(record.kind, record.identity),
   ...listEntryItemNames(record.fields).map((name) => toKindAndIdentity(toEntryItemKind(record.fields), name)),
 ];
@@ -172,13 +179,13 @@ const isUnattended = ({ kind, identity, fields, isEntryItem }: WantedRecord, cho
 /** Restores a lost config entry without the sources and services that were deleted separately from that loss. */
 function withWantedItems(record: WantedRecord, choice: Choice): WantedRecord {
   if (!isEntry(record)) return record;
-  const names = choice.wantedItemsOf(record);
-  const Entry = filterItems(entryIn(record.fields), (name) => names.has(name));
+  const names = choice.getWantedItems(record);
+  const Entry = filterItems(unwrapSnapshotEntry(record.fields), (name) => names.has(name));
   return { ...record, fields: { ...record.fields, Entry } };
 }
 
-const lostItemsOf = (record: WantedRecord, choice: Choice): WantedRecord[] =>
-  isEntry(record) ? [...choice.lostItemsOf(record)].map((name) => toEntryItem(record, name)) : [];
+const toLostItemRecords = (record: WantedRecord, choice: Choice): WantedRecord[] =>
+  isEntry(record) ? [...choice.getLostItems(record)].map((name) => toEntryItem(record, name)) : [];
 
 async function compare(
   { reading, choice, acls, forwarding }: Planning,
@@ -192,12 +199,12 @@ async function compare(
   const owner = findRecordOwner(record);
   if (!mayChange && (exists === true || owner === "consul")) return null;
   if (forwarding !== null && !isLocal(record))
-    return leftOutBecause(whyForwarded(forwarding), await isInPlace(reading, record, body));
-  if (owner === "consul") return leftOutBecause("Consul creates it automatically", true);
-  if (owner === "elsewhere") return leftOutBecause("it is in an Enterprise namespace or partition");
+    return toLeftOut(describeForwardingReason(forwarding), await isInPlace(reading, record, body));
+  if (owner === "consul") return toLeftOut("Consul creates it automatically", true);
+  if (owner === "elsewhere") return toLeftOut("it is in an Enterprise namespace or partition");
   if (owner === "issuer" && choice.isOnlyLost(kind, identity))
     return {
-      ...leftOutBecause(
+      ...toLeftOut(
         "it was issued to a workload, and may have been revoked. Restart the workload to get a new token",
       ),
       mayBeRevoked: true,
@@ -223,12 +230,14 @@ async function isInPlace(
   { kind, identity }: WantedRecord,
   body: PlainFields,
 ): Promise<boolean> {
-  const live = await endpointOf(kind).find(reading, body, identity).catch(nullIfExpected);
-  return live !== null && differingFields(body, live.body).length === 0;
+  const live = await getKindEndpoint(kind).find(reading, body, identity).catch(nullIfExpected);
+  return live !== null && findDifferingFields(body, live.body).length === 0;
 }
 
-const inOrder = <Item extends Pick<WantedRecord, "kind" | "identity">>(records: readonly Item[]): Item[] =>
-  records.toSorted((a, b) => orderOf(a.kind, a.identity) - orderOf(b.kind, b.identity));
+const sortInWriteOrder = <Item extends Pick<WantedRecord, "kind" | "identity">>(
+  records: readonly Item[],
+): Item[] =>
+  records.toSorted((a, b) => getWriteOrder(a.kind, a.identity) - getWriteOrder(b.kind, b.identity));
 
 /** The records that a secondary datacenter owns itself. */
 const isLocal = ({ kind, fields }: WantedRecord): boolean =>

@@ -5,28 +5,28 @@ import { compareNames } from "#core/kernel/compare-names.ts";
 import { parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { formatShortList, pluralize } from "#core/kernel/words.ts";
-import { createArchived, otherNameWarning } from "#core/restore/new-servers/index.ts";
-import { originWarning, type Route } from "#core/restore/origin/index.ts";
+import { createArchived, createDatacenterNameWarning } from "#core/restore/new-servers/index.ts";
+import { createOriginWarning, type Route } from "#core/restore/origin/index.ts";
 import { type PlanWarning, warnedNamesMax } from "../contract.ts";
 import type { Reading } from "../keys/read-keys.ts";
-import { linkIds } from "../records/acl.ts";
+import { getAclLinkIds } from "../records/acl.ts";
 import { getOne } from "../records/ask.ts";
-import { authRouteOf } from "../records/auth-writes.ts";
-import { textIn } from "../records/kind.ts";
+import { getOrCreateAuthRoute } from "../records/auth-writes.ts";
+import { getPlainText } from "../records/kind.ts";
 import type { Choice } from "../selection/selection.ts";
 import type { KeysBelow } from "./keys-below.ts";
-import { keysBelowWarning } from "./keys-below-warning.ts";
+import { checkKeysBelow } from "./keys-below-warning.ts";
 import {
-  changedAcls,
-  deletedEntryItems,
-  droppedFields,
-  liftedDenies,
+  checkChangedAcls,
+  checkDeletedEntryItems,
+  checkDroppedFields,
+  checkLiftedDenies,
   type Words,
 } from "./overwrite-warnings.ts";
 import type { Wanted } from "./plan-archive.ts";
-import { quotedNames } from "./plan-notes.ts";
+import { formatQuotedNames } from "./plan-notes.ts";
 import type { PlannedRecords } from "./plan-records.ts";
-import { vaultStorage } from "./vault-warning.ts";
+import { checkVaultWrites } from "./vault-warning.ts";
 
 type PlanFacts = {
   reading: Reading;
@@ -45,21 +45,21 @@ type PlanFacts = {
 
 /** The checks of a full restore that concern what the plan writes, and those of ACL records. */
 const checks: readonly (readonly [PlanWarning["name"], (facts: PlanFacts) => Words | Promise<Words>])[] = [
-  ["vault", vaultStorage],
-  ["sessions", locks],
-  ["same_cluster", (facts) => otherOrigin("same_cluster", facts)],
-  ["origin", (facts) => otherOrigin("origin", facts)],
-  ["datacenter_name", otherName],
-  ["auth_methods", authMethods],
-  ["unknown_agent", unknownAgent],
-  ["token", ownToken],
-  ["deleted_tokens", deletedTokens],
-  ["links", links],
-  ["changed_acls", changedAcls],
-  ["dropped_fields", droppedFields],
-  ["deleted_items", deletedEntryItems],
-  ["lifted_denies", liftedDenies],
-  ["keys_below", ({ reading, keys }) => keysBelowWarning(reading, keys.below)],
+  ["vault", checkVaultWrites],
+  ["sessions", checkWrittenLocks],
+  ["same_cluster", (facts) => checkOtherOrigin("same_cluster", facts)],
+  ["origin", (facts) => checkOtherOrigin("origin", facts)],
+  ["datacenter_name", checkDatacenterName],
+  ["auth_methods", checkLackingAuthMethods],
+  ["unknown_agent", checkUnknownAgent],
+  ["token", checkOwnToken],
+  ["deleted_tokens", checkRevivedTokens],
+  ["links", checkAclLinks],
+  ["changed_acls", checkChangedAcls],
+  ["dropped_fields", checkDroppedFields],
+  ["deleted_items", checkDeletedEntryItems],
+  ["lifted_denies", checkLiftedDenies],
+  ["keys_below", ({ reading, keys }) => checkKeysBelow(reading, keys.below)],
 ];
 
 export async function findWarnings(facts: PlanFacts): Promise<PlanWarning[]> {
@@ -71,18 +71,18 @@ export async function findWarnings(facts: PlanFacts): Promise<PlanWarning[]> {
   return warnings;
 }
 
-function locks({ keys: { writtenLocks } }: PlanFacts): Words {
+function checkWrittenLocks({ keys: { writtenLocks } }: PlanFacts): Words {
   if (writtenLocks.length === 0) return null;
   return {
     title: `${pluralize(writtenLocks.length, "selected key is a lock", "selected keys are locks")}`,
-    detail: `${quotedNames(writtenLocks)}. Only the value is restored, not the session. A current holder may give up its role, and a key without a session never expires.`,
+    detail: `${formatQuotedNames(writtenLocks)}. Only the value is restored, not the session. A current holder may give up its role, and a key without a session never expires.`,
     todo: "Leave the lock out, because its applications create it again. Otherwise, stop them first.",
     accept: "I want to write the old value into the lock",
   };
 }
 
-function otherOrigin(name: PlanWarning["name"], { route, keys, records }: PlanFacts): Words {
-  const words = originWarning(route);
+function checkOtherOrigin(name: PlanWarning["name"], { route, keys, records }: PlanFacts): Words {
+  const words = createOriginWarning(route);
   if (words?.name !== name || keys.written.length + records.restored.length === 0) return null;
   return {
     title: words.title,
@@ -92,12 +92,12 @@ function otherOrigin(name: PlanWarning["name"], { route, keys, records }: PlanFa
   };
 }
 
-function otherName({ route, reading: { datacenter: to }, records }: PlanFacts): Words {
+function checkDatacenterName({ route, reading: { datacenter: to }, records }: PlanFacts): Words {
   const from = route.origin.source?.datacenter ?? null;
   const archived = createArchived();
   for (const { kind, identity, wanted } of records.restored)
     archived.take(kind, { identity, fields: wanted.body });
-  const words = otherNameWarning(archived.result().bound, { from, to });
+  const words = createDatacenterNameWarning(archived.result().bound, { from, to });
   if (words === null) return null;
   return {
     ...words,
@@ -106,13 +106,13 @@ function otherName({ route, reading: { datacenter: to }, records }: PlanFacts): 
   };
 }
 
-function authMethods({ snapshotVersion, choice, records: { acls } }: PlanFacts): Words {
+function checkLackingAuthMethods({ snapshotVersion, choice, records: { acls } }: PlanFacts): Words {
   const { snapshot } = acls;
   const isWanted = (method: string) =>
     choice.wantsRecord({ kind: "acl-auth-method", identity: method, fields: {} });
   const lacking = snapshot
     .of("acl-binding-rule")
-    .map((rule) => ({ rule, method: textIn(rule.fields, "AuthMethod") }))
+    .map((rule) => ({ rule, method: getPlainText(rule.fields, "AuthMethod") }))
     .filter(({ rule, method }) => isWanted(method) || choice.wantsRecord(rule))
     .filter(({ method }) => snapshot.named("acl-auth-method", method) === undefined);
   if (lacking.length === 0 || !keepsOneAuthMethod(parseConsulVersion(snapshotVersion))) return null;
@@ -124,26 +124,28 @@ function authMethods({ snapshotVersion, choice, records: { acls } }: PlanFacts):
   };
 }
 
-async function unknownAgent({ reading, records }: PlanFacts): Promise<Words> {
+async function checkUnknownAgent({ reading, records }: PlanFacts): Promise<Words> {
   const isRouted = records.restored.some(
     ({ kind }) => kind === "acl-auth-method" || kind === "acl-binding-rule",
   );
-  if (!isRouted || (await authRouteOf(reading).destination()).state !== "unknown") return null;
+  if (!isRouted || (await getOrCreateAuthRoute(reading).destination()).state !== "unknown") return null;
   return {
     ...createUnknownAgentWarning(reading.datacenter),
     accept: `The agent is in ${reading.datacenter}, or its Consul version is recent enough`,
   };
 }
 
-async function ownToken({ reading, records: { restored, acls } }: PlanFacts): Promise<Words> {
+async function checkOwnToken({ reading, records: { restored, acls } }: PlanFacts): Promise<Words> {
   const changed = restored.filter(
     ({ kind, live }) => live !== null && acls.live?.get(kind, live.ref) !== undefined,
   );
   const self =
     changed.length === 0 ? null : await getOne(reading, "/v1/acl/token/self").catch(nullIfExpected);
   if (self === null) return null;
-  const ofRoles = linkIds(self).flatMap((id) => linkIds(acls.live?.get("acl-role", id)?.fields ?? {}));
-  const ownIds = new Set([textIn(self, "AccessorID"), ...linkIds(self), ...ofRoles]);
+  const ofRoles = getAclLinkIds(self).flatMap((id) =>
+    getAclLinkIds(acls.live?.get("acl-role", id)?.fields ?? {}),
+  );
+  const ownIds = new Set([getPlainText(self, "AccessorID"), ...getAclLinkIds(self), ...ofRoles]);
   const labels = changed.filter(({ live }) => ownIds.has(live?.ref ?? "")).map(({ label }) => label);
   if (labels.length === 0) return null;
   return {
@@ -154,12 +156,12 @@ async function ownToken({ reading, records: { restored, acls } }: PlanFacts): Pr
   };
 }
 
-function deletedTokens({ records }: PlanFacts): Words {
+function checkRevivedTokens({ records }: PlanFacts): Words {
   const tokens = records.restored
     .filter(({ kind, live }) => kind === "acl-token" && live === null)
     .map(({ identity, wanted }) => ({
       accessorId: identity,
-      description: shortenTokenDescription(textIn(wanted.body, "Description")),
+      description: shortenTokenDescription(getPlainText(wanted.body, "Description")),
     }))
     .sort((a, b) => compareNames(a.description, b.description));
   if (tokens.length === 0) return null;
@@ -173,7 +175,7 @@ function deletedTokens({ records }: PlanFacts): Words {
   };
 }
 
-function links({ records: { acls, items, losingLinks } }: PlanFacts): Words {
+function checkAclLinks({ records: { acls, items, losingLinks } }: PlanFacts): Words {
   if (acls.problem !== null && items.some(({ kind }) => kind === "acl-policy" || kind === "acl-role"))
     return {
       title: "Links aren't restored",

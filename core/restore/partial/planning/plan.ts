@@ -11,7 +11,7 @@ import type { PartialRestoreFiles } from "../plan-files/files.ts";
 import type { NewItem } from "../plan-files/plan-item.ts";
 import type { Facts } from "../rows.ts";
 import { toListedBytes } from "../selection/listed-choice.ts";
-import { type Choice, keyOfName, labelOfName } from "../selection/selection.ts";
+import { type Choice, formatLatin1KeyLabel, latin1ToKey } from "../selection/selection.ts";
 import { createListCheck, type ListCheck } from "./as-listed.ts";
 import type { KeysBelow } from "./keys-below.ts";
 import { readWanted, type Wanted } from "./plan-archive.ts";
@@ -59,7 +59,7 @@ export async function createPlan(deps: PlanDeps, choice: Choice): Promise<Planne
     const listCheck = createListCheck(choice);
     const live = await readLive(reading, choice, wanted, plan);
     const keys = await planKeys({ choice, wanted, live, listCheck }, add);
-    const kept = await planDeletions({ reading, listCheck }, choice.deletions, plan, add);
+    const keptDeletions = await planDeletions({ reading, listCheck }, choice.deletions, plan, add);
     const records = await planRecords({ ...deps, listCheck }, choice, wanted, plan);
     for (const item of records.items) await add(item);
     const warnings = await findWarnings({ ...deps, choice, wanted, keys, records });
@@ -79,12 +79,12 @@ export async function createPlan(deps: PlanDeps, choice: Choice): Promise<Planne
       notes: [
         ...choice.notes,
         ...listCheck.notes(),
-        ...toNotes({ ...keys.notes, withoutCas, records: [...records.notes, ...kept.notes] }),
+        ...toNotes({ ...keys.notes, withoutCas, records: [...records.notes, ...keptDeletions.notes] }),
       ],
       missing: toMissing([
         ["changedSinceList", listCheck.skippedLabels],
-        ...missingByCause(keys.notes, records, wanted),
-        ["leftOut", kept.labels],
+        ...groupMissingByCause(keys.notes, records, wanted),
+        ["leftOut", keptDeletions.labels],
       ]),
       warnings,
       listedAt,
@@ -102,14 +102,18 @@ export async function createPlan(deps: PlanDeps, choice: Choice): Promise<Planne
 }
 
 /** What was selected but isn't in the plan, except locks, and what exists and was only wanted in case it is missing. */
-function missingByCause(keys: KeyNotes, records: PlannedRecords, { elsewhere }: Wanted): [Cause, string[]][] {
+function groupMissingByCause(
+  keys: KeyNotes,
+  records: PlannedRecords,
+  { elsewhere }: Wanted,
+): [Cause, string[]][] {
   const prefixes = keys.emptyPrefixes.map((prefix) => (prefix === "" ? "All keys" : prefix));
   const lostKeys = keys.absentLostKeys > 0 ? [`${pluralize(keys.absentLostKeys, "key")} of the loss`] : [];
   return [
     ["leftOut", [...records.leftOut, ...keys.refused]],
     ["withheld", records.withheld],
     ["hidden", [...keys.hidden]],
-    ["unsupported", [...keys.unreachable, ...[...elsewhere].map(labelOfName)]],
+    ["unsupported", [...keys.unreachable, ...[...elsewhere].map(formatLatin1KeyLabel)]],
     ["notInSnapshot", [...records.notInSnapshot, ...keys.missing, ...prefixes, ...lostKeys]],
   ];
 }
@@ -133,8 +137,9 @@ async function planKeys(
     if (live.hidden.has(name) || live.left.has(name)) continue;
     const isLock = isLockIn(name, wanted, live);
     const item = live.refused.has(name) ? null : toKeyItem(name, wanted, live);
-    if (isLock && !choice.isNamed(name)) locks.push(labelOfName(name));
-    else if (item === null) (isPathKey(keyOfName(name)) ? refused : unreachable).push(labelOfName(name));
+    if (isLock && !choice.isNamed(name)) locks.push(formatLatin1KeyLabel(name));
+    else if (item === null)
+      (isPathKey(latin1ToKey(name)) ? refused : unreachable).push(formatLatin1KeyLabel(name));
     else if (item.want === null || !listCheck.skips(item)) {
       await add(item);
       const keysBelow = wanted.below.get(name);
@@ -148,13 +153,13 @@ async function planKeys(
     liveOnly: live.liveOnly,
     left: live.left.size,
     elsewhere: wanted.elsewhere.size - wanted.ambiguous.size,
-    ambiguous: [...wanted.ambiguous].map(labelOfName),
-    hidden: [...live.hidden].map(labelOfName),
+    ambiguous: [...wanted.ambiguous].map(formatLatin1KeyLabel),
+    hidden: [...live.hidden].map(formatLatin1KeyLabel),
     refused,
     unreachable,
-    missing: [...wanted.absent.keys].map(labelOfName),
+    missing: [...wanted.absent.keys].map(formatLatin1KeyLabel),
     absentLostKeys: wanted.absent.lostKeys,
-    emptyPrefixes: [...wanted.absent.prefixes].map(labelOfName),
+    emptyPrefixes: [...wanted.absent.prefixes].map(formatLatin1KeyLabel),
   };
   return { written, unchanged, writtenLocks, below, notes };
 }
@@ -165,12 +170,12 @@ export const isLockIn = (name: string, wanted: Wanted, live: LiveKeys): boolean 
 /** Returns null for a key that can be written neither in a transaction nor by path. */
 function toKeyItem(name: string, wanted: Wanted, live: LiveKeys): NewItem | null {
   const want = wanted.keys.get(name);
-  const key = keyOfName(name);
+  const key = latin1ToKey(name);
   if (want === undefined) return null;
   const fits = isTransactionKey(key) && want.bytes <= transactionValueBytesMax;
   if (!fits && !isPathKey(key)) return null;
   const match = live.matches.get(name);
-  const text = labelOfName(name);
+  const text = formatLatin1KeyLabel(name);
   const common = {
     kind: "kv" as const,
     id: key.toString("base64url"),

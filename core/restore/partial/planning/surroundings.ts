@@ -4,14 +4,14 @@ import { listEntryItemNames } from "#core/engine/archive/index.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import type { StoredRecord, Surroundings } from "../plan-files/plan-item.ts";
 import { configEntry } from "../records/config-entry.ts";
-import { differingFields } from "../records/differences.ts";
-import { listIn, type PlainFields, without } from "../records/kind.ts";
+import { findDifferingFields } from "../records/differences.ts";
+import { getPlainList, type PlainFields, without } from "../records/kind.ts";
 import {
+  extractIntentions,
+  findNewerDenies,
+  findOverriddenConnections,
   type Intention,
-  intentionsIn,
   isDeny,
-  newerDenies,
-  overrideOf,
   readIntentionsTo,
 } from "../records/wildcards.ts";
 import type { WantedRecord } from "./plan-archive.ts";
@@ -21,18 +21,22 @@ export type Change = Surroundings["changes"][number];
 /** The items, and the fields that have no effect on them. */
 const notSettings = new Set(["Sources", "Services", "Listeners", "Meta", "Namespace", "Partition"]);
 
-const differingSettings = (older: PlainFields, live: PlainFields): string[] =>
-  differingFields(without(older, notSettings), without(live, notSettings));
+const findDifferingSettings = (older: PlainFields, live: PlainFields): string[] =>
+  findDifferingFields(without(older, notSettings), without(live, notSettings));
 
 /** @param entry of the snapshot, with only this item. A listener that is gone comes back with its settings. */
-async function changedSettings(reading: Reading, entry: PlainFields): Promise<Change[]> {
+async function fetchChangedSettings(reading: Reading, entry: PlainFields): Promise<Change[]> {
   const live = (await configEntry.find(reading, entry, ""))?.body ?? entry;
-  const ofListeners = listIn(entry, "Listeners").flatMap((listener) => {
-    const now = listIn(live, "Listeners").find(({ Port }) => Port === listener.Port) ?? listener;
-    return differingSettings(listener, now).map((field) => `${field} of port ${listener.Port}`);
+  const ofListeners = getPlainList(entry, "Listeners").flatMap((listener) => {
+    const now = getPlainList(live, "Listeners").find(({ Port }) => Port === listener.Port) ?? listener;
+    return findDifferingSettings(listener, now).map((field) => `${field} of port ${listener.Port}`);
   });
   const [item = ""] = listEntryItemNames(entry);
-  return [...differingSettings(entry, live), ...ofListeners].map((name) => ({ item, type: "setting", name }));
+  return [...findDifferingSettings(entry, live), ...ofListeners].map((name) => ({
+    item,
+    type: "setting",
+    name,
+  }));
 }
 
 async function findChanges(
@@ -40,14 +44,14 @@ async function findChanges(
   body: PlainFields,
   { entry, wildcards }: Omit<Surroundings, "changes">,
 ): Promise<Change[]> {
-  const allowing = intentionsIn(body).filter((intention) => !isDeny(intention));
+  const allowing = extractIntentions(body).filter((intention) => !isDeny(intention));
   const live = allowing[0] === undefined ? [] : await readIntentionsTo(reading, allowing[0].destination);
   const denies = allowing.flatMap((intention) =>
-    newerDenies(intention, live, wildcards).map(
+    findNewerDenies(intention, live, wildcards).map(
       ({ name }): Change => ({ item: intention.name, type: "deny", name }),
     ),
   );
-  return entry === null ? denies : [...denies, ...(await changedSettings(reading, entry))];
+  return entry === null ? denies : [...denies, ...(await fetchChangedSettings(reading, entry))];
 }
 
 /**
@@ -61,12 +65,12 @@ export async function compareSurroundings(
   body: PlainFields,
   olderWildcards: readonly Intention[],
 ): Promise<Surroundings | null> {
-  const intentions = intentionsIn(body);
+  const intentions = extractIntentions(body);
   if (intentions.length === 0 && !isEntryItem) return null;
   const older = {
     entry: isEntryItem ? configEntry.toBody(fields, new Map()) : null,
     wildcards: olderWildcards.filter((other) =>
-      intentions.some((intention) => overrideOf(intention, other) !== null),
+      intentions.some((intention) => findOverriddenConnections(intention, other) !== null),
     ),
   };
   return { ...older, changes: await findChanges(reading, body, older) };
@@ -78,7 +82,7 @@ export async function hasNewSurroundings(
   { body, surroundings }: StoredRecord,
 ): Promise<boolean> {
   if (surroundings === undefined) return false;
-  const keyOf = ({ item, type, name }: Change): string => `${item}\n${type}\n${name}`;
-  const warned = new Set(surroundings.changes.map(keyOf));
-  return (await findChanges(reading, body, surroundings)).some((change) => !warned.has(keyOf(change)));
+  const toChangeKey = ({ item, type, name }: Change): string => `${item}\n${type}\n${name}`;
+  const warned = new Set(surroundings.changes.map(toChangeKey));
+  return (await findChanges(reading, body, surroundings)).some((change) => !warned.has(toChangeKey(change)));
 }

@@ -4,7 +4,7 @@ import { listEntryItemNames } from "#core/engine/archive/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { formatAndList } from "#core/kernel/words.ts";
 import { filterItems } from "../records/entry-items.ts";
-import { type Compared, leftOutBecause } from "./plan-record.ts";
+import { type Compared, toLeftOut } from "./plan-record.ts";
 import type { Change } from "./surroundings.ts";
 
 const words: Record<Change["type"], (names: string) => string> = {
@@ -12,11 +12,11 @@ const words: Record<Change["type"], (names: string) => string> = {
   setting: (names) => `its config entry has changed since the snapshot (${names})`,
 };
 
-function whyLeftOut(changes: readonly Change[]): string {
+function describeLeftOutReason(changes: readonly Change[]): string {
   const reasons = [...groupBy(changes, ({ type }) => type)].map(([type, changesOfType]) =>
     words[type](formatAndList(changesOfType.map(({ name }) => name))),
   );
-  return leftOutBecause(
+  return toLeftOut(
     `${reasons.join(", and ")}. To restore it anyway, use the datacenter's page, or set onlyMissing to false`,
   ).why;
 }
@@ -27,7 +27,7 @@ export function withoutWarnedItems(compared: Compared) {
   const { surroundings } = wanted;
   if (surroundings === undefined || surroundings.changes.length === 0) return { rest: compared, warned: [] };
   if (isEntryItem || kind === "intention")
-    return { rest: null, warned: [{ label, why: whyLeftOut(surroundings.changes) }] };
+    return { rest: null, warned: [{ label, why: describeLeftOutReason(surroundings.changes) }] };
   const byItem = groupBy(surroundings.changes, ({ item }) => item);
   const body = filterItems(wanted.body, (name) => !byItem.has(name));
   const rest: Compared = {
@@ -36,6 +36,9 @@ export function withoutWarnedItems(compared: Compared) {
   };
   return {
     rest: listEntryItemNames(body).length === 0 ? null : rest,
-    warned: [...byItem].map(([item, changes]) => ({ label: `Intention ${item}`, why: whyLeftOut(changes) })),
+    warned: [...byItem].map(([item, changes]) => ({
+      label: `Intention ${item}`,
+      why: describeLeftOutReason(changes),
+    })),
   };
 }

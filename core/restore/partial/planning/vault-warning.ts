@@ -16,13 +16,13 @@ const mountTables = [
 ] as const;
 
 /** The warning of a plan that writes into the storage of one or more Vaults. */
-export async function vaultStorage(facts: {
+export async function checkVaultWrites(facts: {
   reading: Reading;
   wanted: Wanted;
   keys: PlannedKeys;
 }): Promise<Words> {
   const { reading, wanted, keys } = facts;
-  const paths = wanted.vaults.filter((path) => writesInto(path, keys));
+  const paths = wanted.vaults.filter((path) => hasWritesInFolder(path, keys));
   const warnings: ReturnType<typeof createVaultWarning>[] = [];
   for (const path of paths)
     warnings.push(
@@ -33,7 +33,7 @@ export async function vaultStorage(facts: {
   return { ...warnings[0], detail: [...warnings.map(({ detail }) => detail), ...tableTexts].join(" ") };
 }
 
-const writesInto = (folder: string, { written }: PlannedKeys): boolean =>
+const hasWritesInFolder = (folder: string, { written }: PlannedKeys): boolean =>
   written.some((key) => key.startsWith(folder));
 
 function describeTables(path: string, keys: PlannedKeys): string[] {
@@ -45,7 +45,7 @@ function describeTables(path: string, keys: PlannedKeys): string[] {
       texts.push(
         `This plan writes ${key}, so Vault loses the ${mounts} that were enabled since the snapshot.`,
       );
-    else if (!keys.unchanged.includes(key) && writesInto(`${path}${folder}`, keys))
+    else if (!keys.unchanged.includes(key) && hasWritesInFolder(`${path}${folder}`, keys))
       leftOut.push(`${key} (the list of ${mounts})`);
   }
   if (leftOut.length > 0)

@@ -1,10 +1,10 @@
 import { hasConsulErrorText, sendAuthMethod } from "#core/engine/consul/index.ts";
-import { aclRights, getIfExists } from "./acl.ts";
-import { rulesPathOf } from "./acl-binding-rule.ts";
-import { getList, indexOf } from "./ask.ts";
-import { authRouteOf, sendRouted, withRouteChecks } from "./auth-writes.ts";
-import { accepted, isFields, type KindEndpoint, type PlainFields, pick, textIn } from "./kind.ts";
-import { unknownFields } from "./unknown-fields.ts";
+import { getAclWriteRights, getIfExists } from "./acl.ts";
+import { buildBindingRulesPath } from "./acl-binding-rule.ts";
+import { getList, getModifyIndex } from "./ask.ts";
+import { getOrCreateAuthRoute, sendRouted, withRouteChecks } from "./auth-writes.ts";
+import { accepted, getPlainText, isFields, type KindEndpoint, type PlainFields, pick } from "./kind.ts";
+import { pickUnknownFields } from "./unknown-fields.ts";
 
 const bodyFields = [
   "Name",
@@ -24,30 +24,30 @@ function toBody(fields: PlainFields): PlainFields {
   if (body.TokenNameFormat === defaultNameFormat) delete body.TokenNameFormat;
   return { ...body, Config: isFields(fields.Config) ? fields.Config : {} };
 }
-const pathOf = (name: string): string => `/v1/acl/auth-method/${encodeURIComponent(name)}`;
+const buildAuthMethodPath = (name: string): string => `/v1/acl/auth-method/${encodeURIComponent(name)}`;
 
 /** Auth methods, by name. Their Config can contain secrets. */
 export const aclAuthMethod: KindEndpoint = withRouteChecks({
   kind: "acl-auth-method",
   toBody,
-  label: (body) => `Auth method ${textIn(body, "Name")}`,
-  rights: aclRights,
+  label: (body) => `Auth method ${getPlainText(body, "Name")}`,
+  rights: getAclWriteRights,
   find: async (reading, body) => {
-    const ref = textIn(body, "Name");
-    const method = await getIfExists(reading, pathOf(ref));
+    const ref = getPlainText(body, "Name");
+    const method = await getIfExists(reading, buildAuthMethodPath(ref));
     if (method === null) return null;
-    const unknown = unknownFields(method, [...bodyFields, "Config"]);
-    return { body: toBody(method), index: indexOf(method), ref, unknown };
+    const unknown = pickUnknownFields(method, [...bodyFields, "Config"]);
+    return { body: toBody(method), index: getModifyIndex(method), ref, unknown };
   },
   // Consul checks the fields before the name, and creates no method without one.
   tryOut: async (reading, body) => {
-    const response = await sendAuthMethod(authRouteOf(reading), { ...body, Name: "", Config: {} });
+    const response = await sendAuthMethod(getOrCreateAuthRoute(reading), { ...body, Name: "", Config: {} });
     return hasConsulErrorText("authMethodWithoutName", response.text) ? accepted : response;
   },
-  put: (reading, body, live) => sendAuthMethod(authRouteOf(reading), { ...live?.unknown, ...body }),
+  put: (reading, body, live) => sendAuthMethod(getOrCreateAuthRoute(reading), { ...live?.unknown, ...body }),
   remove: async (reading, live) =>
-    (await getList(reading, rulesPathOf(live.ref))).length === 0
-      ? sendRouted(reading, "DELETE", pathOf(live.ref))
+    (await getList(reading, buildBindingRulesPath(live.ref))).length === 0
+      ? sendRouted(reading, "DELETE", buildAuthMethodPath(live.ref))
       : { status: 409, text: "It still has binding rules, which Consul would delete with it." },
   newIdText: "",
 });

@@ -1,8 +1,8 @@
-import { aclRights } from "./acl.ts";
-import { getOne, indexOf, send, unusedId } from "./ask.ts";
+import { getAclWriteRights } from "./acl.ts";
+import { generateUnusedId, getModifyIndex, getOne, send } from "./ask.ts";
 import { findSame } from "./find-same.ts";
-import { type KindEndpoint, type PlainFields, pick, textIn } from "./kind.ts";
-import { unknownFields } from "./unknown-fields.ts";
+import { getPlainText, type KindEndpoint, type PlainFields, pick } from "./kind.ts";
+import { pickUnknownFields } from "./unknown-fields.ts";
 
 const bodyFields = ["Name", "Description", "Rules", "Datacenters"];
 const toBody = (fields: PlainFields): PlainFields => pick(fields, bodyFields);
@@ -11,22 +11,22 @@ const toBody = (fields: PlainFields): PlainFields => pick(fields, bodyFields);
 export const aclPolicy: KindEndpoint = {
   kind: "acl-policy",
   toBody,
-  label: (body) => `ACL policy ${textIn(body, "Name")}`,
-  rights: aclRights,
+  label: (body) => `ACL policy ${getPlainText(body, "Name")}`,
+  rights: getAclWriteRights,
   find: async (reading, body, ref) => {
     const listed = await findSame(reading, "/v1/acl/policies", { kind: "acl-policy", body, ref });
     if (listed === undefined) return null;
-    const id = textIn(listed, "ID");
+    const id = getPlainText(listed, "ID");
     const policy = await getOne(reading, `/v1/acl/policy/${encodeURIComponent(id)}`);
     return {
       body: toBody(policy),
-      index: indexOf(policy),
+      index: getModifyIndex(policy),
       ref: id,
-      unknown: unknownFields(policy, bodyFields),
+      unknown: pickUnknownFields(policy, bodyFields),
     };
   },
   tryOut: (reading, body) => {
-    const ID = unusedId();
+    const ID = generateUnusedId();
     return send(reading, "PUT", `/v1/acl/policy/${ID}`, { ...body, ID });
   },
   put: (reading, body, live) =>

@@ -1,8 +1,8 @@
-import { aclRights, permissionFields, toPermissions } from "./acl.ts";
-import { getOne, indexOf, send, unusedId } from "./ask.ts";
+import { getAclWriteRights, permissionFields, toPermissions } from "./acl.ts";
+import { generateUnusedId, getModifyIndex, getOne, send } from "./ask.ts";
 import { findSame } from "./find-same.ts";
-import { type KindEndpoint, type PlainFields, pick, textIn } from "./kind.ts";
-import { unknownFields } from "./unknown-fields.ts";
+import { getPlainText, type KindEndpoint, type PlainFields, pick } from "./kind.ts";
+import { pickUnknownFields } from "./unknown-fields.ts";
 
 const bodyFields = ["Name", "Description"];
 
@@ -14,18 +14,18 @@ const toBody = (fields: PlainFields, names?: ReadonlyMap<string, string>): Plain
 export const aclRole: KindEndpoint = {
   kind: "acl-role",
   toBody,
-  label: (body) => `ACL role ${textIn(body, "Name")}`,
-  rights: aclRights,
+  label: (body) => `ACL role ${getPlainText(body, "Name")}`,
+  rights: getAclWriteRights,
   find: async (reading, body, ref) => {
     const listed = await findSame(reading, "/v1/acl/roles", { kind: "acl-role", body, ref });
     if (listed === undefined) return null;
-    const id = textIn(listed, "ID");
+    const id = getPlainText(listed, "ID");
     const role = await getOne(reading, `/v1/acl/role/${encodeURIComponent(id)}`);
-    const unknown = unknownFields(role, [...bodyFields, ...permissionFields]);
-    return { body: toBody(role), index: indexOf(role), ref: id, unknown };
+    const unknown = pickUnknownFields(role, [...bodyFields, ...permissionFields]);
+    return { body: toBody(role), index: getModifyIndex(role), ref: id, unknown };
   },
   tryOut: (reading, body) => {
-    const ID = unusedId();
+    const ID = generateUnusedId();
     return send(reading, "PUT", `/v1/acl/role/${ID}`, { ...body, ID });
   },
   put: (reading, body, live) =>

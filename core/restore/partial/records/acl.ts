@@ -2,21 +2,21 @@ import { globalManagementId } from "#core/engine/archive/index.ts";
 import { hasConsulErrorText, isBareStatus, type Right } from "#core/engine/consul/index.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import { getOne } from "./ask.ts";
-import { isFields, listIn, type PlainFields, pick, textIn } from "./kind.ts";
+import { getPlainList, getPlainText, isFields, type PlainFields, pick } from "./kind.ts";
 
 // What the endpoints of ACL records have in common.
 
-export const aclRights = (): Right[] => [{ Resource: "acl", Access: "write" }];
+export const getAclWriteRights = (): Right[] => [{ Resource: "acl", Access: "write" }];
 
 export const linkFields = ["Policies", "Roles"] as const;
 export const permissionFields = [...linkFields, "ServiceIdentities", "NodeIdentities", "TemplatedPolicies"];
 
 /** The IDs that a token or role of a snapshot links to, also those of deleted policies and roles. */
-export const linkIds = (fields: PlainFields): string[] =>
-  linkFields.flatMap((field) => listIn(fields, field).map((link) => textIn(link, "ID")));
+export const getAclLinkIds = (fields: PlainFields): string[] =>
+  linkFields.flatMap((field) => getPlainList(fields, field).map((link) => getPlainText(link, "ID")));
 
-export const linkNames = (body: PlainFields, field: (typeof linkFields)[number]): string[] =>
-  listIn(body, field).map((link) => textIn(link, "Name"));
+export const getAclLinkNames = (body: PlainFields, field: (typeof linkFields)[number]): string[] =>
+  getPlainList(body, field).map((link) => getPlainText(link, "Name"));
 
 export const toLinks = (names: readonly string[]): PlainFields[] =>
   [...new Set(names)].sort().map((Name) => ({ Name }));
@@ -27,19 +27,19 @@ export const toLinks = (names: readonly string[]): PlainFields[] =>
  */
 export function toPermissions(fields: PlainFields, names?: ReadonlyMap<string, string>): PlainFields {
   const links = linkFields.map((field) => {
-    const linkedNames = listIn(fields, field).flatMap((link) =>
-      names === undefined ? textIn(link, "Name") : (names.get(textIn(link, "ID")) ?? []),
+    const linkedNames = getPlainList(fields, field).flatMap((link) =>
+      names === undefined ? getPlainText(link, "Name") : (names.get(getPlainText(link, "ID")) ?? []),
     );
     return [field, toLinks(linkedNames)];
   });
-  const TemplatedPolicies = listIn(fields, "TemplatedPolicies").map(toTemplated);
+  const TemplatedPolicies = getPlainList(fields, "TemplatedPolicies").map(toTemplated);
   return pick({ ...fields, ...Object.fromEntries(links), TemplatedPolicies }, permissionFields);
 }
 
 /** The API writes the variable as `name`, a snapshot as `Name`. */
 export function toVariables(fields: PlainFields, field: string): PlainFields {
-  const given = fields[field];
-  const name = isFields(given) ? textIn(given, "Name") || textIn(given, "name") : "";
+  const variables = fields[field];
+  const name = isFields(variables) ? getPlainText(variables, "Name") || getPlainText(variables, "name") : "";
   return name === "" ? {} : { [field]: { name } };
 }
 

@@ -11,8 +11,8 @@ const withDc = ({ datacenter }: Reading, path: string): string =>
 
 /** Reads from the leader, if the endpoint supports it. */
 function get(reading: Reading, path: string, keepOfItem?: (item: unknown) => unknown): Promise<unknown> {
-  const asked = `${path}${path.includes("?") ? "&" : "?"}consistent=`;
-  return reading.client.getJson(withDc(reading, asked), { token: reading.token, keepOfItem });
+  const consistentPath = `${path}${path.includes("?") ? "&" : "?"}consistent=`;
+  return reading.client.getJson(withDc(reading, consistentPath), { token: reading.token, keepOfItem });
 }
 
 /** Reads a list of any length, and keeps only the wanted records in memory. */
@@ -48,7 +48,7 @@ export function send(
   });
 }
 
-export const indexOf = (fields: PlainFields): number => Number(fields.ModifyIndex ?? 0);
+export const getModifyIndex = (fields: PlainFields): number => Number(fields.ModifyIndex ?? 0);
 
 /** A random ID that no record has, for changes that are only tests. */
-export const unusedId = (): string => randomUUID();
+export const generateUnusedId = (): string => randomUUID();

@@ -13,7 +13,7 @@ import {
 
 const routes = new WeakMap<Reading, AuthRoute>();
 
-export function authRouteOf(reading: Reading): AuthRoute {
+export function getOrCreateAuthRoute(reading: Reading): AuthRoute {
   const route = routes.get(reading) ?? createAuthRoute(reading.client, reading);
   routes.set(reading, route);
   return route;
@@ -25,7 +25,7 @@ export const sendRouted = (
   path: string,
   body?: PlainFields,
 ): Promise<ConsulResponse> =>
-  authRouteOf(reading).send(path, {
+  getOrCreateAuthRoute(reading).send(path, {
     method,
     signal: reading.signal,
     ...(body && { body: JSON.stringify(body) }),
@@ -39,7 +39,7 @@ export function withRouteChecks(endpoint: KindEndpoint): KindEndpoint {
     body: PlainFields,
     before: LiveRecord | null,
   ): Promise<ConsulResponse> {
-    if (response.status !== 200 || (await authRouteOf(reading).destination()).state === "safe")
+    if (response.status !== 200 || (await getOrCreateAuthRoute(reading).destination()).state === "safe")
       return response;
     const isUnchanged = await endpoint
       .find(reading, body, before?.ref ?? "")
@@ -50,7 +50,7 @@ export function withRouteChecks(endpoint: KindEndpoint): KindEndpoint {
   return {
     ...endpoint,
     async whyUnwritable(reading) {
-      const destination = await authRouteOf(reading).destination();
+      const destination = await getOrCreateAuthRoute(reading).destination();
       return destination.state === "wrong" ? destination.reason : null;
     },
     put: async (reading, body, live) => confirm(reading, await endpoint.put(reading, body, live), body, live),

@@ -1,25 +1,25 @@
 import { hasConsulErrorText, type Right } from "#core/engine/consul/index.ts";
 import type { Reading } from "../keys/read-keys.ts";
-import { getOne, indexOf, send } from "./ask.ts";
+import { getModifyIndex, getOne, send } from "./ask.ts";
 import {
   type ConsulResponse,
+  computeRecordMark,
+  getPlainList,
+  getPlainText,
   isFields,
   type Json,
   type KindEndpoint,
-  listIn,
-  markOf,
   type PlainFields,
-  textIn,
   without,
   withoutNulls,
 } from "./kind.ts";
 import {
-  oldApiFacts,
+  extractOldApiFacts,
   putOldIntentions,
-  usesOldApi,
+  shouldUseOldApi,
+  toWritableEntry,
   withoutOldApi,
   withSharedMeta,
-  writableEntry,
 } from "./old-intentions.ts";
 
 /** Set by Consul, and refused or pointless when sent. */
@@ -34,72 +34,79 @@ function toSource(fields: PlainFields): PlainFields {
 }
 
 /** A snapshot wraps the entry. */
-export const entryIn = (fields: PlainFields): PlainFields => ({
+export const unwrapSnapshotEntry = (fields: PlainFields): PlainFields => ({
   ...(isFields(fields.Entry) ? fields.Entry : {}),
-  Kind: textIn(fields, "Kind"),
+  Kind: getPlainText(fields, "Kind"),
 });
 
 function toEntry(kind: string, fields: PlainFields): PlainFields {
   const entry = withoutNulls(without(fields, ofConsul), inside);
   const body: PlainFields = isFields(entry) ? { ...entry, Kind: kind } : { Kind: kind };
-  if (kind === "service-intentions") body.Sources = listIn(body, "Sources").map(toSource);
+  if (kind === "service-intentions") body.Sources = getPlainList(body, "Sources").map(toSource);
   if (kind === "mesh") body.Name = "mesh";
   // Consul reads it from Config, and its API doesn't accept it.
   if (kind === "proxy-defaults") delete body.Protocol;
   return body;
 }
 
-const pathOf = (body: PlainFields): string =>
-  `/v1/config/${encodeURIComponent(textIn(body, "Kind"))}/${encodeURIComponent(textIn(body, "Name"))}`;
+const buildEntryPath = (body: PlainFields): string =>
+  `/v1/config/${encodeURIComponent(getPlainText(body, "Kind"))}/${encodeURIComponent(getPlainText(body, "Name"))}`;
 
 const highestIndex = "18446744073709551615";
 
 function put(reading: Reading, body: PlainFields, cas: string): Promise<ConsulResponse> {
   // The `mesh` entry is sent without its name, which Consul rejects.
-  const sent = textIn(body, "Kind") === "mesh" ? without(body, new Set(["Name"])) : withoutOldApi(body);
+  const sent = getPlainText(body, "Kind") === "mesh" ? without(body, new Set(["Name"])) : withoutOldApi(body);
   return send(reading, "PUT", `/v1/config?cas=${cas}`, sent);
 }
 
-const servicesIn = (value: Json): string[] =>
+const collectServiceNames = (value: Json): string[] =>
   typeof value === "object" && value !== null
     ? Object.entries(value).flatMap(([name, inner]) =>
-        name === "Service" && typeof inner === "string" && inner !== "" ? [inner] : servicesIn(inner),
+        name === "Service" && typeof inner === "string" && inner !== ""
+          ? [inner]
+          : collectServiceNames(inner),
       )
     : [];
 
 /** As of Consul 1.11. Later versions name the missing permission themselves. */
 function rights(body: PlainFields): Right[] {
-  const [kind, Segment] = [textIn(body, "Kind"), textIn(body, "Name")];
+  const [kind, Segment] = [getPlainText(body, "Kind"), getPlainText(body, "Name")];
   if (kind === "service-intentions") return [{ Resource: "intention", Segment, Access: "write" }];
   const toRead = (name: string): Right => ({ Resource: "service", Segment: name, Access: "read" });
   if (kind.startsWith("service-"))
-    return [{ Resource: "service", Segment, Access: "write" }, ...servicesIn(body).map(toRead)];
+    return [{ Resource: "service", Segment, Access: "write" }, ...collectServiceNames(body).map(toRead)];
   return [{ Resource: "operator", Access: "write" }, ...(kind.endsWith("-gateway") ? [toRead(Segment)] : [])];
 }
 
 /** Config entries, identified by kind and name. They support check-and-set. */
 export const configEntry: KindEndpoint = {
   kind: "config-entry",
-  toBody: (fields) => toEntry(textIn(fields, "Kind"), entryIn(fields)),
-  atCreation: (fields) => oldApiFacts(entryIn(fields)).atCreation ?? {},
-  label: (body) => `Config entry ${textIn(body, "Kind")}/${textIn(body, "Name")}`,
+  toBody: (fields) => toEntry(getPlainText(fields, "Kind"), unwrapSnapshotEntry(fields)),
+  atCreation: (fields) => extractOldApiFacts(unwrapSnapshotEntry(fields)).atCreation ?? {},
+  label: (body) => `Config entry ${getPlainText(body, "Kind")}/${getPlainText(body, "Name")}`,
   rights,
   find: async (reading, body) => {
     try {
-      const stored = await getOne(reading, pathOf(body));
-      const entry = toEntry(textIn(body, "Kind"), stored);
-      const live = { body: entry, index: indexOf(stored), ref: pathOf(body), ...oldApiFacts(stored) };
+      const stored = await getOne(reading, buildEntryPath(body));
+      const entry = toEntry(getPlainText(body, "Kind"), stored);
+      const live = {
+        body: entry,
+        index: getModifyIndex(stored),
+        ref: buildEntryPath(body),
+        ...extractOldApiFacts(stored),
+      };
       // Consul updates the status of gateways and routes whenever another one changes.
-      return "Status" in stored ? { ...live, mark: markOf(entry) } : live;
+      return "Status" in stored ? { ...live, mark: computeRecordMark(entry) } : live;
     } catch (error) {
       if (hasConsulErrorText("configEntryNotFound", error)) return null;
       throw error;
     }
   },
-  writable: async (_, body, live) => writableEntry(withSharedMeta(body, live), live),
+  writable: async (_, body, live) => toWritableEntry(withSharedMeta(body, live), live),
   tryOut: (reading, body) => put(reading, body, highestIndex),
   put: (reading, body, live) =>
-    usesOldApi(body, live)
+    shouldUseOldApi(body, live)
       ? putOldIntentions(reading, body, live)
       : put(reading, body, String(live?.index ?? 0)),
   // Consul supports check-and-set for deletions since 1.12. Older versions ignore the parameter.

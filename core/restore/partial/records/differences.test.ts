@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { differingFields } from "./differences.ts";
+import { findDifferingFields } from "./differences.ts";
 import type { PlainFields } from "./kind.ts";
 
 it("treats fields left out by Go as zero, and compares durations in words with nanoseconds", () => {
@@ -9,32 +9,32 @@ it("treats fields left out by Go as zero, and compares durations in words with n
     Redirect: null,
     Expose: { Checks: false, Paths: [] },
   };
-  expect(differingFields(snapshot, { Name: "web", ConnectTimeout: "1m30s", Expose: {} })).toEqual([]);
-  expect(differingFields(snapshot, { Name: "web", ConnectTimeout: "90s" })).toEqual([]);
-  expect(differingFields(snapshot, { Name: "web", ConnectTimeout: "91s" })).toEqual(["ConnectTimeout"]);
+  expect(findDifferingFields(snapshot, { Name: "web", ConnectTimeout: "1m30s", Expose: {} })).toEqual([]);
+  expect(findDifferingFields(snapshot, { Name: "web", ConnectTimeout: "90s" })).toEqual([]);
+  expect(findDifferingFields(snapshot, { Name: "web", ConnectTimeout: "91s" })).toEqual(["ConnectTimeout"]);
   expect(
-    differingFields(snapshot, { Name: "db", ConnectTimeout: "90s", Redirect: { Service: "x" } }),
+    findDifferingFields(snapshot, { Name: "db", ConnectTimeout: "90s", Redirect: { Service: "x" } }),
   ).toEqual(["Name", "Redirect"]);
 });
 
 it("counts an entry of a map although there is nothing in it", () => {
-  expect(differingFields({ Subsets: { v1: {} } }, { Subsets: {} })).toEqual(["Subsets"]);
-  expect(differingFields({ Subsets: { v1: { Filter: "" } } }, { Subsets: { v1: {} } })).toEqual([]);
-  expect(differingFields({ Meta: { a: "" } }, {})).toEqual(["Meta"]);
-  expect(differingFields({ Config: { on: false } }, { Config: { on: true } })).toEqual(["Config"]);
+  expect(findDifferingFields({ Subsets: { v1: {} } }, { Subsets: {} })).toEqual(["Subsets"]);
+  expect(findDifferingFields({ Subsets: { v1: { Filter: "" } } }, { Subsets: { v1: {} } })).toEqual([]);
+  expect(findDifferingFields({ Meta: { a: "" } }, {})).toEqual(["Meta"]);
+  expect(findDifferingFields({ Config: { on: false } }, { Config: { on: true } })).toEqual(["Config"]);
 });
 
 it("distinguishes the failover settings of a map of subsets from the fields of a query", () => {
-  expect(differingFields({ Failover: { v1: {} } }, { Failover: {} })).toEqual(["Failover"]);
+  expect(findDifferingFields({ Failover: { v1: {} } }, { Failover: {} })).toEqual(["Failover"]);
   const query = { Service: { Failover: { NearestN: 2, SkipLocalDatacenter: false } } };
-  expect(differingFields(query, { Service: { Failover: { NearestN: 2 } } })).toEqual([]);
-  expect(differingFields(query, { Service: { Failover: { NearestN: 3 } } })).toEqual(["Service"]);
+  expect(findDifferingFields(query, { Service: { Failover: { NearestN: 2 } } })).toEqual([]);
+  expect(findDifferingFields(query, { Service: { Failover: { NearestN: 3 } } })).toEqual(["Service"]);
 });
 
 it("compares lists in their order", () => {
   const splits = [{ Weight: 90 }, { Weight: 10 }];
-  expect(differingFields({ Splits: splits }, { Splits: [...splits].reverse() })).toEqual(["Splits"]);
-  expect(differingFields({ Splits: splits }, { Splits: splits.slice(0, 1) })).toEqual(["Splits"]);
+  expect(findDifferingFields({ Splits: splits }, { Splits: [...splits].reverse() })).toEqual(["Splits"]);
+  expect(findDifferingFields({ Splits: splits }, { Splits: splits.slice(0, 1) })).toEqual(["Splits"]);
 });
 
 it.each<[string, boolean, PlainFields, PlainFields]>([
@@ -70,5 +70,5 @@ it.each<[string, boolean, PlainFields, PlainFields]>([
   ],
 ])("%s differ: %s", (_, isDifferent, a, b) => {
   const expected = isDifferent ? Object.keys(a) : [];
-  expect([differingFields(a, b), differingFields(b, a)]).toEqual([expected, expected]);
+  expect([findDifferingFields(a, b), findDifferingFields(b, a)]).toEqual([expected, expected]);
 });

@@ -1,14 +1,14 @@
 import { toCanonicalField } from "#core/engine/archive/compare/index.ts";
 import { toEntryItemName } from "#core/engine/archive/index.ts";
-import { isFields, type Json, listIn, type PlainFields } from "./kind.ts";
+import { getPlainList, isFields, type Json, type PlainFields } from "./kind.ts";
 
 /** The names of the fields that differ between two records, by the rules of every comparison of snapshots. */
-export function differingFields(a: PlainFields, b: PlainFields): string[] {
+export function findDifferingFields(a: PlainFields, b: PlainFields): string[] {
   const [left, right] = toComparable(a, b);
-  const meaningOf = (name: string, record: PlainFields): string =>
+  const toCanonicalValue = (name: string, record: PlainFields): string =>
     toCanonicalField(record[name] ?? null, { path: ["Entry", name], names: "fields" }, null);
   return Object.keys({ ...left, ...right })
-    .filter((name) => meaningOf(name, left) !== meaningOf(name, right))
+    .filter((name) => toCanonicalValue(name, left) !== toCanonicalValue(name, right))
     .sort();
 }
 
@@ -24,12 +24,12 @@ export function toComparable(a: PlainFields, b: PlainFields): [PlainFields, Plai
 
 /** The order of sources, services and listeners only shows which one was written first. */
 function withSortedItems(body: PlainFields): PlainFields {
-  const nameOf = (item: PlainFields) => `${item.Port} ${toEntryItemName(body, item)}`;
+  const toItemKey = (item: PlainFields) => `${item.Port} ${toEntryItemName(body, item)}`;
   const sorted = { ...body };
   for (const list of ["Sources", "Services", "Listeners"].filter((name) => Array.isArray(body[name])))
-    sorted[list] = listIn(body, list)
+    sorted[list] = getPlainList(body, list)
       .map(withSortedItems)
-      .sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
+      .sort((a, b) => (toItemKey(a) < toItemKey(b) ? -1 : 1));
   return sorted;
 }
 

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { PlainFields } from "./kind.ts";
-import { oldApiFacts, usesOldApi, writableEntry } from "./old-intentions.ts";
-import { unwrittenFields } from "./unknown-fields.ts";
+import { extractOldApiFacts, shouldUseOldApi, toWritableEntry } from "./old-intentions.ts";
+import { findUnwrittenFields } from "./unknown-fields.ts";
 
 const entryWith = (source: PlainFields): PlainFields => ({
   Kind: "service-intentions",
@@ -13,7 +13,7 @@ const modern = entryWith({});
 const withMeta = entryWith({ LegacyMeta: { team: "web" } });
 
 it.each<[string, PlainFields, PlainFields | null, boolean, RegExp]>([
-  ["an old entry is missing", { ...withMeta, ...oldApiFacts(old).atCreation }, null, true, /^$/],
+  ["an old entry is missing", { ...withMeta, ...extractOldApiFacts(old).atCreation }, null, true, /^$/],
   ["a modern entry is missing", modern, null, false, /^$/],
   ["the live entry is old", withMeta, old, true, /^$/],
   ["only the live entry is old", modern, old, true, /^$/],
@@ -21,9 +21,9 @@ it.each<[string, PlainFields, PlainFields | null, boolean, RegExp]>([
   ["a source is of a peer", entryWith({ Peer: "eu" }), old, false, /lose their IDs/],
   ["the entry has its own Meta", { ...modern, Meta: { by: "ci" } }, old, false, /lose their IDs/],
 ])("if %s, a plan uses the old API or says what is lost", (_, body, now, isOld, words) => {
-  const live = now && { body: now, index: 1, ref: "", ...oldApiFacts(now) };
-  expect(usesOldApi(body, live)).toBe(isOld);
-  expect(writableEntry(body, live).dropped.join()).toMatch(words);
+  const live = now && { body: now, index: 1, ref: "", ...extractOldApiFacts(now) };
+  expect(shouldUseOldApi(body, live)).toBe(isOld);
+  expect(toWritableEntry(body, live).dropped.join()).toMatch(words);
 });
 
 it.each<[string, PlainFields, PlainFields, string[]]>([
@@ -32,5 +32,5 @@ it.each<[string, PlainFields, PlainFields, string[]]>([
   ["an empty one", { Owner: "" }, { Owner: "web" }, []],
   ["what Consul assigns", { ID: "1", CreateIndex: 7 }, {}, []],
 ])("a plan knows whether it drops %s", (_, stored, live, expected) => {
-  expect(unwrittenFields({ Name: "a", ...stored }, { Name: "a" }, live)).toEqual(expected);
+  expect(findUnwrittenFields({ Name: "a", ...stored }, { Name: "a" }, live)).toEqual(expected);
 });

@@ -1,44 +1,44 @@
 import { listEntryItemNames, toEntryItemKind } from "#core/engine/archive/index.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import type { WantedRecord } from "../planning/plan-archive.ts";
-import { configEntry, entryIn } from "./config-entry.ts";
-import { filterItems, onlyItem, withItems } from "./entry-items.ts";
+import { configEntry, unwrapSnapshotEntry } from "./config-entry.ts";
+import { filterItems, narrowToItem, withItems } from "./entry-items.ts";
 import {
   type ConsulResponse,
   casAttemptsMax,
   casFailed,
+  computeRecordMark,
+  getPlainList,
   isCasFailure,
   type KindEndpoint,
   type LiveRecord,
-  listIn,
-  markOf,
   type PlainFields,
   without,
 } from "./kind.ts";
-import { usesOldApi, writableEntry } from "./old-intentions.ts";
+import { shouldUseOldApi, toWritableEntry } from "./old-intentions.ts";
 
-const nameOf = (body: PlainFields): string => listEntryItemNames(body)[0] ?? "";
+const getItemName = (body: PlainFields): string => listEntryItemNames(body)[0] ?? "";
 const findEntry = (reading: Reading, body: PlainFields) => configEntry.find(reading, body, "");
 
 /** One item of a snapshot's config entry as a record of its own. */
 export const toEntryItem = ({ identity, fields }: WantedRecord, name: string): WantedRecord => ({
   kind: toEntryItemKind(fields),
   identity: `${identity}/${name}`,
-  fields: { ...fields, Entry: filterItems(entryIn(fields), (itemName) => itemName === name) },
+  fields: { ...fields, Entry: filterItems(unwrapSnapshotEntry(fields), (itemName) => itemName === name) },
   isEntryItem: true,
 });
 
-function itemIn(entry: LiveRecord | null, name: string): LiveRecord | null {
+function extractLiveItem(entry: LiveRecord | null, name: string): LiveRecord | null {
   if (entry === null || !listEntryItemNames(entry.body).includes(name)) return null;
-  const body = onlyItem(entry.body, name);
-  return { body, index: entry.index, mark: markOf(body), ref: entry.ref };
+  const body = narrowToItem(entry.body, name);
+  return { body, index: entry.index, mark: computeRecordMark(body), ref: entry.ref };
 }
 
 /** Adds the listener's settings, which are needed if the listener was deleted with the service. */
 function withListenerSettings(planned: PlainFields): PlainFields {
-  const settings = listIn(planned, "ListenerSettings");
+  const settings = getPlainList(planned, "ListenerSettings");
   const body = without(planned, new Set(["ListenerSettings"]));
-  const Listeners = listIn(body, "Listeners").map((listener, at) => ({ ...settings[at], ...listener }));
+  const Listeners = getPlainList(body, "Listeners").map((listener, at) => ({ ...settings[at], ...listener }));
   return Listeners.length === 0 ? body : { ...body, Listeners };
 }
 
@@ -54,7 +54,7 @@ function add(
   write: (merged: PlainFields) => Promise<ConsulResponse>,
 ): Promise<ConsulResponse> {
   const merged = withItems(entry.body, withListenerSettings(body));
-  return entry.intentionIds !== undefined && !usesOldApi(merged, entry)
+  return entry.intentionIds !== undefined && !shouldUseOldApi(merged, entry)
     ? Promise.resolve(erasesIds)
     : write(merged);
 }
@@ -63,7 +63,7 @@ function add(
  * Writes the entry with check-and-set. Retries if someone changed other items of the entry, but not if they changed
  * this one.
  */
-async function change(
+async function writeEntryWithCas(
   reading: Reading,
   body: PlainFields,
   expected: LiveRecord | null,
@@ -71,7 +71,7 @@ async function change(
 ): Promise<ConsulResponse> {
   for (let attempt = 0; attempt < casAttemptsMax; attempt += 1) {
     const entry = await findEntry(reading, body);
-    if (entry === null || itemIn(entry, nameOf(body))?.mark !== expected?.mark) break;
+    if (entry === null || extractLiveItem(entry, getItemName(body))?.mark !== expected?.mark) break;
     const response = await write(entry);
     if (!isCasFailure(response)) return response;
   }
@@ -81,12 +81,14 @@ async function change(
 /** One source or service that an existing config entry has lost. Its body is an entry with only this item. */
 export const entryItem: KindEndpoint = {
   kind: "config-entry",
-  toBody: (fields, names) => onlyItem(configEntry.toBody(fields, names), nameOf(fields)),
-  atCreation: (fields) => ({ ListenerSettings: listIn(configEntry.toBody(fields, new Map()), "Listeners") }),
-  label: (body) => `${toEntryItemKind(body) === "intention" ? "Intention" : "Service"} ${nameOf(body)}`,
+  toBody: (fields, names) => narrowToItem(configEntry.toBody(fields, names), getItemName(fields)),
+  atCreation: (fields) => ({
+    ListenerSettings: getPlainList(configEntry.toBody(fields, new Map()), "Listeners"),
+  }),
+  label: (body) => `${toEntryItemKind(body) === "intention" ? "Intention" : "Service"} ${getItemName(body)}`,
   rights: configEntry.rights,
-  find: async (reading, body) => itemIn(await findEntry(reading, body), nameOf(body)),
-  writable: async (reading, body) => writableEntry(body, await findEntry(reading, body)),
+  find: async (reading, body) => extractLiveItem(await findEntry(reading, body), getItemName(body)),
+  writable: async (reading, body) => toWritableEntry(body, await findEntry(reading, body)),
   tryOut: async (reading, body) => {
     // Consul names an unknown field by its position, so the item is tried alone first.
     const alone = await configEntry.tryOut(reading, withListenerSettings(body));
@@ -94,12 +96,12 @@ export const entryItem: KindEndpoint = {
     return entry === null ? alone : add(entry, body, (merged) => configEntry.tryOut(reading, merged));
   },
   put: (reading, body) =>
-    change(reading, body, null, (entry) =>
+    writeEntryWithCas(reading, body, null, (entry) =>
       add(entry, body, (merged) => configEntry.put(reading, merged, entry)),
     ),
   remove: (reading, live) =>
-    change(reading, live.body, live, (entry) => {
-      const rest = filterItems(entry.body, (name) => name !== nameOf(live.body));
+    writeEntryWithCas(reading, live.body, live, (entry) => {
+      const rest = filterItems(entry.body, (name) => name !== getItemName(live.body));
       const isLastSource = toEntryItemKind(rest) === "intention" && listEntryItemNames(rest).length === 0;
       return isLastSource ? configEntry.remove(reading, entry) : configEntry.put(reading, rest, entry);
     }),

@@ -1,33 +1,35 @@
 // Takes config entries apart by their items: the sources of intentions, and the services of gateways and exports.
 import { listEntryItemNames, toEntryItemName } from "#core/engine/archive/index.ts";
 import { formatShortList } from "#core/kernel/words.ts";
-import { differingFields } from "./differences.ts";
-import { listIn, type PlainFields, pick } from "./kind.ts";
+import { findDifferingFields } from "./differences.ts";
+import { getPlainList, type PlainFields, pick } from "./kind.ts";
 
 const itemLists = ["Sources", "Services"];
 const namesMax = 50;
 
-const hasServices = (listener: PlainFields): boolean => listIn(listener, "Services").length > 0;
+const hasServices = (listener: PlainFields): boolean => getPlainList(listener, "Services").length > 0;
 
 /** The entry with only some of its items. A listener goes with its last service, because Consul rejects an empty one. */
 export function filterItems(entry: PlainFields, isKept: (name: string) => boolean): PlainFields {
-  function filtered(holder: PlainFields): PlainFields {
+  function filterItemLists(holder: PlainFields): PlainFields {
     const result = { ...holder };
     for (const list of itemLists.filter((name) => name in holder))
-      result[list] = listIn(holder, list).filter((item) => isKept(toEntryItemName(entry, item)));
+      result[list] = getPlainList(holder, list).filter((item) => isKept(toEntryItemName(entry, item)));
     return result;
   }
-  if (!("Listeners" in entry)) return filtered(entry);
-  const Listeners = listIn(entry, "Listeners").flatMap((listener) =>
-    hasServices(listener) ? [filtered(listener)].filter(hasServices) : listener,
+  if (!("Listeners" in entry)) return filterItemLists(entry);
+  const Listeners = getPlainList(entry, "Listeners").flatMap((listener) =>
+    hasServices(listener) ? [filterItemLists(listener)].filter(hasServices) : listener,
   );
   return { ...entry, Listeners };
 }
 
 /** An entry with nothing but one item, and without the settings that it shares with others. */
-export function onlyItem(entry: PlainFields, name: string): PlainFields {
+export function narrowToItem(entry: PlainFields, name: string): PlainFields {
   const narrowed = filterItems(entry, (itemName) => itemName === name);
-  const Listeners = listIn(narrowed, "Listeners").map((listener) => pick(listener, ["Port", "Services"]));
+  const Listeners = getPlainList(narrowed, "Listeners").map((listener) =>
+    pick(listener, ["Port", "Services"]),
+  );
   return pick({ ...narrowed, Listeners }, ["Kind", "Name", "Listeners", ...itemLists]);
 }
 
@@ -35,10 +37,10 @@ export function onlyItem(entry: PlainFields, name: string): PlainFields {
 export function withItems(entry: PlainFields, added: PlainFields): PlainFields {
   const result = { ...entry };
   for (const list of itemLists.filter((name) => name in added))
-    result[list] = [...listIn(entry, list), ...listIn(added, list)];
+    result[list] = [...getPlainList(entry, list), ...getPlainList(added, list)];
   if (!("Listeners" in added)) return result;
-  const listeners = new Map(listIn(entry, "Listeners").map((listener) => [listener.Port, listener]));
-  for (const listener of listIn(added, "Listeners")) {
+  const listeners = new Map(getPlainList(entry, "Listeners").map((listener) => [listener.Port, listener]));
+  for (const listener of getPlainList(added, "Listeners")) {
     const existing = listeners.get(listener.Port);
     listeners.set(listener.Port, existing === undefined ? listener : withItems(existing, listener));
   }
@@ -46,20 +48,20 @@ export function withItems(entry: PlainFields, added: PlainFields): PlainFields {
 }
 
 /** The items that writing a whole entry over the live one deletes. */
-export function deletedItemNames(wanted: PlainFields, live: PlainFields): string[] {
-  const kept = new Set(listEntryItemNames(wanted));
-  return listEntryItemNames(live).filter((name) => !kept.has(name));
+export function findDeletedItemNames(wanted: PlainFields, live: PlainFields): string[] {
+  const wantedNames = new Set(listEntryItemNames(wanted));
+  return listEntryItemNames(live).filter((name) => !wantedNames.has(name));
 }
 
 /** `Adds web to db. Deletes billing to db.` */
-export function itemChangeWords(wanted: PlainFields, live: PlainFields): string {
+export function describeItemChanges(wanted: PlainFields, live: PlainFields): string {
   const existing = new Set(listEntryItemNames(live));
   const isChanged = (name: string) =>
-    differingFields(onlyItem(wanted, name), onlyItem(live, name)).length > 0;
+    findDifferingFields(narrowToItem(wanted, name), narrowToItem(live, name)).length > 0;
   const changes = {
-    Adds: deletedItemNames(live, wanted),
+    Adds: findDeletedItemNames(live, wanted),
     Changes: listEntryItemNames(wanted).filter((name) => existing.has(name) && isChanged(name)),
-    Deletes: deletedItemNames(wanted, live),
+    Deletes: findDeletedItemNames(wanted, live),
   };
   return Object.entries(changes)
     .flatMap(([verb, names]) => (names.length === 0 ? [] : `${verb} ${formatShortList(names, namesMax)}.`))

@@ -2,15 +2,15 @@ import { toRecordName } from "#core/engine/archive/index.ts";
 import type { RestorableKind } from "../contract.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import { getList } from "./ask.ts";
-import { differingFields } from "./differences.ts";
-import { type PlainFields, pick, textIn } from "./kind.ts";
+import { findDifferingFields } from "./differences.ts";
+import { getPlainText, type PlainFields, pick } from "./kind.ts";
 
 export function hasSameName(kind: RestorableKind, a: PlainFields, b: PlainFields): boolean {
   if (toRecordName(kind, a) !== toRecordName(kind, b)) return false;
   // Several teams can have a query without a name for one service, and none must overwrite another.
-  const settingsOf = (query: PlainFields) => pick(query, ["Token", "Template", "Service", "DNS"]);
-  const isUnnamed = kind === "prepared-query" && textIn(a, "Name") === "";
-  return !isUnnamed || differingFields(settingsOf(a), settingsOf(b)).length === 0;
+  const pickQuerySettings = (query: PlainFields) => pick(query, ["Token", "Template", "Service", "DNS"]);
+  const isUnnamed = kind === "prepared-query" && getPlainText(a, "Name") === "";
+  return !isUnnamed || findDifferingFields(pickQuerySettings(a), pickQuerySettings(b)).length === 0;
 }
 
 /** Finds a record in one of Consul's lists: by its ID, and then by its name. */

@@ -20,7 +20,7 @@ import {
  * Adapts a record to this Consul version, or returns the reason for a refusal. Unknown fields are removed if they are
  * empty. If they have a value, the record is refused, because it would be incomplete.
  */
-export async function fitted(
+export async function adaptToConsulVersion(
   endpoint: KindEndpoint,
   reading: Reading,
   body: PlainFields,
@@ -28,9 +28,9 @@ export async function fitted(
   const response = await endpoint.tryOut(reading, body);
   const smaller = structuredClone(body);
   const { paths, name } = parseUnknownFields(response.text);
-  const gone = paths.filter((path) => removeAt(smaller, path.split(/[.[\]]+/)));
+  const gone = paths.filter((path) => removeEmptyField(smaller, path.split(/[.[\]]+/)));
   if (gone.length > 0 || (name !== undefined && removeNamed(smaller, name)))
-    return fitted(endpoint, reading, smaller);
+    return adaptToConsulVersion(endpoint, reading, smaller);
   if (isAcceptable(response)) return { body };
   const unknown = name === undefined ? paths : [name];
   return {
@@ -57,11 +57,11 @@ function isAcceptable(response: ConsulResponse): boolean {
 }
 
 /** @returns whether the field existed and was empty. */
-function removeAt(from: Json, [name = "", ...rest]: readonly string[]): boolean {
-  if (Array.isArray(from)) return removeAt(from[Number(name)] ?? null, rest);
+function removeEmptyField(from: Json, [name = "", ...rest]: readonly string[]): boolean {
+  if (Array.isArray(from)) return removeEmptyField(from[Number(name)] ?? null, rest);
   if (!isFields(from) || !(name in from)) return false;
   const inner = from[name] ?? null;
-  if (rest.some((segment) => segment !== "")) return removeAt(inner, rest);
+  if (rest.some((segment) => segment !== "")) return removeEmptyField(inner, rest);
   if (!isZero(inner)) return false;
   delete from[name];
   return true;

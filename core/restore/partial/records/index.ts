@@ -24,7 +24,7 @@ const endpoints: readonly KindEndpoint[] = [
 
 const kindsFirst = ["proxy-defaults", "service-defaults", "service-resolver"];
 
-export function endpointOf(kind: RestorableKind, isEntryItem = false): KindEndpoint {
+export function getKindEndpoint(kind: RestorableKind, isEntryItem = false): KindEndpoint {
   if (isEntryItem) return entryItem;
   const endpoint = endpoints.find((candidate) => candidate.kind === kind);
   if (endpoint === undefined) throw new Error(`No endpoint for ${kind}.`);
@@ -32,13 +32,13 @@ export function endpointOf(kind: RestorableKind, isEntryItem = false): KindEndpo
 }
 
 /** Policies before roles, and defaults and resolvers before the entries that require them. */
-export function orderOf(kind: RestorableKind, identity: string): number {
+export function getWriteOrder(kind: RestorableKind, identity: string): number {
   const first = kindsFirst.findIndex((name) => identity.startsWith(`${name}/`));
   return (
     endpoints.findIndex((candidate) => candidate.kind === kind) * 10 + (first < 0 ? kindsFirst.length : first)
   );
 }
 
-export { differingFields } from "./differences.ts";
-export { fitted } from "./fitted.ts";
-export { type ConsulResponse, hasVersion, type LiveRecord, versionOf } from "./kind.ts";
+export { findDifferingFields } from "./differences.ts";
+export { adaptToConsulVersion } from "./fitted.ts";
+export { type ConsulResponse, getLiveRecordVersion, hasVersion, type LiveRecord } from "./kind.ts";

@@ -1,7 +1,14 @@
 import { hasConsulErrorText } from "#core/engine/consul/index.ts";
 import { isHidden, type Reading } from "../keys/read-keys.ts";
-import { getList, getOne, indexOf, send, unusedId } from "./ask.ts";
-import { type KindEndpoint, listIn, markOf, type PlainFields, pick, textIn } from "./kind.ts";
+import { generateUnusedId, getList, getModifyIndex, getOne, send } from "./ask.ts";
+import {
+  computeRecordMark,
+  getPlainList,
+  getPlainText,
+  type KindEndpoint,
+  type PlainFields,
+  pick,
+} from "./kind.ts";
 
 const endpointFields = [
   "SourceNS",
@@ -23,11 +30,13 @@ const toBody = (fields: PlainFields): PlainFields => ({
   ]),
 });
 const toEndpoints = (fields: PlainFields): string =>
-  endpointFields.map((name) => textIn(fields, name) || (name.endsWith("NS") ? "default" : "")).join("\n");
+  endpointFields
+    .map((name) => getPlainText(fields, name) || (name.endsWith("NS") ? "default" : ""))
+    .join("\n");
 
 /** @param body an intention, or a config entry with one source. */
-export function effectWords(body: PlainFields): string {
-  const action = textIn(listIn(body, "Sources")[0] ?? body, "Action");
+export function describeIntentionEffect(body: PlainFields): string {
+  const action = getPlainText(getPlainList(body, "Sources")[0] ?? body, "Action");
   if (action === "") return "Its L7 permissions decide about each request.";
   return `${action === "allow" ? "Allows" : "Denies"} the connection.`;
 }
@@ -39,8 +48,11 @@ export function effectWords(body: PlainFields): string {
 export const intention: KindEndpoint = {
   kind: "intention",
   toBody,
-  label: (body) => `Intention ${textIn(body, "SourceName")} to ${textIn(body, "DestinationName")}`,
-  rights: (body) => [{ Resource: "intention", Segment: textIn(body, "DestinationName"), Access: "write" }],
+  label: (body) =>
+    `Intention ${getPlainText(body, "SourceName")} to ${getPlainText(body, "DestinationName")}`,
+  rights: (body) => [
+    { Resource: "intention", Segment: getPlainText(body, "DestinationName"), Access: "write" },
+  ],
   find: async (reading, body) => {
     const isSame = (candidate: PlainFields) => toEndpoints(candidate) === toEndpoints(body);
     const [match] = await getList(reading, "/v1/connect/intentions", isSame);
@@ -49,17 +61,21 @@ export const intention: KindEndpoint = {
       return null;
     }
     // From 1.9 on the index is that of all intentions with this destination.
-    const common = { body: toBody(match), index: indexOf(match), mark: markOf(toBody(match)) };
-    return { ...common, ref: textIn(match, "ID") || exactPath(body) };
+    const common = {
+      body: toBody(match),
+      index: getModifyIndex(match),
+      mark: computeRecordMark(toBody(match)),
+    };
+    return { ...common, ref: getPlainText(match, "ID") || buildExactIntentionPath(body) };
   },
-  tryOut: (reading, body) => send(reading, "PUT", `/v1/connect/intentions/${unusedId()}`, body),
+  tryOut: (reading, body) => send(reading, "PUT", `/v1/connect/intentions/${generateUnusedId()}`, body),
   put: async (reading, body, live) => {
     if (live === null) {
       const response = await send(reading, "POST", "/v1/connect/intentions", body);
       // An intention with an ID can't be added to a config entry with intentions from the new API.
       const mayHaveNoId =
         response.status !== 200 && hasConsulErrorText("legacyIntentionRefused", response.text);
-      return mayHaveNoId ? send(reading, "PUT", exactPath(body), body) : response;
+      return mayHaveNoId ? send(reading, "PUT", buildExactIntentionPath(body), body) : response;
     }
     const isExact = live.ref.startsWith("/");
     const path = isExact ? live.ref : `/v1/connect/intentions/${encodeURIComponent(live.ref)}`;
@@ -83,20 +99,20 @@ async function assertNotHidden(reading: Reading, body: PlainFields): Promise<voi
   const ask = (by: string, name: string) =>
     getOne(reading, `/v1/connect/intentions/match?by=${by}&name=${encodeURIComponent(name)}`);
   try {
-    await ask("destination", textIn(body, "DestinationName"));
+    await ask("destination", getPlainText(body, "DestinationName"));
   } catch (error) {
     if (!isHidden(error)) throw error;
-    await ask("source", textIn(body, "SourceName"));
+    await ask("source", getPlainText(body, "SourceName"));
   }
 }
 
-function exactPath(body: PlainFields): string {
-  const name = (which: "Source" | "Destination") => {
-    const namespace = textIn(body, `${which}NS`);
-    const service = textIn(body, `${which}Name`);
+function buildExactIntentionPath(body: PlainFields): string {
+  const encodeServiceName = (which: "Source" | "Destination") => {
+    const namespace = getPlainText(body, `${which}NS`);
+    const service = getPlainText(body, `${which}Name`);
     return encodeURIComponent(
       namespace === "" || namespace === "default" ? service : `${namespace}/${service}`,
     );
   };
-  return `/v1/connect/intentions/exact?source=${name("Source")}&destination=${name("Destination")}`;
+  return `/v1/connect/intentions/exact?source=${encodeServiceName("Source")}&destination=${encodeServiceName("Destination")}`;
 }

@@ -65,11 +65,11 @@ export type KindEndpoint = {
   newIdText: string;
 };
 
-export const markOf = (body: PlainFields): number =>
+export const computeRecordMark = (body: PlainFields): number =>
   -1 - createHash("sha256").update(JSON.stringify(body)).digest().readUIntBE(0, 6);
 
 /** The record's ModifyIndex, or its `mark`. A later read has another version if the record has changed. */
-export const versionOf = ({ index, mark }: LiveRecord): number => mark ?? index;
+export const getLiveRecordVersion = ({ index, mark }: LiveRecord): number => mark ?? index;
 
 /** 0: the record didn't exist. */
 export function hasVersion(live: LiveRecord | null, version: number): boolean {
@@ -77,12 +77,12 @@ export function hasVersion(live: LiveRecord | null, version: number): boolean {
   return version === (version < 0 ? live.mark : live.index);
 }
 
-export function textIn(fields: PlainFields, name: string): string {
+export function getPlainText(fields: PlainFields, name: string): string {
   const value = fields[name];
   return typeof value === "string" ? value : "";
 }
 
-export function listIn(fields: PlainFields, name: string): PlainFields[] {
+export function getPlainList(fields: PlainFields, name: string): PlainFields[] {
   const value = fields[name];
   return Array.isArray(value) ? value.filter(isFields) : [];
 }

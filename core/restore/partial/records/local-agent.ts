@@ -7,7 +7,7 @@ const addressCache = new WeakMap<Reading, Promise<string | null>>();
  * The address of an agent in the target datacenter, or null. Consul ignores `?dc=` when it writes a token, so another
  * agent would write a local token into its own datacenter.
  */
-export function localAgentOf(reading: Reading): Promise<string | null> {
+export function findLocalAgent(reading: Reading): Promise<string | null> {
   const address = addressCache.get(reading) ?? find(reading);
   addressCache.set(reading, address);
   return address;
@@ -19,5 +19,5 @@ async function find(reading: Reading): Promise<string | null> {
   return null;
 }
 
-export const noLocalAgentText = ({ datacenter }: Reading): string =>
+export const describeMissingLocalAgent = ({ datacenter }: Reading): string =>
   `only an agent of ${datacenter} can write its local tokens, and Snapkeep found none. Add its address to the cluster, and use a token with agent:read`;

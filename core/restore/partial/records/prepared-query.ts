@@ -1,10 +1,10 @@
 import { hasConsulErrorText } from "#core/engine/consul/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Reading } from "../keys/read-keys.ts";
-import { getList, getOne, indexOf, send, unusedId } from "./ask.ts";
+import { generateUnusedId, getList, getModifyIndex, getOne, send } from "./ask.ts";
 import { findSame } from "./find-same.ts";
-import { type KindEndpoint, type PlainFields, pick, textIn } from "./kind.ts";
-import { unknownFields } from "./unknown-fields.ts";
+import { getPlainText, type KindEndpoint, type PlainFields, pick } from "./kind.ts";
+import { pickUnknownFields } from "./unknown-fields.ts";
 
 const names = ["Name", "Session", "Token", "Template", "Service", "DNS"];
 const toBody = (fields: PlainFields): PlainFields => pick(fields, names);
@@ -13,28 +13,28 @@ const toBody = (fields: PlainFields): PlainFields => pick(fields, names);
 export const preparedQuery: KindEndpoint = {
   kind: "prepared-query",
   toBody,
-  label: (body) => `Prepared query ${textIn(body, "Name") || "without a name"}`,
-  rights: (body) => [{ Resource: "query", Segment: textIn(body, "Name"), Access: "write" }],
+  label: (body) => `Prepared query ${getPlainText(body, "Name") || "without a name"}`,
+  rights: (body) => [{ Resource: "query", Segment: getPlainText(body, "Name"), Access: "write" }],
   find: async (reading, body, ref) => {
     const query = await findSame(reading, "/v1/query", { kind: "prepared-query", body, ref });
     if (query === undefined) {
-      await assertNotHidden(reading, [ref, textIn(body, "Name")]);
+      await assertNotHidden(reading, [ref, getPlainText(body, "Name")]);
       return null;
     }
     // Writing back the redacted text when undoing would destroy the query's token.
-    if (textIn(query, "Token") === "<hidden>") {
+    if (getPlainText(query, "Token") === "<hidden>") {
       const userMessage = "Only a management token can read the token of a prepared query.";
       throw new AppError({ code: "consul_denied", userMessage });
     }
     return {
       body: toBody(query),
-      index: indexOf(query),
-      ref: textIn(query, "ID"),
-      unknown: unknownFields(query, names),
+      index: getModifyIndex(query),
+      ref: getPlainText(query, "ID"),
+      unknown: pickUnknownFields(query, names),
     };
   },
   tryOut: async (reading, body) => {
-    const session = textIn(body, "Session");
+    const session = getPlainText(body, "Session");
     const isGone =
       session !== "" &&
       (await getList(reading, `/v1/session/info/${encodeURIComponent(session)}`)).length === 0;
@@ -43,7 +43,7 @@ export const preparedQuery: KindEndpoint = {
         status: 400,
         text: "its session no longer exists, and Consul deletes a query together with its session",
       };
-    return send(reading, "PUT", `/v1/query/${unusedId()}`, body);
+    return send(reading, "PUT", `/v1/query/${generateUnusedId()}`, body);
   },
   put: (reading, body, live) =>
     live === null

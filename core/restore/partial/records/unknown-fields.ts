@@ -1,4 +1,4 @@
-import { differingFields } from "./differences.ts";
+import { findDifferingFields } from "./differences.ts";
 import { isZero, type PlainFields, without } from "./kind.ts";
 
 /** Consul sets them itself with every write. */
@@ -15,7 +15,7 @@ const ofConsul = [
   "Syntax",
 ];
 
-export const unknownFields = (record: PlainFields, knownNames: readonly string[]): PlainFields =>
+export const pickUnknownFields = (record: PlainFields, knownNames: readonly string[]): PlainFields =>
   without(record, new Set([...knownNames, ...ofConsul]));
 
 /** Known fields. A request only omits them if they have their default, link to a deleted record, or can't be changed. */
@@ -35,9 +35,9 @@ const handled = [
 ];
 
 /** The fields of a snapshot's record that Snapkeep doesn't know, and that the record therefore wouldn't get back. */
-export function unwrittenFields(stored: PlainFields, body: PlainFields, live: PlainFields): string[] {
+export function findUnwrittenFields(stored: PlainFields, body: PlainFields, live: PlainFields): string[] {
   // A config entry is written with all its fields.
   if ("Entry" in stored) return [];
-  const unknown = unknownFields(stored, [...Object.keys(body), ...handled]);
-  return differingFields(unknown, live).filter((name) => !isZero(unknown[name] ?? null));
+  const unknown = pickUnknownFields(stored, [...Object.keys(body), ...handled]);
+  return findDifferingFields(unknown, live).filter((name) => !isZero(unknown[name] ?? null));
 }

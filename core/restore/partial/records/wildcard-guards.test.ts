@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { PlainFields } from "./kind.ts";
-import { intentionsIn, newerDenies } from "./wildcards.ts";
+import { extractIntentions, findNewerDenies } from "./wildcards.ts";
 
 /** `web db allow`, with an optional peer. `/admin` instead of an action denies that path. */
 function parse(text: string) {
@@ -8,7 +8,7 @@ function parse(text: string) {
   const effect: PlainFields = action.startsWith("/")
     ? { Permissions: [{ Action: "deny", HTTP: { PathPrefix: action } }] }
     : { Action: action };
-  return intentionsIn({
+  return extractIntentions({
     Kind: "service-intentions",
     Name: destination,
     Sources: [{ Name, Peer, ...effect }],
@@ -37,7 +37,7 @@ it.each<[string, restored: string, live: string[], older: string[], overridden: 
   "finds which newer denies a restored intention overrides, given %s",
   (_, restored, live, older, overridden) => {
     const denies = parse(restored).flatMap((intention) =>
-      newerDenies(intention, live.flatMap(parse), older.flatMap(parse)),
+      findNewerDenies(intention, live.flatMap(parse), older.flatMap(parse)),
     );
     expect(denies.map(({ name }) => name)).toEqual(overridden);
   },

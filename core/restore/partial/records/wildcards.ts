@@ -4,8 +4,8 @@ import { toEntryItemName, toRecordName } from "#core/engine/archive/index.ts";
 import { hasConsulErrorText } from "#core/engine/consul/index.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import { getOne } from "./ask.ts";
-import { differingFields } from "./differences.ts";
-import { listIn, type PlainFields, pick, textIn } from "./kind.ts";
+import { findDifferingFields } from "./differences.ts";
+import { getPlainList, getPlainText, type PlainFields, pick } from "./kind.ts";
 
 /** `peer` is empty for a local source. `effect` has the action, or the permissions of HTTP requests. */
 export type Intention = {
@@ -17,32 +17,32 @@ export type Intention = {
 };
 
 const wildcard = "*";
-const effectOf = (fields: PlainFields): PlainFields => pick(fields, ["Action", "Permissions"]);
+const pickEffect = (fields: PlainFields): PlainFields => pick(fields, ["Action", "Permissions"]);
 
 /** The intentions of a config entry, or a single one. Other records have none. */
-export function intentionsIn(body: PlainFields): Intention[] {
+export function extractIntentions(body: PlainFields): Intention[] {
   if ("SourceName" in body) {
-    const peer = textIn(body, "SourcePeer") || textIn(body, "SourceSamenessGroup");
-    const [source, destination] = [textIn(body, "SourceName"), textIn(body, "DestinationName")];
+    const peer = getPlainText(body, "SourcePeer") || getPlainText(body, "SourceSamenessGroup");
+    const [source, destination] = [getPlainText(body, "SourceName"), getPlainText(body, "DestinationName")];
     const name = `${peer && `${peer}/`}${toRecordName("intention", body)}`;
-    return [{ name, peer, source, destination, effect: effectOf(body) }];
+    return [{ name, peer, source, destination, effect: pickEffect(body) }];
   }
-  return listIn(body, "Sources").map((item) => ({
+  return getPlainList(body, "Sources").map((item) => ({
     name: toEntryItemName(body, item),
-    peer: textIn(item, "Peer") || textIn(item, "SamenessGroup"),
-    source: textIn(item, "Name"),
-    destination: textIn(body, "Name"),
-    effect: effectOf(item),
+    peer: getPlainText(item, "Peer") || getPlainText(item, "SamenessGroup"),
+    source: getPlainText(item, "Name"),
+    destination: getPlainText(body, "Name"),
+    effect: pickEffect(item),
   }));
 }
 
 export const isDeny = ({ effect }: Intention): boolean => effect.Action === "deny";
-const allowsAll = ({ effect }: Intention): boolean => effect.Action === "allow";
+const isFullAllow = ({ effect }: Intention): boolean => effect.Action === "allow";
 export const hasWildcard = ({ source, destination }: Intention): boolean =>
   source === wildcard || destination === wildcard;
 
 /** An exact destination counts more than an exact source. */
-const precedenceOf = ({ source, destination }: Intention): number =>
+const computePrecedence = ({ source, destination }: Intention): number =>
   (destination === wildcard ? 0 : 2) + (source === wildcard ? 0 : 1);
 
 const covers = (outer: Intention, inner: Intention): boolean =>
@@ -51,9 +51,9 @@ const covers = (outer: Intention, inner: Intention): boolean =>
   [wildcard, inner.destination].includes(outer.destination);
 
 /** The connections that both match, if the first one takes precedence there. Otherwise null. */
-export function overrideOf(first: Intention, second: Intention): Intention | null {
+export function findOverriddenConnections(first: Intention, second: Intention): Intention | null {
   const shared = { ...first, source: first.source === wildcard ? second.source : first.source };
-  return precedenceOf(first) > precedenceOf(second) && covers(second, shared) ? shared : null;
+  return computePrecedence(first) > computePrecedence(second) && covers(second, shared) ? shared : null;
 }
 
 /**
@@ -61,21 +61,23 @@ export function overrideOf(first: Intention, second: Intention): Intention | nul
  * @param live all that match its destination now.
  * @param older the wildcard intentions of its snapshot.
  */
-export function newerDenies(
+export function findNewerDenies(
   restored: Intention,
   live: readonly Intention[],
   older: readonly Intention[],
 ): Intention[] {
   const isOld = (deny: Intention) =>
-    older.some(({ name, effect }) => name === deny.name && differingFields(effect, deny.effect).length === 0);
+    older.some(
+      ({ name, effect }) => name === deny.name && findDifferingFields(effect, deny.effect).length === 0,
+    );
   return live.filter((deny) => {
-    const shared = allowsAll(deny) ? null : overrideOf(restored, deny);
+    const shared = isFullAllow(deny) ? null : findOverriddenConnections(restored, deny);
     if (shared === null || isOld(deny)) return false;
     // Nothing changes if these connections are allowed already, or if the restored intention doesn't decide them.
     const deciding = live
       .filter((other) => covers(other, shared))
-      .reduce((best, other) => (precedenceOf(other) > precedenceOf(best) ? other : best), deny);
-    return !allowsAll(deciding) && precedenceOf(deciding) < precedenceOf(restored);
+      .reduce((best, other) => (computePrecedence(other) > computePrecedence(best) ? other : best), deny);
+    return !isFullAllow(deciding) && computePrecedence(deciding) < computePrecedence(restored);
   });
 }
 
@@ -83,7 +85,7 @@ export function newerDenies(
 export async function readIntentionsTo(reading: Reading, destination: string): Promise<Intention[]> {
   try {
     const path = `/v1/connect/intentions/match?by=destination&name=${encodeURIComponent(destination)}`;
-    return listIn(await getOne(reading, path), destination).flatMap(intentionsIn);
+    return getPlainList(await getOne(reading, path), destination).flatMap(extractIntentions);
   } catch (error) {
     if (hasConsulErrorText("connectDisabled", error)) return [];
     throw error;

@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type Selection, selection } from "../contract.ts";
-import { type Choice, keyOfName, nameOfKey, toBulkChoice } from "./selection.ts";
+import { type Choice, keyToLatin1, latin1ToKey, toBulkChoice } from "./selection.ts";
 
 const listedChoice = z.object({
   selections: z.array(selection).readonly(),
@@ -18,7 +18,7 @@ export function toListedBytes({ listed, deletions, listedIndexes }: Choice): Buf
   if (listed === null) return null;
   const stored: z.infer<typeof listedChoice> = {
     selections: listed,
-    deletedKeys: deletions.keys.map(nameOfKey),
+    deletedKeys: deletions.keys.map(keyToLatin1),
     deletedEntries: deletions.configEntries,
     indexes: [...listedIndexes],
   };
@@ -28,7 +28,7 @@ export function toListedBytes({ listed, deletions, listedIndexes }: Choice): Buf
 export function parseListedChoice(bytes: Buffer, added: readonly Selection[]): Choice {
   const { selections, deletedKeys, deletedEntries, indexes } = storedChoice.read(bytes.toString());
   return toBulkChoice([...selections, ...added], {
-    deletions: { keys: deletedKeys.map(keyOfName), configEntries: deletedEntries },
+    deletions: { keys: deletedKeys.map(latin1ToKey), configEntries: deletedEntries },
     listedIndexes: new Map(indexes),
   });
 }

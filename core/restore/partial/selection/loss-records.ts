@@ -34,7 +34,7 @@ export type LossRecords = {
   hasKey: (key: Uint8Array) => boolean;
   hasRecord: (kind: string, identity: string) => boolean;
   /** Its sources and services among those of a snapshot's config entry. */
-  itemsOf: (entry: Entry) => string[];
+  filterEntryItems: (entry: Entry) => string[];
   /** Its records other than keys, if they are known. */
   records: ExactRecords["records"];
   /** How many keys the plan's snapshot should have of it. 0 for its own snapshot, which has all. */
@@ -53,7 +53,7 @@ export type LossRecords = {
 const matchAllOrNone = (answer: boolean, ...notes: string[]): LossRecords => ({
   hasKey: () => answer,
   hasRecord: () => answer,
-  itemsOf: ({ fields }) => (answer ? listEntryItemNames(fields) : []),
+  filterEntryItems: ({ fields }) => (answer ? listEntryItemNames(fields) : []),
   records: [],
   keysToFind: 0,
   hasIssuedTokens: answer,
@@ -68,7 +68,7 @@ const inexactNote =
   "Snapkeep doesn't know the exact records of this loss, so the plan includes everything that is missing in the selection. Check that none of it was deleted on purpose.";
 
 /** A loss only tracks names. A key that exists again may have an application's default instead of its old value. */
-const backNote = (count: number): string =>
+const describeRewrittenRecords = (count: number): string =>
   `The plan leaves out ${pluralize(count, "key or record that was", "keys and records that were")} written again. Snapkeep hasn't compared the values, which may be an application's defaults. To check them, open the snapshot and choose Compare with now.`;
 
 function toLossRecords(loss: StoredLossRecords, snapshotId: string): LossRecords {
@@ -88,7 +88,7 @@ function toLossRecords(loss: StoredLossRecords, snapshotId: string): LossRecords
   return {
     hasKey: (key) => hasKey(keys, key),
     hasRecord: (kind, identity) => records.has(`${kind}:${identity}`),
-    itemsOf({ identity, fields }) {
+    filterEntryItems({ identity, fields }) {
       const lost = records.get(`config-entry:${identity}`) ?? [];
       const lostNames = new Set(lost.flatMap(({ isItem, names }) => (isItem ? names.slice(-1) : [])));
       // A loss can't list the items of a very large entry.
@@ -101,12 +101,12 @@ function toLossRecords(loss: StoredLossRecords, snapshotId: string): LossRecords
     intendedAclIds,
     notes: [
       ...(loss.snapshotId === snapshotId ? [] : [olderNote]),
-      ...(loss.backCount > 0 ? [backNote(loss.backCount)] : []),
+      ...(loss.backCount > 0 ? [describeRewrittenRecords(loss.backCount)] : []),
     ],
   };
 }
 
-const lossIdsOf = (selections: readonly PlannedSelection[]): Set<string> =>
+const collectLossIds = (selections: readonly PlannedSelection[]): Set<string> =>
   new Set(selections.flatMap((selection) => ("lossId" in selection && selection.lossId) || []));
 
 /**
@@ -119,7 +119,7 @@ export async function assertNotIntended(
   findLoss: FindLoss,
   readCreatedAcls: () => Promise<ReadonlyMap<string, string>>,
 ): Promise<void> {
-  for (const lossId of lossIdsOf(selections)) {
+  for (const lossId of collectLossIds(selections)) {
     const { markedBy = null, intendedAcls = [] } = (await findLoss(lossId)) ?? {};
     if (markedBy !== null)
       throw createConflictError(
@@ -149,7 +149,7 @@ export async function readLosses(
   findLoss: FindLoss,
 ): Promise<Map<string, LossRecords>> {
   const losses = new Map<string, LossRecords>();
-  for (const id of lossIdsOf(selections)) {
+  for (const id of collectLossIds(selections)) {
     const loss = await findLoss(id);
     if (loss === null || !datacenters.map(toScopeKey).includes(toScopeKey(loss))) {
       const userMessage = "The selected loss doesn't exist in this datacenter. Reload the list of losses.";

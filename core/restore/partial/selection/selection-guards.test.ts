@@ -50,7 +50,7 @@ function addedBy(choice: Choice): string[] {
     ...Object.entries(tokens).flatMap(([identity, Description]) =>
       choice.wantsRecord({ kind: "acl-token", identity, fields: { Description } }) ? identity : [],
     ),
-    ...choice.lostItemsOf(entryWith("web", "old")),
+    ...choice.getLostItems(entryWith("web", "old")),
   ];
 }
 
@@ -101,7 +101,7 @@ it.each([
   ["too many sources for an index", [wholeEntry], manySources, manySources.length],
 ])("a config entry whose loss has %s comes back with only those", async (_, records, sources, count) => {
   const choice = await choose({ missing: { ...missing, records } });
-  expect(choice.wantedItemsOf(entryWith(...sources)).size).toBe(count);
+  expect(choice.getWantedItems(entryWith(...sources)).size).toBe(count);
 });
 
 it("a loss without exact records doesn't select a policy that was marked as intended", async () => {

@@ -3,7 +3,7 @@ import { formatShortList } from "#core/kernel/words.ts";
 import type { PlannedSelection } from "../contract.ts";
 
 /** What was selected, for the audit log and reports. */
-export function selectionNames(selections: readonly PlannedSelection[]): string[] {
+export function formatSelectionNames(selections: readonly PlannedSelection[]): string[] {
   return selections.map((selection) => {
     if ("differences" in selection) return cleanText(selection.differences);
     if ("keyId" in selection) return cleanText(Buffer.from(selection.keyId, "base64url").toString("utf8"));
@@ -25,11 +25,11 @@ type Aim = {
 const labelNamesMax = 3;
 
 /** The target of the audit entries of a partial restore. */
-export function labelOf({ snapshotId, datacenter, clusterName, selections }: Aim): string {
-  const names = selectionNames(selections).map((name) => cleanText(name, 120));
+export function formatPartialRestoreLabel({ snapshotId, datacenter, clusterName, selections }: Aim): string {
+  const names = formatSelectionNames(selections).map((name) => cleanText(name, 120));
   return `part of ${snapshotId} (${formatShortList(names, labelNamesMax)}) into ${datacenter} in ${clusterName}`;
 }
 
 /** The selections that a label leaves out or cuts. A later one counts even if it is a part of another name there. */
-export const namesBeyond = (label: string, selections: readonly PlannedSelection[]): string[] =>
-  selectionNames(selections).filter((name, at) => at >= labelNamesMax || !label.includes(name));
+export const findNamesMissingFromLabel = (label: string, selections: readonly PlannedSelection[]): string[] =>
+  formatSelectionNames(selections).filter((name, at) => at >= labelNamesMax || !label.includes(name));

@@ -11,20 +11,21 @@ import { isAclKind, type PlannedSelection, type Selection } from "../contract.ts
 import { allRecords, type Entry, type LossRecords } from "./loss-records.ts";
 
 /** Keys as text with one character per byte, so that maps can hold them and sort them by bytes. */
-export const nameOfKey = (key: Uint8Array): string =>
+export const keyToLatin1 = (key: Uint8Array): string =>
   (Buffer.isBuffer(key) ? key : Buffer.from(key)).toString("latin1");
-export const keyOfName = (name: string): Buffer => Buffer.from(name, "latin1");
-export const labelOfName = (name: string): string => toKeyName(shortenLongKey(keyOfName(name))).text;
+export const latin1ToKey = (name: string): Buffer => Buffer.from(name, "latin1");
+export const formatLatin1KeyLabel = (name: string): string =>
+  toKeyName(shortenLongKey(latin1ToKey(name))).text;
 /** Lists shorten a long name, so a selection from a list has only that. */
-export const listedName = (name: string): string =>
-  isLongKey(name.length) ? nameOfKey(shortenLongKey(keyOfName(name))) : name;
+export const toListedKeyName = (name: string): string =>
+  isLongKey(name.length) ? keyToLatin1(shortenLongKey(latin1ToKey(name))) : name;
 
 type SelectedRecord = Pick<OtherRecord, "kind" | "identity" | "fields">;
 
 export type Choice = {
   /** Without overlaps. */
   prefixes: readonly string[];
-  /** Keys outside of the prefixes, by `listedName`. */
+  /** Keys outside of the prefixes, by `toListedKeyName`. */
   keys: ReadonlySet<string>;
   /** Whether a key was selected by its name. */
   isNamed: (name: string) => boolean;
@@ -40,9 +41,9 @@ export type Choice = {
   /** Whether only a loss selects the record, and only with `onlyMissing`, as programs do. */
   isUnattended: (kind: string, identity: string) => boolean;
   /** The sources and services that a config entry is written with. */
-  wantedItemsOf: (entry: Entry) => ReadonlySet<string>;
+  getWantedItems: (entry: Entry) => ReadonlySet<string>;
   /** Those that are added to the entry if it exists. It otherwise stays as it is. */
-  lostItemsOf: (entry: Entry) => ReadonlySet<string>;
+  getLostItems: (entry: Entry) => ReadonlySet<string>;
   /** The selected records of losses, by `toKindAndIdentity`. That of a source or service has its name. */
   lostRecords: ReadonlySet<string>;
   /** The keys of losses that another snapshot than their own may lack. */
@@ -67,7 +68,7 @@ export type Deletions = { keys: readonly Buffer[]; configEntries: readonly strin
 
 export const toKindAndIdentity = (kind: string, identity: string): string => `${kind}:${identity}`;
 
-export const selectsAcls = (selections: readonly PlannedSelection[]): boolean =>
+export const hasAclSelection = (selections: readonly PlannedSelection[]): boolean =>
   selections.some((selection) => "kind" in selection && isAclKind(selection.kind));
 
 /**
@@ -79,17 +80,17 @@ export function toChoice(
   selections: readonly Selection[],
   losses: ReadonlyMap<string, LossRecords> = new Map(),
 ): Choice {
-  const ofLoss = (id: string | undefined) => selections.filter(({ lossId }) => lossId === id);
-  const plain = toPart(ofLoss(undefined), allRecords);
-  const lost = [...losses].map(([id, loss]) => toPart(ofLoss(id), loss));
+  const filterByLoss = (id: string | undefined) => selections.filter(({ lossId }) => lossId === id);
+  const plain = toPart(filterByLoss(undefined), allRecords);
+  const lost = [...losses].map(([id, loss]) => toPart(filterByLoss(id), loss));
   const parts = [plain, ...lost];
   const keys = toKeys(selections);
   return {
     ...keys,
     hasKeys: keys.prefixes.length + keys.keys.size > 0,
-    hasAcls: selectsAcls(selections),
+    hasAcls: hasAclSelection(selections),
     wantsKey: (name) =>
-      parts.some(({ selected, loss }) => selected.wantsKey(name) && loss.hasKey(keyOfName(name))),
+      parts.some(({ selected, loss }) => selected.wantsKey(name) && loss.hasKey(latin1ToKey(name))),
     mayChange: plain.changing.wantsKey,
     wantsRecord: (record) =>
       parts.some(
@@ -102,9 +103,9 @@ export function toChoice(
       !lost.some(
         ({ changing, loss }) => changing.wantsRecord(kind, identity) && loss.hasRecord(kind, identity),
       ),
-    wantedItemsOf: (entry) => itemsOf(parts, entry),
-    lostItemsOf: (entry) => itemsOf(lost, entry),
-    lostRecords: new Set(lost.flatMap(selectedRecordsOf)),
+    getWantedItems: (entry) => collectEntryItems(parts, entry),
+    getLostItems: (entry) => collectEntryItems(lost, entry),
+    lostRecords: new Set(lost.flatMap(getSelectedRecordKeys)),
     keysToFind: lost.flatMap(({ selected, loss }) =>
       selected.hasKeys && loss.keysToFind > 0 ? { count: loss.keysToFind, has: loss.hasKey } : [],
     ),
@@ -120,14 +121,14 @@ export function toChoice(
 const isIn = (loss: LossRecords, record: SelectedRecord): boolean =>
   findRecordOwner(record) === "issuer" ? loss.hasIssuedTokens : loss.hasRecord(record.kind, record.identity);
 
-const itemsOf = (parts: readonly Part[], entry: Entry): Set<string> =>
+const collectEntryItems = (parts: readonly Part[], entry: Entry): Set<string> =>
   new Set(
     parts.flatMap(({ selected, loss }) =>
-      selected.wantsRecord("config-entry", entry.identity) ? loss.itemsOf(entry) : [],
+      selected.wantsRecord("config-entry", entry.identity) ? loss.filterEntryItems(entry) : [],
     ),
   );
 
-const selectedRecordsOf = ({ selected, loss }: Part): string[] =>
+const getSelectedRecordKeys = ({ selected, loss }: Part): string[] =>
   loss.records.flatMap(({ kind, identity, names, isItem }) => {
     if (!selected.wantsRecord(isItem ? "config-entry" : kind, identity)) return [];
     return toKindAndIdentity(kind, isItem ? (names.at(-1) ?? "") : identity);
@@ -186,19 +187,19 @@ function toKeys(
   selections: readonly Selection[],
 ): Pick<Choice, "prefixes" | "keys" | "isNamed" | "wantsKey"> {
   const wanted = selections.flatMap((selection) =>
-    "prefix" in selection ? [nameOfKey(Buffer.from(selection.prefix))] : [],
+    "prefix" in selection ? [keyToLatin1(Buffer.from(selection.prefix))] : [],
   );
   const prefixes = [...new Set(wanted)].filter(
     (prefix) => !wanted.some((other) => other !== prefix && prefix.startsWith(other)),
   );
   const isBelow = (name: string) => prefixes.some((prefix) => name.startsWith(prefix));
-  const named = new Set(
+  const selectedKeyNames = new Set(
     selections.flatMap((selection) =>
-      "keyId" in selection ? [listedName(nameOfKey(toKey(selection.keyId)))] : [],
+      "keyId" in selection ? [toListedKeyName(keyToLatin1(toKey(selection.keyId)))] : [],
     ),
   );
-  const keys = new Set([...named].filter((name) => !isBelow(name)));
-  const isNamed = (name: string) => named.has(listedName(name));
+  const keys = new Set([...selectedKeyNames].filter((name) => !isBelow(name)));
+  const isNamed = (name: string) => selectedKeyNames.has(toListedKeyName(name));
   return { prefixes, keys, isNamed, wantsKey: (name) => isNamed(name) || isBelow(name) };
 }
 

@@ -8,17 +8,17 @@ import {
 } from "#core/engine/archive/redaction/index.ts";
 import { type Disclosure, toFieldDifference } from "#core/inspect/contents/index.ts";
 import type { ItemValues, RestorableKind } from "../contract.ts";
-import { differingFields, toComparable } from "../records/differences.ts";
+import { findDifferingFields, toComparable } from "../records/differences.ts";
 import { type Json, type PlainFields, withoutNulls } from "../records/kind.ts";
 
 /** The fields that a plan changes. It stores records with their secrets, so they are redacted here, as in an index. */
-export function changedFields(
+export function buildChangedFields(
   kind: RestorableKind,
   bodies: [before: PlainFields, after: PlainFields],
   fingerprintOf: Fingerprinter,
   disclosure: Disclosure,
 ): NonNullable<ItemValues["fields"]> {
-  const names = differingFields(...bodies);
+  const names = findDifferingFields(...bodies);
   const [before, after] = toComparable(...bodies);
   // The rules for comparing know a config entry by the wrapper that it has in a snapshot.
   const redact = (Entry: PlainFields) => {

@@ -3,7 +3,7 @@ import { chooseDisclosure, formatKeyLabel, judgeValues } from "#core/inspect/con
 import { itemValues, itemValuesInput, plannedValues, revealItemInput } from "../contract.ts";
 import { createTargets, type TargetDeps } from "../targets.ts";
 
-const itemLabel = (item: string): string =>
+const formatItemLabel = (item: string): string =>
   item.startsWith("kv:")
     ? `key ${formatKeyLabel(item.slice("kv:".length))}`
     : item.replace(":", " ").slice(0, 200);
@@ -15,7 +15,7 @@ export function createValueOperations(deps: TargetDeps) {
     uses: "contents" as const,
     seenWith: "restore.read" as const,
     target: (_: ActContext, { id }: { id: string }) => valuesTarget(id),
-    detail: ({ item }: { item: string }) => `${itemLabel(item)}, before and after`,
+    detail: ({ item }: { item: string }) => `${formatItemLabel(item)}, before and after`,
   };
   return {
     "recoveries.value": defineOperation({

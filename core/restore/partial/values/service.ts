@@ -7,15 +7,15 @@ import { type Disclosure, toKeyValue } from "#core/inspect/contents/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, createConflictError, isAppError, nullIfNotFound } from "#core/kernel/errors.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
-import { type ItemValues, type LiveItem, type PlannedValues, showsValues } from "../contract.ts";
+import { canShowItemValues, type ItemValues, type LiveItem, type PlannedValues } from "../contract.ts";
 import type { createGuard } from "../guard.ts";
 import type { PartialRestoreFiles, ValueReader } from "../plan-files/files.ts";
 import { findItem } from "../plan-files/items.ts";
 import type { PlanItem, StoredValue } from "../plan-files/plan-item.ts";
-import { valuesKeptUntilMs } from "../rows.ts";
+import { computeValuesExpiryMs } from "../rows.ts";
 import type { PartialRestoreRecord } from "../store.ts";
-import { clientForPlan } from "../writing/planned-servers.ts";
-import { changedFields } from "./changed-fields.ts";
+import { createPlanClient } from "../writing/planned-servers.ts";
+import { buildChangedFields } from "./changed-fields.ts";
 import { readLiveItem } from "./live-item.ts";
 
 type Deps = {
@@ -32,8 +32,8 @@ type Deps = {
 /** The values wait for Consul's answer, although they don't need it. */
 const liveTimeoutMs = 5_000;
 
-const unknown = (text: string): LiveItem => ({ state: "unknown", text });
-const notFound = (userMessage: string) => new AppError({ code: "not_found", userMessage });
+const toUnknownItem = (text: string): LiveItem => ({ state: "unknown", text });
+const createNotFoundError = (userMessage: string) => new AppError({ code: "not_found", userMessage });
 
 /** Shows what a plan writes and overwrites, from the same bytes that applying and undoing it send. */
 export function createPlanValues(deps: Deps) {
@@ -43,7 +43,7 @@ export function createPlanValues(deps: Deps) {
   async function whyUnavailable(plan: PartialRestoreRecord): Promise<string | null> {
     // Until then, the plan's origin is unknown, and so is who may see its values.
     if (plan.state === "planning") return "The plan isn't ready.";
-    if (valuesKeptUntilMs(plan) <= clock.nowMs()) return "The saved values have expired.";
+    if (computeValuesExpiryMs(plan) <= clock.nowMs()) return "The saved values have expired.";
     const source = await snapshots.readScope(plan.snapshotId).catch(nullIfNotFound);
     return source === null ? "The snapshot was deleted." : null;
   }
@@ -54,10 +54,10 @@ export function createPlanValues(deps: Deps) {
     read: (item: PlanItem, values: ValueReader) => Promise<Result>,
   ): Promise<Result> {
     const obstacle = await whyUnavailable(plan);
-    if (obstacle !== null) throw notFound(obstacle);
+    if (obstacle !== null) throw createNotFoundError(obstacle);
     const item = await findItem(files, plan.id, key);
-    if (item === null) throw notFound("The plan doesn't contain this item.");
-    if (!showsValues(item))
+    if (item === null) throw createNotFoundError("The plan doesn't contain this item.");
+    if (!canShowItemValues(item))
       throw createConflictError("A plan only shows the keys, config entries and policies that it changes.");
     const values = await files.openValues(plan.id);
     return read(item, values).finally(values.close);
@@ -70,13 +70,13 @@ export function createPlanValues(deps: Deps) {
   ): Promise<PlannedValues> {
     // The rules can be newer than the plan.
     const closed = item.closed ?? findCredentialRule(item.label);
-    const sideOf = async ({ at, flags }: StoredValue) => {
+    const readStoredKeyValue = async ({ at, flags }: StoredValue) => {
       const bytes = await values.read(at);
       return toKeyValue({ valueBytes: bytes.length, flags, closed }, bytes, fingerprintKey, disclosure);
     };
     return {
-      before: item.before && (await sideOf(item.before)),
-      after: item.want && (await sideOf(item.want)),
+      before: item.before && (await readStoredKeyValue(item.before)),
+      after: item.want && (await readStoredKeyValue(item.want)),
     };
   }
 
@@ -89,13 +89,13 @@ export function createPlanValues(deps: Deps) {
     const ask = async () => {
       // After a full restore or on other servers, an equal index says nothing.
       await guard.assertMayApply(plan, db.prisma);
-      const client = await clientForPlan(deps, plan, { token: undefined, isUndo: false });
+      const client = await createPlanClient(deps, plan, { token: undefined, isUndo: false });
       return readLiveItem({ client, datacenter: plan.datacenter, token: undefined, signal }, item, values);
     };
-    const timeout = once(signal, "abort").then(() => unknown("Consul didn't respond in time."));
+    const timeout = once(signal, "abort").then(() => toUnknownItem("Consul didn't respond in time."));
     return Promise.race([timeout, ask()]).catch((error: unknown) => {
       if (!isAppError(error)) throw error;
-      return unknown(error.userMessage);
+      return toUnknownItem(error.userMessage);
     });
   }
 
@@ -106,10 +106,10 @@ export function createPlanValues(deps: Deps) {
       withItem(plan, key, async (item, values) => {
         const live = plan.state === "planned" ? await askConsul(plan, item, values) : null;
         if (item.kind === "kv") return { ...(await readKey(item, values, disclosure)), fields: null, live };
-        const bodyOf = async (stored: StoredValue | null) =>
+        const readRecordBody = async (stored: StoredValue | null) =>
           stored === null ? {} : (await values.readRecord(stored.at)).body;
-        const [before, after] = [await bodyOf(item.before), await bodyOf(item.want)];
-        const fields = changedFields(
+        const [before, after] = [await readRecordBody(item.before), await readRecordBody(item.want)];
+        const fields = buildChangedFields(
           item.kind,
           [before, after],
           createFingerprinter(fingerprintKey),

@@ -12,7 +12,7 @@ import { parseFacts } from "../rows.ts";
 import type { PartialRestoreRecord } from "../store.ts";
 
 /** A client whose changes only go to the servers of the plan. @throws AppError `conflict` if others answer now. */
-export async function clientForPlan(
+export async function createPlanClient(
   { clusters, health, clock }: { clusters: ClusterService; health: HealthMonitor; clock: Clock },
   row: PartialRestoreRecord,
   { token, isUndo }: { token: string | undefined; isUndo: boolean },

@@ -10,11 +10,11 @@ import { withMissingRules } from "../planning/missing-rules.ts";
 import { hasNewSurroundings } from "../planning/surroundings.ts";
 import {
   type ConsulResponse,
-  differingFields,
-  endpointOf,
+  findDifferingFields,
+  getKindEndpoint,
+  getLiveRecordVersion,
   hasVersion,
   type LiveRecord,
-  versionOf,
 } from "../records/index.ts";
 import { accepted, casAttemptsMax, isCasFailure } from "../records/kind.ts";
 import { matchedText, movedSinceText, movedText, unknownIndexText } from "./run.ts";
@@ -30,7 +30,7 @@ async function readItemRecords(reading: Reading, item: PlanItem, values: ValueRe
   // A record to delete is looked up by its previous contents.
   const stored = item.want ?? item.before;
   if (item.kind === "kv" || stored === null) throw new Error("Not a record to write.");
-  const endpoint = endpointOf(item.kind, item.isEntryItem);
+  const endpoint = getKindEndpoint(item.kind, item.isEntryItem);
   const wanted = await values.readRecord(stored.at);
   return {
     endpoint,
@@ -93,7 +93,7 @@ export async function putRecord(
     const attempt = await writeIfUnchanged(item.index, find, (live) => endpoint.put(reading, body, live));
     if (attempt === null) return isBack(await find(), wanted) ? matched : skipped;
     const { live, response } = attempt;
-    const now = await find(idIn(response)).catch(nullIfExpected);
+    const now = await find(parseResponseId(response)).catch(nullIfExpected);
     const isThere = isWritten(now, wanted, item.index);
     if (response.status !== 200 && !isThere) return toFailedResult(response, "unknown");
     const hasId = endpoint.newIdText !== "" && now !== null && !now.ref.startsWith("/");
@@ -105,7 +105,7 @@ export async function putRecord(
     const text = isOurs ? newId : [newId, unknownIndexText].filter((part) => part !== "").join(" ");
     return {
       result: "applied",
-      index: isOurs && now !== null ? versionOf(now) : 0,
+      index: isOurs && now !== null ? getLiveRecordVersion(now) : 0,
       text,
       ref: now?.ref ?? wanted.ref,
     };
@@ -122,7 +122,7 @@ const newSurroundingsText =
 function isBack(now: LiveRecord | null, { body, atCreation }: StoredRecord): boolean {
   const secret = atCreation?.SecretID;
   if (now === null || (secret !== undefined && secret !== now.atCreation?.SecretID)) return false;
-  return differingFields(now.body, body).length === 0;
+  return findDifferingFields(now.body, body).length === 0;
 }
 
 async function deleteIfUnchanged(
@@ -147,7 +147,7 @@ export async function undoRecord(
   const { endpoint, before, find, refusedOnError } = await readItemRecords(reading, item, values);
   const findOurs = () => find(applied.ref);
   const result = await refusedOnError(async () => {
-    if (before === null && (await findOurs()) === null) return undone(applied, null);
+    if (before === null && (await findOurs()) === null) return toUndoneResult(applied, null);
     const written = await writeIfUnchanged(applied.index, findOurs, (live) => {
       if (before !== null) return endpoint.put(reading, { ...before.body, ...before.atCreation }, live);
       return live === null ? Promise.resolve(accepted) : endpoint.remove(reading, live);
@@ -157,14 +157,14 @@ export async function undoRecord(
     if (written.response.status !== 200)
       return { ...applied, ...toFailedResult(written.response, "unknown"), index: applied.index };
     const now = item.deadLinks === undefined ? null : await findOurs().catch(nullIfExpected);
-    return undone(applied, before !== null && isWritten(now, before, applied.index) ? now : null);
+    return toUndoneResult(applied, before !== null && isWritten(now, before, applied.index) ? now : null);
   });
   // If Consul refuses to undo it, the record is still there, and another attempt is possible.
   return result.result === "refused" ? { ...result, ...applied, text: result.text } : result;
 }
 
 /** Keeps the record's ID and new index, with which `readEarlierPlans` finds the links that the undo has erased. */
-const undone = (applied: ItemResult, now: LiveRecord | null): ItemResult => ({
+const toUndoneResult = (applied: ItemResult, now: LiveRecord | null): ItemResult => ({
   ...applied,
   result: "undone",
   index: now?.index ?? 0,
@@ -186,7 +186,9 @@ export async function settleRecord(
   if (applied !== undefined) {
     if (hasVersion(now, applied.index)) return { ...applied, result: "applied", text: "" };
     const isUndone = before === null ? now === null : isWritten(now, before, applied.index);
-    return isUndone ? undone(applied, now) : { result: "undo_conflict", index: 0, text: movedSinceText };
+    return isUndone
+      ? toUndoneResult(applied, now)
+      : { result: "undo_conflict", index: 0, text: movedSinceText };
   }
   if (item.action === "delete" && now === null) return deleted;
   if (item.action !== "delete" && isWritten(now, wanted, item.index))
@@ -215,10 +217,12 @@ async function writeIfUnchanged(
 }
 
 function isWritten(now: LiveRecord | null, wanted: StoredRecord, indexBefore: number): boolean {
-  return now !== null && !hasVersion(now, indexBefore) && differingFields(now.body, wanted.body).length === 0;
+  return (
+    now !== null && !hasVersion(now, indexBefore) && findDifferingFields(now.body, wanted.body).length === 0
+  );
 }
 
-function idIn(response: ConsulResponse): string | undefined {
+function parseResponseId(response: ConsulResponse): string | undefined {
   return response.status === 200 ? /"ID":\s*"([^"]+)"/.exec(response.text)?.[1] : undefined;
 }
 

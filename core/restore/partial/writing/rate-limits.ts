@@ -13,7 +13,7 @@ export type RetryOptions = {
 /** A client that waits if Consul asks to slow down, and then repeats the request. */
 export function createRetryingClient(client: ConsulClient, { stopped, onWait }: RetryOptions): ConsulClient {
   const sayWaiting = () => onWait("Consul is rate-limiting requests. Snapkeep waits and then continues.");
-  const patiently = <T>(ask: () => Promise<T>, isRefused?: (answer: T) => boolean): Promise<T> =>
+  const retryOnRateLimit = <T>(ask: () => Promise<T>, isRefused?: (answer: T) => boolean): Promise<T> =>
     waitOutRateLimit(ask, { patienceMs, signal: stopped, isRefused, onWait: sayWaiting }).finally(() =>
       onWait(null),
     );
@@ -21,11 +21,11 @@ export function createRetryingClient(client: ConsulClient, { stopped, onWait }: 
   // The client's own wait is turned off, because the page wouldn't show it.
   return {
     ...client,
-    getJson: (path, options) => patiently(() => client.getJson(path, { ...options, patienceMs: 0 })),
-    change: (path, wanted) => patiently(() => client.change(path, wanted), isRateLimited),
+    getJson: (path, options) => retryOnRateLimit(() => client.getJson(path, { ...options, patienceMs: 0 })),
+    change: (path, wanted) => retryOnRateLimit(() => client.change(path, wanted), isRateLimited),
     getItems: async function* (path, wanted) {
       // A list can only be requested again before its first item.
-      const { items, first } = await patiently(async () => {
+      const { items, first } = await retryOnRateLimit(async () => {
         const items = client.getItems(path, { ...wanted, patienceMs: 0 });
         return { items, first: await items.next() };
       });

@@ -8,7 +8,7 @@ import { readKeys } from "../keys/read-keys.ts";
 import { createPartialRestoreFiles } from "../plan-files/files.ts";
 import type { PlanItem } from "../plan-files/plan-item.ts";
 import { loadResults, openJournal } from "../plan-files/results.ts";
-import { endpointOf } from "../records/index.ts";
+import { getKindEndpoint } from "../records/index.ts";
 import { applyPlan } from "./apply.ts";
 import { settleOpen } from "./settle-open.ts";
 import { undoPlan } from "./undo.ts";
@@ -56,7 +56,7 @@ function newKey(paddingBytes: number): Subject {
 
 function newPolicy(): Subject {
   const Name = randomUUID();
-  const endpoint = endpointOf("acl-policy");
+  const endpoint = getKindEndpoint("acl-policy");
   const find = () => endpoint.find(consul.connection(), { Name }, Name);
   return {
     kind: "acl-policy",

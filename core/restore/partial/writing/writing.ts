@@ -19,7 +19,7 @@ export function createWriting(
     isStopping,
     sent: journal.sent,
     onOutcomes: (outcomes) =>
-      journal.result(outcomes.map((outcome) => toResult(explained(outcome), journal))),
+      journal.result(outcomes.map((outcome) => toResult(addRequiredRules(outcome), journal))),
   };
   let done = 0;
   const count = async (items: number): Promise<void> => {
@@ -66,7 +66,7 @@ export function createWriting(
   };
 }
 
-function explained(outcome: ChangeOutcome): ChangeOutcome {
+function addRequiredRules(outcome: ChangeOutcome): ChangeOutcome {
   if (outcome.kind !== "refused") return outcome;
   const Segment = outcome.change.key.toString("utf8");
   return { ...outcome, text: withRules(outcome.text, [{ Resource: "key", Segment, Access: "write" }]) };

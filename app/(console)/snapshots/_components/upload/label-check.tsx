@@ -4,7 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
-import { sourceName } from "#core/restore/origin/names.ts";
+import { describeOriginSource } from "#core/restore/origin/names.ts";
 import { originQuery } from "../../queries.ts";
 
 /** Warns if a stored archive contradicts what the user has chosen as *Taken from*. */
@@ -16,7 +16,7 @@ export function LabelCheck({ id }: { id: string }) {
   const label = datacenterOf(snapshot);
   const warning =
     origin?.kind === "other"
-      ? `This archive is from ${sourceName(origin, datacenterLabel)}, but you chose ${label}. It is stored under ${label}. To correct that, delete it and upload it again.`
+      ? `This archive is from ${describeOriginSource(origin, datacenterLabel)}, but you chose ${label}. It is stored under ${label}. To correct that, delete it and upload it again.`
       : error && `Could not check whether this archive is from ${label}. ${error.message}`;
   return (
     warning && (
