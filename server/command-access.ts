@@ -2,12 +2,12 @@ import type { Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { toReachableAddress, writeCommandAccess } from "#core/kernel/command-access.ts";
 import type { Env } from "#core/kernel/env.ts";
-import { ownAddress, type Runtime } from "#core/runtime/index.ts";
+import { formatOwnAddress, type Runtime } from "#core/runtime/index.ts";
 
 /** Tells commands on this host how to reach the server. It also starts if a full disk prevents that. */
 export function offerCommandAccess(runtime: Runtime, server: Server, env: Env): void {
   const { port } = server.address() as AddressInfo;
-  const address = toReachableAddress(ownAddress({ ...env, SNAPKEEP_PORT: port }));
+  const address = toReachableAddress(formatOwnAddress({ ...env, SNAPKEEP_PORT: port }));
   try {
     writeCommandAccess(runtime.dataFolder, { address, token: runtime.commandToken });
   } catch (error) {

@@ -1,6 +1,6 @@
 import type { IncomingMessage } from "node:http";
 import { AppError } from "#core/kernel/errors.ts";
-import { bearerIn } from "#core/runtime/index.ts";
+import { parseBearerToken } from "#core/runtime/index.ts";
 
 /** An optional cluster in the path, followed by the path of Consul's own API. */
 const consulPath = /^(?:\/+consul\/([^/]+))?\/+v1\/(.*)$/;
@@ -20,7 +20,7 @@ export function parseConsulRequest({ url = "/", headers }: Pick<IncomingMessage,
     path,
     cluster: cluster === null ? null : decoded(cluster),
     datacenter: query.get("datacenter") || query.get("dc") || null,
-    token: query.get("token") || header || bearerIn(headers.authorization)?.text || "",
+    token: query.get("token") || header || parseBearerToken(headers.authorization)?.text || "",
     /** Whatever its value, also `false`. */
     isStale: query.has("stale"),
     isPretty: query.has("pretty"),

@@ -1,6 +1,6 @@
 import type { IncomingMessage } from "node:http";
 import { AppError } from "#core/kernel/errors.ts";
-import { bearerIn } from "#core/runtime/index.ts";
+import { parseBearerToken } from "#core/runtime/index.ts";
 
 const harmless = ["GET", "HEAD", "OPTIONS"];
 /** These requests start a session with only their body. Another site must not be able to sign a browser in. */
@@ -33,6 +33,6 @@ export function assertSameOrigin(req: IncomingMessage, ownOrigin: string | null)
 function isByToken(req: IncomingMessage): boolean {
   const path = (req.url ?? "/").split("?")[0] ?? "/";
   if (!path.startsWith("/api/v1/") || signingIn.includes(path)) return false;
-  const bearer = bearerIn(req.headers.authorization);
+  const bearer = parseBearerToken(req.headers.authorization);
   return bearer !== null && (bearer.own || req.headers.cookie === undefined);
 }

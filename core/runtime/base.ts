@@ -16,7 +16,7 @@ import { openToOthers, prepareDataFolder } from "./database/data-folder.ts";
 import { openRecords } from "./database/open-records.ts";
 import { checkSettings } from "./doctor/check-settings.ts";
 import { createEvents } from "./events.ts";
-import { keyOfServer } from "./keyring/master-key.ts";
+import { loadServerKeyring } from "./keyring/master-key.ts";
 import { createRecords } from "./services/records.ts";
 
 /** Tests can change when background work happens. */
@@ -91,7 +91,7 @@ export async function openBase(options: RuntimeOptions, opened: (() => unknown)[
 
   const seenTime = await createSeenTime({ db, clock: wallClock, log });
   const { clock } = seenTime;
-  const box = await keyOfServer({ env, dataFolder, db, log });
+  const box = await loadServerKeyring({ env, dataFolder, db, log });
   const records = createRecords({
     env,
     db,

@@ -6,31 +6,31 @@ import { createApprovalGuard } from "#core/monitoring/protection/index.ts";
 import { createApprovalService } from "#core/platform/approvals/index.ts";
 import { createSystemRequest } from "#core/platform/audit/index.ts";
 import { createConsulApi } from "./api/consul-api.ts";
-import { endpointsOf } from "./api/endpoints.ts";
+import { buildApiEndpoints } from "./api/endpoints.ts";
 import { createMatchEndpoint } from "./api/match-endpoint.ts";
 import { createMetrics } from "./api/metrics.ts";
 import { createOpenApi } from "./api/open-api.ts";
 import { createReadiness } from "./api/readiness.ts";
 import { createStreams } from "./api/streams.ts";
 import { createChainWatch } from "./background/chain-watch.ts";
-import { endInterrupted } from "./background/end-interrupted.ts";
+import { endInterruptedWork } from "./background/end-interrupted.ts";
 import { createOpenIntents } from "./background/open-intents.ts";
 import { createScheduler } from "./background/scheduler.ts";
 import { createWorkers } from "./background/workers.ts";
 import { openBase, type RuntimeOptions } from "./base.ts";
-import { createCallerOf } from "./callers/caller-of.ts";
+import { createCallerIdentifier } from "./callers/caller-of.ts";
 import { createCommandCaller } from "./callers/command-caller.ts";
 import { createSessions } from "./callers/sessions.ts";
 import { checkDatabaseOrigin } from "./database/database-origin.ts";
 import { createDiskReserve } from "./database/disk-reserve.ts";
-import { databaseOf } from "./database/open-records.ts";
-import { allOrNone } from "./execution/all-or-none.ts";
+import { resolveSqlitePath } from "./database/open-records.ts";
+import { executeAllOrNone } from "./execution/all-or-none.ts";
 import { createExecute } from "./execution/execute.ts";
 import { createFailureLog } from "./execution/failure-log.ts";
-import { forRehearsal } from "./execution/rehearsal.ts";
+import { restrictForRehearsal } from "./execution/rehearsal.ts";
 import { createRepeatedRefusals } from "./execution/repeated-refusals.ts";
 import { removeDeletedElsewhere } from "./instances/deleted-elsewhere.ts";
-import { signatureOf } from "./instances/instance-signature.ts";
+import { createInstanceSigner } from "./instances/instance-signature.ts";
 import { createOperations, type ExecuteByName, type Operations } from "./operations.ts";
 import { noteProviderChange } from "./provider-change.ts";
 import { createServices } from "./services.ts";
@@ -47,7 +47,7 @@ export async function buildRuntime(options: RuntimeOptions) {
   } catch (error) {
     // A failed start releases everything, above all the data folder.
     for (const close of opened.toReversed()) await close();
-    throw explainDamage(databaseOf(options.env), error);
+    throw explainDamage(resolveSqlitePath(options.env), error);
   }
 }
 
@@ -70,8 +70,8 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     approvals,
     reschedule: () => scheduler.scheduleClock.reschedule(),
   });
-  const operations = guard.around(env.isRehearsal ? forRehearsal(unguarded) : unguarded);
-  const endpoints = endpointsOf(operations);
+  const operations = guard.around(env.isRehearsal ? restrictForRehearsal(unguarded) : unguarded);
+  const endpoints = buildApiEndpoints(operations);
   const logFailure = createFailureLog(log);
   const limits = createLimits();
   const repeats = createRepeatedRefusals(base);
@@ -87,14 +87,14 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   await clusters.syncEnvironment(env);
   if (base.mayBeNew) await findUnrecordedCopies({ ...services, store: stores.copies });
   await upgradeLosses({ ...base, store: services.stores.lossRows });
-  await endInterrupted(services, openIntents);
+  await endInterruptedWork(services, openIntents);
   if (options.lease !== undefined) await removeDeletedElsewhere(base);
   const scheduler = createScheduler(services, execute, options);
   await applySettingsFile(env.SNAPKEEP_SETTINGS ?? null, {
     ...base,
     savedConfigs: () => readSavedConfigs(services),
     together: (work) =>
-      allOrNone(executing, (run) =>
+      executeAllOrNone(executing, (run) =>
         work((name, input) =>
           run(operations[name], { kind: "system", name: "settings file" }, input, createSystemRequest()),
         ),
@@ -129,7 +129,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
       trustedHops: env.SNAPKEEP_TRUSTED_PROXIES,
       proxyAddresses: env.SNAPKEEP_PROXY_ADDRESSES,
       /** Verifies the requests forwarded by waiting instances. null: there are none. */
-      signForwarded: options.lease === undefined ? null : signatureOf(box),
+      signForwarded: options.lease === undefined ? null : createInstanceSigner(box),
       requestsPerMinute: env.SNAPKEEP_REQUESTS_PER_MINUTE,
       /** A request came through a proxy. */
       noteProxy: proxy.note,
@@ -139,7 +139,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     logFailure,
     operations,
     sessions,
-    callerOf: createCallerOf({ ...base, sessions, commands }),
+    callerOf: createCallerIdentifier({ ...base, sessions, commands }),
     /** For commands on this host. */
     commandToken: commands.token,
     events,

@@ -87,14 +87,14 @@ type Follower = { onChange: (topics: readonly Topic[]) => void; end: () => void 
 export function createEvents() {
   const followers = new Set<Follower>();
   const toldAt = new Map<Topic, number>();
-  let own: Follower["onChange"] = () => undefined;
+  let ownListener: Follower["onChange"] = () => undefined;
   const tell = (changed: readonly Topic[]) => {
     if (changed.length === 0) return;
     const topics: readonly Topic[] = changed.some((topic) => behindVerdicts.includes(topic))
       ? [...changed, "verdicts"]
       : changed;
     for (const topic of topics) toldAt.set(topic, performance.now());
-    own(topics);
+    ownListener(topics);
     for (const follower of followers) follower.onChange(topics);
   };
   return {
@@ -107,7 +107,7 @@ export function createEvents() {
     isFollowed: () => followers.size > 0,
     /** For Snapkeep's own listener. */
     listen(onChange: Follower["onChange"]): void {
-      own = onChange;
+      ownListener = onChange;
     },
     /** @returns a function that ends the subscription */
     follow(follower: Follower): () => void {

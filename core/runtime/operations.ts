@@ -28,17 +28,17 @@ import { createDifferenceOperations } from "#core/restore/differences/index.ts";
 import { createDrillOperations } from "#core/restore/drills/index.ts";
 import { createRestoreOperations } from "#core/restore/full/index.ts";
 import { createPartialRestoreOperations } from "#core/restore/partial/index.ts";
-import { releasedChanges } from "./api/released/changes.ts";
+import { createReleasedChangeOperations } from "./api/released/changes.ts";
 import { createDifferencePageOperations } from "./api/released/difference-pages.ts";
-import { releasedKeptSnapshots } from "./api/released/kept-snapshots.ts";
-import { releasedLosses } from "./api/released/losses.ts";
-import { releasedPick } from "./api/released/picked-snapshot.ts";
+import { createReleasedRetentionOperations } from "./api/released/kept-snapshots.ts";
+import { createReleasedLossOperations } from "./api/released/losses.ts";
+import { createReleasedPickOperations } from "./api/released/picked-snapshot.ts";
 import { createRemovalOperations } from "./api/released/removals.ts";
 import { createSchedulesAnswerOperations } from "./api/released/schedules-answer.ts";
 import { createChartsOperations } from "./api/released/snapshot-charts.ts";
 import { createSummaryOperations } from "./api/released/snapshot-summary.ts";
-import { releasedValueLines } from "./api/released/value-lines.ts";
-import { named } from "./execution/named.ts";
+import { createReleasedValueOperations } from "./api/released/value-lines.ts";
+import { assignOperationNames } from "./execution/named.ts";
 import type { Services } from "./services.ts";
 
 /** All operations by name. */
@@ -60,13 +60,13 @@ type OperationDeps = Services & {
 
 export function createOperations(deps: OperationDeps) {
   const today = createFeatureOperations(deps);
-  return named({
+  return assignOperationNames({
     ...today,
-    ...releasedChanges(today, deps),
-    ...releasedLosses(today, deps),
-    ...releasedPick(today, deps),
-    ...releasedValueLines(today),
-    ...releasedKeptSnapshots(today, deps),
+    ...createReleasedChangeOperations(today, deps),
+    ...createReleasedLossOperations(today, deps),
+    ...createReleasedPickOperations(today, deps),
+    ...createReleasedValueOperations(today),
+    ...createReleasedRetentionOperations(today, deps),
     ...createRemovalOperations(deps),
     ...createDifferencePageOperations(deps),
     ...createChartsOperations(deps),

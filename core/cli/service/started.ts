@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { toReachableAddress } from "#core/kernel/command-access.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { buildSetupLink } from "#core/platform/access/names.ts";
-import { ownAddress } from "#core/runtime/index.ts";
+import { formatOwnAddress } from "#core/runtime/index.ts";
 import { hasUsers } from "./installation.ts";
 import { environmentFile } from "./plan.ts";
 import { readIfPossible, readUnit, runProgram, unitName } from "./systemd.ts";
@@ -12,7 +12,7 @@ const startMsMax = 120_000;
 
 /** Waits until the server answers. @returns whether it does, and what to tell the administrator */
 export async function waitForStart(env: Env, since: Date): Promise<{ isReady: boolean; lines: string[] }> {
-  const address = toReachableAddress(ownAddress(env));
+  const address = toReachableAddress(formatOwnAddress(env));
   const endMs = performance.now() + startMsMax;
   while (!(await isResponding(address))) {
     if (readUnit()?.hasEnded !== false)

@@ -97,7 +97,10 @@ export function createSilenceOperations(deps: Deps) {
       reason: ({ reason }) => reason,
       seenWith: "snapshot.read",
       target: async ({ caller }, input) => {
-        const { scopes, ...target } = toSilenceTarget(null, await silences.scopesOf(input, toViewer(caller)));
+        const { scopes, ...target } = toSilenceTarget(
+          null,
+          await silences.resolveScopes(input, toViewer(caller)),
+        );
         if (input.clusterId === null) return target;
         return { ...target, scopes, kind: input.alerts === undefined ? "cluster" : "open alert" };
       },
@@ -105,7 +108,11 @@ export function createSilenceOperations(deps: Deps) {
       run: async (context, input) => {
         const { caller, subject, tx } = context;
         assertAllowed(caller, input);
-        const silence = silences.draft(input, await silences.scopesOf(input, toViewer(caller)), caller.name);
+        const silence = silences.draft(
+          input,
+          await silences.resolveScopes(input, toViewer(caller)),
+          caller.name,
+        );
         const requestId = await holdForApproval(deps, context, input);
         if (requestId !== null) return toWaitingResponse(requestId);
         await silences.add(silence, tx);

@@ -71,7 +71,7 @@ export function createSilences(deps: {
         }));
     },
 
-    async scopesOf(input: CreateSilenceInput, viewer: Rights | null): Promise<SilenceScope[]> {
+    async resolveScopes(input: CreateSilenceInput, viewer: Rights | null): Promise<SilenceScope[]> {
       const { alerts, clusterId = null, datacenter } = input;
       if (alerts !== undefined) return readAlertScopes(new Set(alerts), viewer);
       if (clusterId === null) return [{ ...everywhere, clusterName: "" }];

@@ -21,7 +21,10 @@ async function openFixture() {
   const supervisor: object = { states: () => [] };
   const deps = { store, clock, facts, supervisor } as Parameters<typeof createAlertService>[0];
   const silences = createSilences(deps);
-  await store.putSilences([silences.draft(input, await silences.scopesOf(input, null), "ada")], db.prisma);
+  await store.putSilences(
+    [silences.draft(input, await silences.resolveScopes(input, null), "ada")],
+    db.prisma,
+  );
   return { silences, alerts: createAlertService(deps) };
 }
 
@@ -43,6 +46,6 @@ describe.each([
 
   it(`can choose an alert of dc1 for a silence: ${isSeen}`, async () => {
     const { silences } = await openFixture();
-    expect(await refusal(silences.scopesOf(input, operator))).toMatch(isSeen ? /^ok$/ : /^not_found/);
+    expect(await refusal(silences.resolveScopes(input, operator))).toMatch(isSeen ? /^ok$/ : /^not_found/);
   });
 });

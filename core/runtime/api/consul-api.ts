@@ -31,7 +31,7 @@ export function createConsulApi(deps: {
   const { clusters, health, snapshots, audit, baseUrl, execute } = deps;
 
   /** Clients of Consul before 1.13 can't add a prefix to the path, so the token determines the cluster. */
-  async function onlyCluster(caller: TicketOwner): Promise<string> {
+  async function loadSoleClusterId(caller: TicketOwner): Promise<string> {
     const reach = computeReach(caller, "snapshot.save");
     const allowedClusters = (await clusters.list()).filter(({ id }) =>
       isPartlyInReach(reach, { clusterId: id, datacenter: null }),
@@ -49,18 +49,23 @@ export function createConsulApi(deps: {
   }
 
   /** Like Consul, uses the agent's own datacenter by default. */
-  async function datacenterOf(caller: TicketOwner, clusterId: string, named: string | null): Promise<string> {
+  async function resolveDatacenter(
+    caller: TicketOwner,
+    clusterId: string,
+    requestedDatacenter: string | null,
+  ): Promise<string> {
     const reach = computeReach(caller, "snapshot.save");
     // The operation rejects it and records that.
-    if (!isPartlyInReach(reach, { clusterId, datacenter: null })) return named ?? "unknown";
+    if (!isPartlyInReach(reach, { clusterId, datacenter: null })) return requestedDatacenter ?? "unknown";
     const seen = health.seen(clusterId);
-    if (named !== null) {
+    if (requestedDatacenter !== null) {
       const isKnown =
-        seen.includes(named) || (await readDatacenters(await clusters.client(clusterId))).includes(named);
+        seen.includes(requestedDatacenter) ||
+        (await readDatacenters(await clusters.client(clusterId))).includes(requestedDatacenter);
       // Else a typing mistake would make a datacenter that has no good snapshot.
       if (!isKnown)
         throw new AppError({ code: "consul_unknown_datacenter", userMessage: "No path to datacenter" });
-      return named;
+      return requestedDatacenter;
     }
     const clusterScopes = reach?.filter((scope) => scope.clusterId === clusterId) ?? [];
     const [only, ...others] =
@@ -69,18 +74,21 @@ export function createConsulApi(deps: {
     return (await readAgentSelf(await clusters.client(clusterId))).datacenter;
   }
 
-  async function clusterOf(caller: TicketOwner, named: string | null): Promise<string> {
-    const clusterId = named === null ? await onlyCluster(caller) : await clusters.addressed(named);
+  async function resolveClusterId(caller: TicketOwner, requestedCluster: string | null): Promise<string> {
+    const clusterId =
+      requestedCluster === null
+        ? await loadSoleClusterId(caller)
+        : await clusters.addressed(requestedCluster);
     if (clusterId === null) throw createNotFoundError("cluster");
     return clusterId;
   }
 
-  async function addressedDatacenter(
+  async function resolveAddressedDatacenter(
     caller: TicketOwner,
     { cluster, datacenter }: Addressed,
   ): Promise<Datacenter> {
-    const clusterId = await clusterOf(caller, cluster);
-    return { clusterId, datacenter: await datacenterOf(caller, clusterId, datacenter) };
+    const clusterId = await resolveClusterId(caller, cluster);
+    return { clusterId, datacenter: await resolveDatacenter(caller, clusterId, datacenter) };
   }
 
   /** @throws AppError `forbidden`, which the log has then. */
@@ -111,14 +119,14 @@ export function createConsulApi(deps: {
         return execute(
           "clusters.agent",
           caller,
-          { ...(await addressedDatacenter(caller, where)), path, query },
+          { ...(await resolveAddressedDatacenter(caller, where)), path, query },
           request,
         );
       const reach = computeReach(caller, "snapshot.save");
-      const clusterId = await clusterOf(caller, where.cluster);
+      const clusterId = await resolveClusterId(caller, where.cluster);
       // The list is the same in every datacenter, so any that the caller has will do.
       const allowedDatacenter = reach?.find((scope) => scope.clusterId === clusterId)?.datacenter;
-      const datacenter = allowedDatacenter ?? (await datacenterOf(caller, clusterId, null));
+      const datacenter = allowedDatacenter ?? (await resolveDatacenter(caller, clusterId, null));
       const answer = await execute("clusters.agent", caller, { clusterId, datacenter, path, query }, request);
       const datacenters = Array.isArray(answer.json) ? answer.json.map(String) : [];
       return {
@@ -134,7 +142,7 @@ export function createConsulApi(deps: {
       request: RequestContext,
     ) {
       await assertRole("snapshots.save", caller, request);
-      const dc = await addressedDatacenter(caller, snapshotRequest);
+      const dc = await resolveAddressedDatacenter(caller, snapshotRequest);
       const mode = snapshotRequest.isStale ? "stale" : "consistent";
       const { id } = await execute("snapshots.save", caller, { ...dc, mode }, request);
       const auditSubject: ActSubject = {

@@ -32,7 +32,7 @@ const sections: Record<string, readonly string[]> = {
 const members = Object.entries(sections).flatMap(([tag, names]) => names.map((name) => ({ tag, name })));
 
 /** A feature that no section lists gets its own, at the end. */
-function sectionOf(operation: string): { tag: string; position: number } {
+function findApiSection(operation: string): { tag: string; position: number } {
   const [feature = operation] = operation.split(".");
   const member =
     members.find(({ name }) => name === operation) ?? members.find(({ name }) => name === feature);
@@ -42,9 +42,9 @@ function sectionOf(operation: string): { tag: string; position: number } {
 }
 
 /** The JSON API. Exactly these endpoints are served, described in the OpenAPI document, and shown on its page. */
-export function endpointsOf(operations: Operations): readonly Endpoint[] {
+export function buildApiEndpoints(operations: Operations): readonly Endpoint[] {
   return Object.values(operations)
-    .sort((a, b) => sectionOf(a.name).position - sectionOf(b.name).position)
+    .sort((a, b) => findApiSection(a.name).position - findApiSection(b.name).position)
     .flatMap(({ name, api }) => (api === undefined ? [] : parseApi(name, api)));
 }
 
@@ -53,7 +53,7 @@ function parseApi(
   [route, summary, { alsoPost, ...more } = {}]: Api,
 ): Endpoint[] {
   const [method, path] = route.split(" ") as [ApiMethod, string];
-  const { tag } = sectionOf(operation);
+  const { tag } = findApiSection(operation);
   const endpoint: Endpoint = { method, path, operation, status: 200, tag, summary, ...more };
   if (alsoPost !== true) return [endpoint];
   return [

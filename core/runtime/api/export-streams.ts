@@ -10,7 +10,7 @@ import { formatByteSize, pluralize } from "#core/kernel/words.ts";
 import { exportInput } from "#core/platform/audit/contract.ts";
 import { exportName, exportTypes } from "#core/platform/audit/index.ts";
 import { formatInterruptedDetail } from "#core/platform/audit/names.ts";
-import { assertStillAllowed, type Redeeming, type RedeemingDeps, subject } from "./redeeming.ts";
+import { assertStillAllowed, createTicketSubject, type Redeeming, type RedeemingDeps } from "./redeeming.ts";
 
 const storedExport = defineStoredJson("the filter of an export", exportInput);
 const storedFolder = defineStoredJson("the folder of a download", exportFolderInput);
@@ -27,14 +27,14 @@ type Export = {
 /** The streams that write a text while they send it. */
 export function createExportStreams(
   { snapshots, contents, comparisons, audit }: RedeemingDeps & { contents: ContentsService },
-  { redeem, scopesOf, recordingRefusal }: Redeeming,
+  { redeem, loadTicketScopes, recordingRefusal }: Redeeming,
 ) {
   return {
     /** The filtered audit entries in the requested format. @throws AppError `ticket_invalid`. */
     async exportAudit(text: string, caller: TicketOwner, request: RequestContext): Promise<Export> {
       const ticket = await redeem("audit-export", text, caller, request);
       const target = { id: null, label: "audit log", scopes: [everywhere] };
-      const auditSubject = subject("audit.export", caller, request, target, ticket.correlationId);
+      const auditSubject = createTicketSubject("audit.export", caller, request, target, ticket.correlationId);
       const { format, ...filter } = await recordingRefusal(auditSubject, () => {
         assertStillAllowed(caller, "audit.read", [everywhere]);
         return storedExport.read(ticket.contextJson);
@@ -55,8 +55,14 @@ export function createExportStreams(
     /** The results of a comparison, as parts of one JSON text. @throws AppError `ticket_invalid` or `not_found`. */
     async exportDifferences(text: string, caller: TicketOwner, request: RequestContext): Promise<Export> {
       const { objectId, correlationId } = await redeem("export", text, caller, request);
-      const target = { id: objectId, label: objectId, scopes: await scopesOf("export", objectId) };
-      const auditSubject = subject("snapshot.exportDifferences", caller, request, target, correlationId);
+      const target = { id: objectId, label: objectId, scopes: await loadTicketScopes("export", objectId) };
+      const auditSubject = createTicketSubject(
+        "snapshot.exportDifferences",
+        caller,
+        request,
+        target,
+        correlationId,
+      );
       const { a, b, summary } = await recordingRefusal(auditSubject, () => {
         const comparison = comparisons.get(objectId);
         assertStillAllowed(caller, "snapshot.read", [comparison.a, comparison.b]);
@@ -65,7 +71,10 @@ export function createExportStreams(
       return {
         contentType: "application/json; charset=utf-8",
         fileName: "differences.json",
-        pieces: differences(JSON.stringify({ a, b, summary }).slice(0, -1), comparisons.rows(objectId)),
+        pieces: streamDifferencesJson(
+          JSON.stringify({ a, b, summary }).slice(0, -1),
+          comparisons.rows(objectId),
+        ),
         // The export was recorded when the ticket was created, so only a failure is added.
         finished: async (sentBytes, complete) =>
           complete ? null : audit.write(auditSubject, "failed", formatInterruptedDetail(sentBytes)),
@@ -76,10 +85,10 @@ export function createExportStreams(
     async exportFolder(text: string, caller: TicketOwner, request: RequestContext): Promise<Export> {
       const ticket = await redeem("folder-export", text, caller, request);
       const { id, path, reason } = storedFolder.read(ticket.contextJson);
-      const scopes = await scopesOf("folder-export", id);
+      const scopes = await loadTicketScopes("folder-export", id);
       const target = { id, label: formatSnapshotAuditLabel(scopes[0]?.datacenter ?? null, id), scopes };
       const auditSubject = {
-        ...subject("secret.reveal", caller, request, target, ticket.correlationId),
+        ...createTicketSubject("secret.reveal", caller, request, target, ticket.correlationId),
         reason,
       };
       const { folder, keys, pieces } = await recordingRefusal(auditSubject, async () => {
@@ -89,7 +98,7 @@ export function createExportStreams(
       const what = `${formatFolderLabel(folder)} with ${pluralize(keys, "key")}`;
       return {
         contentType: "application/json; charset=utf-8",
-        fileName: folderFileName(id, folder),
+        fileName: formatFolderFileName(id, folder),
         pieces,
         finished(sentBytes, complete, error) {
           if (complete)
@@ -103,10 +112,10 @@ export function createExportStreams(
 }
 
 /** Only ASCII letters, digits and dashes of the folder, because the name goes into a header. */
-const folderFileName = (id: string, folder: string): string =>
+const formatFolderFileName = (id: string, folder: string): string =>
   `${[id, ...(folder.slice(0, 80).match(/\w+/g) ?? [])].join("-")}.json`;
 
-async function* differences(head: string, rows: AsyncIterable<unknown>): AsyncGenerator<string> {
+async function* streamDifferencesJson(head: string, rows: AsyncIterable<unknown>): AsyncGenerator<string> {
   let before = `${head},"differences":[\n`;
   for await (const row of rows) {
     yield before + JSON.stringify(row);

@@ -3,41 +3,45 @@ import type { Endpoint } from "./endpoints.ts";
 type Match = { endpoint: Endpoint; params: Record<string, string> };
 type Pattern = { endpoint: Endpoint; parts: readonly string[] };
 
-const partsOf = (path: string): string[] => path.split("/").slice(1);
+const splitPath = (path: string): string[] => path.split("/").slice(1);
 
 /**
  * Finds the endpoint of a path below `/api/v1`. Fixed parts have priority over parameters. The result is the endpoint,
  * or the allowed methods of the path (none: the path doesn't exist).
  */
 export function createMatchEndpoint(endpoints: readonly Endpoint[]) {
-  const patterns = endpoints.map((endpoint) => ({ endpoint, parts: partsOf(endpoint.path) }));
-  return (method: string, path: string) => match(patterns, method, partsOf(path));
+  const patterns = endpoints.map((endpoint) => ({ endpoint, parts: splitPath(endpoint.path) }));
+  return (method: string, path: string) => matchRoute(patterns, method, splitPath(path));
 }
 
-function match(patterns: readonly Pattern[], method: string, parts: string[]): Match | { allowed: string[] } {
+function matchRoute(
+  patterns: readonly Pattern[],
+  method: string,
+  parts: string[],
+): Match | { allowed: string[] } {
   const fitting = patterns
     .filter(
       ({ parts: wanted }) =>
         wanted.length === parts.length && wanted.every((part, i) => isPart(part, parts[i])),
     )
-    .sort((a, b) => parameters(a.parts) - parameters(b.parts));
+    .sort((a, b) => countParameters(a.parts) - countParameters(b.parts));
   const best = fitting.filter(
-    ({ parts: wanted }) => parameters(wanted) === parameters(fitting[0]?.parts ?? []),
+    ({ parts: wanted }) => countParameters(wanted) === countParameters(fitting[0]?.parts ?? []),
   );
-  const found = best.find(({ endpoint }) => endpoint.method === method);
-  if (found === undefined) return { allowed: best.map(({ endpoint }) => endpoint.method) };
+  const matchedPattern = best.find(({ endpoint }) => endpoint.method === method);
+  if (matchedPattern === undefined) return { allowed: best.map(({ endpoint }) => endpoint.method) };
   const params = Object.fromEntries(
-    found.parts.flatMap((part, i) =>
+    matchedPattern.parts.flatMap((part, i) =>
       isParameter(part) ? [[part.slice(1, -1), decode(parts[i] ?? "")]] : [],
     ),
   );
-  return { endpoint: found.endpoint, params };
+  return { endpoint: matchedPattern.endpoint, params };
 }
 
 const isParameter = (part: string): boolean => part.startsWith("{");
-const parameters = (parts: readonly string[]): number => parts.filter(isParameter).length;
-const isPart = (wanted: string, given: string | undefined): boolean =>
-  isParameter(wanted) ? given !== undefined && given !== "" : wanted === given;
+const countParameters = (parts: readonly string[]): number => parts.filter(isParameter).length;
+const isPart = (wanted: string, actualPart: string | undefined): boolean =>
+  isParameter(wanted) ? actualPart !== undefined && actualPart !== "" : wanted === actualPart;
 
 /** An invalid escape sequence matches nothing. */
 function decode(part: string): string {

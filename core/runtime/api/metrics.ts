@@ -17,21 +17,21 @@ export function createMetrics(services: Services) {
   /** Parsing a schedule takes milliseconds, and a thousand datacenters may share one. */
   const gaps = new Map<string, number>();
 
-  function gapOf(table: { cron: string; timeZone: string }): number {
+  function getLongestGapSeconds(table: { cron: string; timeZone: string }): number {
     const key = `${table.cron} ${table.timeZone}`;
-    const known = gaps.get(key);
-    if (known !== undefined) return known;
+    const cachedGap = gaps.get(key);
+    if (cachedGap !== undefined) return cachedGap;
     const gap = measureYearlyRuns(table, new Date(clock.nowMs())).longestGapMs / 1_000;
     gaps.set(key, gap);
     return gap;
   }
 
-  async function figuresOf(
-    one: DatacenterStatus,
+  async function readDatacenterMetrics(
+    datacenterStatus: DatacenterStatus,
     planned: Planned,
     verdict: string,
   ): Promise<DatacenterMetrics> {
-    const { lastGood, lastAttempt, lastProven, objectiveMinutes, removal, health } = one;
+    const { lastGood, lastAttempt, lastProven, objectiveMinutes, removal, health } = datacenterStatus;
     const { kind } = assessDatacenterCondition(
       { state: health.state, objectiveMinutes, removal },
       lastGood?.takenAt ?? null,
@@ -39,17 +39,17 @@ export function createMetrics(services: Services) {
     );
     const detail = lastGood === null ? null : await snapshots.get(lastGood.id);
     return {
-      cluster: one.clusterName,
-      datacenter: one.datacenter,
-      lastSuccess: seconds(lastGood?.takenAt),
-      lastAttempt: seconds(lastAttempt?.takenAt),
+      cluster: datacenterStatus.clusterName,
+      datacenter: datacenterStatus.datacenter,
+      lastSuccess: toEpochSeconds(lastGood?.takenAt),
+      lastAttempt: toEpochSeconds(lastAttempt?.takenAt),
       lastAttemptGood: lastAttempt === null ? null : lastAttempt.state === "verified",
-      expectedIntervalSeconds: planned.table === null ? null : gapOf(planned.table),
-      nextRun: seconds(planned.nextAt),
+      expectedIntervalSeconds: planned.table === null ? null : getLongestGapSeconds(planned.table),
+      nextRun: toEpochSeconds(planned.nextAt),
       sizeBytes: lastGood?.archiveBytes ?? null,
       durationSeconds: detail?.durationMs == null ? null : detail.durationMs / 1_000,
-      lastVerified: seconds(detail?.checkedAt ?? lastGood?.verifiedAt),
-      lastProven: seconds(lastProven?.at),
+      lastVerified: toEpochSeconds(detail?.checkedAt ?? lastGood?.verifiedAt),
+      lastProven: toEpochSeconds(lastProven?.at),
       provenDurationSeconds: lastProven?.ms == null ? null : lastProven.ms / 1_000,
       objectiveSeconds: objectiveMinutes * 60,
       isRecoverable: kind === "recoverable",
@@ -57,7 +57,7 @@ export function createMetrics(services: Services) {
     };
   }
 
-  const runningJobs = async () => ({
+  const countRunningJobs = async () => ({
     snapshots: await snapshots.runningAnywhere(),
     restores: await stores.restores.busyAnywhere(),
     drills: (await stores.drills.running()).length,
@@ -77,16 +77,20 @@ export function createMetrics(services: Services) {
       schedules.datacenters(),
       services.alerts.list(caller),
       snapshots.summary(reach, { history: false }),
-      runningJobs(),
+      countRunningJobs(),
       services.datacenters.kinds(caller),
     ]);
-    const shown = datacenters.filter((dc) => isPartlyInReach(reach, dc));
+    const visibleDatacenters = datacenters.filter((dc) => isPartlyInReach(reach, dc));
     const isSame = (a: Datacenter, b: Datacenter) =>
       a.clusterId === b.clusterId && a.datacenter === b.datacenter;
-    const rows = shown.map((one) => {
-      const schedule = dcs.find((dc) => isSame(dc, one))?.schedule ?? null;
-      const nextAt = list.places.find((dc) => isSame(dc, one))?.nextAt ?? null;
-      return figuresOf(one, { table: schedule?.enabled ? schedule : null, nextAt }, verdictOf(one));
+    const rows = visibleDatacenters.map((datacenterStatus) => {
+      const schedule = dcs.find((dc) => isSame(dc, datacenterStatus))?.schedule ?? null;
+      const nextAt = list.places.find((dc) => isSame(dc, datacenterStatus))?.nextAt ?? null;
+      return readDatacenterMetrics(
+        datacenterStatus,
+        { table: schedule?.enabled ? schedule : null, nextAt },
+        verdictOf(datacenterStatus),
+      );
     });
     const open = alerts.filter(({ endedAt }) => endedAt === null);
     const count = (severity: string) => open.filter((alert) => alert.severity === severity).length;
@@ -107,5 +111,5 @@ export function createMetrics(services: Services) {
 
 type Planned = { table: { cron: string; timeZone: string } | null; nextAt: string | null };
 
-const seconds = (at: string | null | undefined): number | null =>
+const toEpochSeconds = (at: string | null | undefined): number | null =>
   at === null || at === undefined ? null : Date.parse(at) / 1_000;

@@ -16,12 +16,12 @@ type Described = { operations: Operations; endpoints: readonly Endpoint[]; versi
 export function createOpenApi(described: Described): () => Json {
   let made: Json | null = null;
   return () => {
-    made ??= documentOf(described);
+    made ??= buildDocument(described);
     return made;
   };
 }
 
-function documentOf({ operations, endpoints, version, baseUrl }: Described): Json {
+function buildDocument({ operations, endpoints, version, baseUrl }: Described): Json {
   const paths: Record<string, Json> = {};
   for (const endpoint of endpoints) {
     paths[endpoint.path] ??= {};
@@ -77,46 +77,46 @@ type AnyOperation = Operations[keyof Operations];
 
 function toOperation(endpoint: Endpoint, operation: AnyOperation): Json {
   const input = toSchema(operation.input, "input");
-  const inPath = [...endpoint.path.matchAll(/\{(\w+)\}/g)].map((found) => found[1] ?? "");
+  const inPath = [...endpoint.path.matchAll(/\{(\w+)\}/g)].map((match) => match[1] ?? "");
   const hasJsonBody =
     endpoint.bytes === undefined && (endpoint.method === "POST" || endpoint.method === "PUT");
   const rest = without(input, [...inPath, ...(endpoint.bytes?.requestType === undefined ? [] : ["bytes"])]);
   return {
-    operationId: operationId(endpoint, operation),
+    operationId: toOperationId(endpoint, operation),
     summary: endpoint.summary,
     tags: [endpoint.tag],
-    description: permissionWords(operation),
+    description: describeRequiredPermission(operation),
     "x-permission": operation.permission,
     parameters: [
-      ...inPath.map((name) => parameter("path", name, input)),
+      ...inPath.map((name) => buildParameter("path", name, input)),
       ...(hasJsonBody
         ? []
-        : Object.keys(rest.properties ?? {}).map((name) => parameter("query", name, rest))),
+        : Object.keys(rest.properties ?? {}).map((name) => buildParameter("query", name, rest))),
     ],
-    ...requestBody(endpoint, hasJsonBody ? rest : null),
+    ...buildRequestBody(endpoint, hasJsonBody ? rest : null),
     responses: {
-      [endpoint.status]: success(endpoint, operation),
+      [endpoint.status]: buildSuccessResponse(endpoint, operation),
       default: { $ref: "#/components/responses/Problem" },
     },
   };
 }
 
 /** A unique name per endpoint, also for a GET that is served as POST. */
-function operationId({ method }: Endpoint, { name, api }: AnyOperation): string {
+function toOperationId({ method }: Endpoint, { name, api }: AnyOperation): string {
   const id = name.replace(".", "_");
   return method === "POST" && api?.[2]?.alsoPost === true ? `${id}_by_post` : id;
 }
 
-function permissionWords({ permission }: AnyOperation): string {
+function describeRequiredPermission({ permission }: AnyOperation): string {
   return permission === null ? "Any authenticated caller." : `Requires the \`${permission}\` permission.`;
 }
 
-function parameter(location: "path" | "query", name: string, from: JsonObject): Json {
+function buildParameter(location: "path" | "query", name: string, from: JsonObject): Json {
   const required = location === "path" || (from.required ?? []).includes(name);
   return { name, in: location, required, schema: from.properties?.[name] ?? {} };
 }
 
-function requestBody(endpoint: Endpoint, json: JsonObject | null): Json {
+function buildRequestBody(endpoint: Endpoint, json: JsonObject | null): Json {
   const bytesType = endpoint.bytes?.requestType;
   if (bytesType !== undefined)
     return {
@@ -129,7 +129,7 @@ function requestBody(endpoint: Endpoint, json: JsonObject | null): Json {
   return { requestBody: { required: true, content: { "application/json": { schema: json } } } };
 }
 
-function success(endpoint: Endpoint, operation: AnyOperation): Json {
+function buildSuccessResponse(endpoint: Endpoint, operation: AnyOperation): Json {
   const types = endpoint.bytes?.responseTypes;
   if (endpoint.method === "HEAD") return { description: "See the Content-Length and ETag headers." };
   if (types !== undefined) {
@@ -169,7 +169,7 @@ function joinNullableText(schema: z.core.JSONSchema.BaseSchema): void {
  */
 function liftDefinitions(document: Json, schemas: Record<string, unknown>): Json {
   const names = new Map<string, string>();
-  const nameOf = (definition: unknown): string => {
+  const assignSharedName = (definition: unknown): string => {
     const text = JSON.stringify(definition);
     const name = names.get(text) ?? `Shared${names.size + 1}`;
     names.set(text, name);
@@ -181,9 +181,9 @@ function liftDefinitions(document: Json, schemas: Record<string, unknown>): Json
     const { $defs, ...rest } = value as { $defs?: Record<string, unknown> };
     const within = { ...local };
     for (const [key, definition] of Object.entries($defs ?? {}))
-      within[`#/$defs/${key}`] = `#/components/schemas/${nameOf(definition)}`;
+      within[`#/$defs/${key}`] = `#/components/schemas/${assignSharedName(definition)}`;
     for (const definition of Object.values($defs ?? {}))
-      schemas[nameOf(definition)] ??= visit(definition, within);
+      schemas[assignSharedName(definition)] ??= visit(definition, within);
     return Object.fromEntries(
       Object.entries(rest).map(([key, item]) => [
         key,

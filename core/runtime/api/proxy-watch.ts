@@ -9,7 +9,7 @@ const text =
   "Requests carry X-Forwarded-For, but no proxy is trusted. Behind a proxy, all users then share its address, and one user's failed sign-ins lock out everyone. Set SNAPKEEP_TRUSTED_PROXIES to the number of your proxies.";
 
 /** The problem with an untrusted proxy in front of Snapkeep; null if none was seen for a day. */
-export async function untrustedProxy(
+export async function readUntrustedProxyProblem(
   db: Pick<Database, "prisma">,
   { trustedHops, nowMs }: { trustedHops: number; nowMs: number },
 ): Promise<string | null> {
@@ -39,6 +39,6 @@ export function createProxyWatch({
         log.warn({ err: error }, "the proxy in front could not be noted"),
       );
     },
-    fault: () => untrustedProxy(db, { trustedHops, nowMs: clock.nowMs() }),
+    fault: () => readUntrustedProxyProblem(db, { trustedHops, nowMs: clock.nowMs() }),
   };
 }

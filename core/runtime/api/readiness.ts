@@ -26,7 +26,7 @@ export function createReadiness({ db, snapshots, lastCheckMs, supervisor, isStop
   let probe: { sinceMs: number; fault: Promise<string | null>; isOver: boolean } | null = null;
 
   /** Tests writing to the database, unless a test is running or was just done. */
-  function records(): Promise<string | null> {
+  function checkDatabaseWritable(): Promise<string | null> {
     const nowMs = clock.monotonicMs();
     if (probe !== null && (!probe.isOver || nowMs - probe.sinceMs < freshMs)) return probe.fault;
     const next = { sinceMs: nowMs, isOver: false, fault: Promise.resolve<string | null>(null) };
@@ -43,7 +43,7 @@ export function createReadiness({ db, snapshots, lastCheckMs, supervisor, isStop
     return next.fault;
   }
 
-  const inTime = (fault: Promise<string | null>): Promise<string | null> => {
+  const raceWithTimeout = (fault: Promise<string | null>): Promise<string | null> => {
     const late = new Promise<string>((resolve) =>
       setTimeout(resolve, patienceMs, "The database is not responding.").unref(),
     );
@@ -53,7 +53,7 @@ export function createReadiness({ db, snapshots, lastCheckMs, supervisor, isStop
   return {
     /** Problems that only a restart can fix. A full disk isn't one, because archives can still be read. */
     async alive(): Promise<string[]> {
-      void records();
+      void checkDatabaseWritable();
       const isStuck = probe !== null && !probe.isOver && clock.monotonicMs() - probe.sinceMs > stuckMs;
       const isLate = !isStopping() && clock.monotonicMs() - lastCheckMs() > stuckMs;
       // A check that fails would fail after a restart, too.
@@ -69,7 +69,7 @@ export function createReadiness({ db, snapshots, lastCheckMs, supervisor, isStop
     /** Problems that would make the next snapshot fail. */
     async ready(): Promise<string[]> {
       if (isStopping()) return ["Snapkeep is stopping."];
-      const faults = await Promise.all([inTime(records()), snapshots.storeFault()]);
+      const faults = await Promise.all([raceWithTimeout(checkDatabaseWritable()), snapshots.storeFault()]);
       return faults.filter((fault) => fault !== null);
     },
   };

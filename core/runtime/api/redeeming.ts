@@ -45,7 +45,7 @@ export function createRedeeming(deps: RedeemingDeps) {
   const refusalRows = createRefusalRows(deps.clock);
 
   /** Where the object of a ticket belongs, for the audit log. A rejection is also recorded if the object is gone. */
-  async function scopesOf(kind: TicketKind, id: string | null): Promise<Scope[]> {
+  async function loadTicketScopes(kind: TicketKind, id: string | null): Promise<Scope[]> {
     if (id === null || kind === "audit-export") return [];
     try {
       if (kind !== "export") return [await snapshots.readScope(id)];
@@ -75,8 +75,12 @@ export function createRedeeming(deps: RedeemingDeps) {
       if (!(error instanceof TicketRefused)) throw error;
       const words = refusalRows.words(request.address, error.why);
       const { objectId } = error;
-      const target = { id: objectId, label: objectId ?? "a link", scopes: await scopesOf(kind, objectId) };
-      const auditSubject = subject(actions[kind], caller, request, target, newCorrelationId());
+      const target = {
+        id: objectId,
+        label: objectId ?? "a link",
+        scopes: await loadTicketScopes(kind, objectId),
+      };
+      const auditSubject = createTicketSubject(actions[kind], caller, request, target, newCorrelationId());
       if (words !== null) await audit.write(auditSubject, "denied", words);
       throw error;
     }
@@ -92,10 +96,10 @@ export function createRedeeming(deps: RedeemingDeps) {
     }
   }
 
-  return { redeem, scopesOf, writeRefusal, recordingRefusal };
+  return { redeem, loadTicketScopes, writeRefusal, recordingRefusal };
 }
 
-export const subject = (
+export const createTicketSubject = (
   action: string,
   caller: TicketOwner,
   request: RequestContext,

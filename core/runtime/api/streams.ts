@@ -11,7 +11,7 @@ import { formatByteSize } from "#core/kernel/words.ts";
 import type { TicketUse } from "#core/platform/access/index.ts";
 import { formatInterruptedDetail } from "#core/platform/audit/names.ts";
 import { createExportStreams } from "./export-streams.ts";
-import { assertStillAllowed, createRedeeming, type RedeemingDeps, subject } from "./redeeming.ts";
+import { assertStillAllowed, createRedeeming, createTicketSubject, type RedeemingDeps } from "./redeeming.ts";
 
 const storedUpload = defineStoredJson("the details of an upload", uploadContext);
 
@@ -19,7 +19,7 @@ const storedUpload = defineStoredJson("the details of an upload", uploadContext)
 export function createStreams(deps: RedeemingDeps & { contents: ContentsService }) {
   const { snapshots, audit } = deps;
   const redeeming = createRedeeming(deps);
-  const { redeem, scopesOf, writeRefusal, recordingRefusal } = redeeming;
+  const { redeem, loadTicketScopes, writeRefusal, recordingRefusal } = redeeming;
 
   return {
     /**
@@ -28,9 +28,9 @@ export function createStreams(deps: RedeemingDeps & { contents: ContentsService 
      */
     async download(text: string, caller: TicketOwner, request: RequestContext, use: TicketUse) {
       const ticket = await redeem("download", text, caller, request, use);
-      const scopes = await scopesOf("download", ticket.objectId);
-      const subjectWith = (label: string) =>
-        subject(
+      const scopes = await loadTicketScopes("download", ticket.objectId);
+      const createDownloadSubject = (label: string) =>
+        createTicketSubject(
           "snapshot.download",
           caller,
           request,
@@ -42,10 +42,12 @@ export function createStreams(deps: RedeemingDeps & { contents: ContentsService 
         return snapshots.openArchive(ticket.objectId);
       };
       const archive = await open().catch(async (error: unknown) => {
-        if (use !== "look") await writeRefusal(subjectWith(ticket.objectId), error);
+        if (use !== "look") await writeRefusal(createDownloadSubject(ticket.objectId), error);
         throw error;
       });
-      const auditSubject = subjectWith(formatSnapshotAuditLabel(archive.datacenter, ticket.objectId));
+      const auditSubject = createDownloadSubject(
+        formatSnapshotAuditLabel(archive.datacenter, ticket.objectId),
+      );
       const before = ticket.isResumed ? "resumed: " : "";
       return {
         archive,
@@ -86,7 +88,13 @@ export function createStreams(deps: RedeemingDeps & { contents: ContentsService 
       const context = storedUpload.read(ticket.contextJson);
       const id = ticket.objectId;
       const target = { id, label: context.fileName, scopes: [context] };
-      const auditSubject = subject("snapshot.upload", caller, request, target, ticket.correlationId);
+      const auditSubject = createTicketSubject(
+        "snapshot.upload",
+        caller,
+        request,
+        target,
+        ticket.correlationId,
+      );
       await recordingRefusal(auditSubject, () => {
         assertStillAllowed(caller, "snapshot.upload", [context]);
         if (declaredBytes !== null && declaredBytes !== context.bytes)

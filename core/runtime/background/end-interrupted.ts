@@ -5,7 +5,7 @@ import type { createOpenIntents } from "./open-intents.ts";
  * Ends the work that a crashed process left: first the rows of each feature, then their entries in the audit log.
  * Restores whose datacenter has to be compared continue.
  */
-export async function endInterrupted(
+export async function endInterruptedWork(
   { comparisons, drills, log, partialRestores, restores, snapshots }: Services,
   openIntents: ReturnType<typeof createOpenIntents>,
 ): Promise<void> {

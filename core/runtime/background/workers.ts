@@ -19,14 +19,14 @@ const restoreGraceMs = 25_000;
 export function createWorkers(deps: Deps) {
   const { audit, losses, restores, scheduler } = deps;
   const { scheduleClock } = scheduler;
-  const notInRehearsal = (worker: Worker): Worker => (deps.isRehearsal ? { stop: worker.stop } : worker);
+  const disableInRehearsal = (worker: Worker): Worker => (deps.isRehearsal ? { stop: worker.stop } : worker);
   let restoresEnded = Promise.resolve();
 
   /** The groups stop in this order, and the workers of a group stop together. */
   const groups: Worker[][] = [
     // A check of alerts can be waiting for a health round, and a check of the chain would slow down all that follows.
     [deps.health, { stop: audit.stopChecks }],
-    [notInRehearsal({ start: scheduleClock.start, stop: scheduleClock.halt })],
+    [disableInRehearsal({ start: scheduleClock.start, stop: scheduleClock.halt })],
     // These start jobs, so they stop before the jobs do.
     [
       scheduler.alertChecks,
@@ -35,11 +35,11 @@ export function createWorkers(deps: Deps) {
       deps.summarizer,
       losses.search,
       deps.contents,
-      notInRehearsal(scheduler.drillSchedule),
-      notInRehearsal(scheduler.retentionSweep),
-      notInRehearsal(scheduler.secondLooks),
-      notInRehearsal(deps.backups),
-      notInRehearsal(losses.checks),
+      disableInRehearsal(scheduler.drillSchedule),
+      disableInRehearsal(scheduler.retentionSweep),
+      disableInRehearsal(scheduler.secondLooks),
+      disableInRehearsal(deps.backups),
+      disableInRehearsal(losses.checks),
     ],
     [deps.comparisons],
     [

@@ -11,7 +11,7 @@ import { prepareAccountFixtures } from "#testing/fixtures/account-fixture.ts";
 import { dc1, system, tokenOf, user } from "#testing/fixtures/approval-fixture.ts";
 import { inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { createCallerOf } from "./caller-of.ts";
+import { createCallerIdentifier } from "./caller-of.ts";
 import { createCommandCaller } from "./command-caller.ts";
 
 type Fixture = Awaited<ReturnType<typeof openFixture>>;
@@ -39,7 +39,7 @@ async function openFixture() {
     folder: `${fixture.file}.audit`,
     chainKey: testChainKey,
   });
-  const callerOf = createCallerOf({ sessions: access, tokens, commands, audit, clock });
+  const callerOf = createCallerIdentifier({ sessions: access, tokens, commands, audit, clock });
   return { ...fixture, headers, tokens, token, commands, create, send, callerOf };
 }
 

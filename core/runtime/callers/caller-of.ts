@@ -16,10 +16,12 @@ const refusalEveryMs = 24 * 3_600_000;
  * (Basic), and others add a Bearer token of their identity provider.
  * @returns `own` for an API token, valid or not; null if the header can't contain one.
  */
-export function bearerIn(authorization: string | null | undefined): { text: string; own: boolean } | null {
-  const found = /^Bearer(?: +(\S*))? *$/i.exec(authorization ?? "");
-  if (found === null) return null;
-  const text = found[1] ?? "";
+export function parseBearerToken(
+  authorization: string | null | undefined,
+): { text: string; own: boolean } | null {
+  const match = /^Bearer(?: +(\S*))? *$/i.exec(authorization ?? "");
+  if (match === null) return null;
+  const text = match[1] ?? "";
   return { text, own: text.startsWith(tokenPrefix) };
 }
 
@@ -27,7 +29,7 @@ export function bearerIn(authorization: string | null | undefined): { text: stri
  * Identifies the caller: a program by its API token, or a user by the session cookie. An invalid API token is rejected
  * even with a valid cookie, because it was sent on purpose.
  */
-export function createCallerOf(deps: {
+export function createCallerIdentifier(deps: {
   sessions: { authenticate(headers: Headers): Promise<UserCaller | null> };
   tokens: TokenService;
   commands: CommandCaller;
@@ -40,23 +42,23 @@ export function createCallerOf(deps: {
 
   /** Unknown tokens aren't recorded, because anyone could send any number of them. */
   async function writeRefusal(text: string, headers: Headers, address: string, requestId: string) {
-    const known = await tokens.findRejectedToken(text);
-    if (known === null) return;
+    const rejectedToken = await tokens.findRejectedToken(text);
+    if (rejectedToken === null) return;
     const nowMs = clock.monotonicMs();
-    if (nowMs - (loggedMs.get(known.id) ?? Number.NEGATIVE_INFINITY) < refusalEveryMs) return;
-    loggedMs.set(known.id, nowMs);
+    if (nowMs - (loggedMs.get(rejectedToken.id) ?? Number.NEGATIVE_INFINITY) < refusalEveryMs) return;
+    loggedMs.set(rejectedToken.id, nowMs);
     const userAgent = headers.get("user-agent")?.slice(0, 300) ?? null;
     await audit.write(
       {
         action: "token.use",
         caller: null,
         request: { requestId, address, userAgent, door: "route" },
-        target: { id: known.id, label: known.name },
+        target: { id: rejectedToken.id, label: rejectedToken.name },
         reason: null,
         correlationId: newCorrelationId(),
       },
       "denied",
-      known.why,
+      rejectedToken.why,
     );
   }
 
@@ -67,7 +69,7 @@ export function createCallerOf(deps: {
     requestId: string = newRequestId(),
   ): Promise<TicketOwner | null> {
     const authorization = headers.get("authorization");
-    const bearer = bearerIn(authorization);
+    const bearer = parseBearerToken(authorization);
     if (bearer?.own !== true) {
       const user = await sessions.authenticate(headers);
       // Streams and metrics aren't operations, so the check in `execute` wouldn't reach them.

@@ -5,7 +5,7 @@ import type { TicketOwner } from "#core/kernel/operation.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import { tokenPrefix } from "#core/platform/tokens/contract.ts";
 
-const hashOf = (text: string): Buffer => createHash("sha256").update(text).digest();
+const hashToken = (text: string): Buffer => createHash("sha256").update(text).digest();
 
 export type CommandCaller = ReturnType<typeof createCommandCaller>;
 
@@ -18,12 +18,12 @@ export function createCommandCaller() {
   return {
     token,
     authenticate(text: string): TicketOwner | null {
-      const given = parseTokenOfUser(text);
-      if (!timingSafeEqual(hashOf(given.token), hashOf(token))) return null;
+      const credentials = parseTokenOfUser(text);
+      if (!timingSafeEqual(hashToken(credentials.token), hashToken(token))) return null;
       return {
         kind: "token",
         tokenId: "command-line",
-        name: `command line (${cleanText(given.user).slice(0, 60)})`,
+        name: `command line (${cleanText(credentials.user).slice(0, 60)})`,
         role: "operator",
         makerId: null,
         grants: [{ role: "operator", ...everywhere }],

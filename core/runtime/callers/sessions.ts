@@ -28,7 +28,7 @@ const refusals = ["unauthenticated", "forbidden", "rate_limited"];
 export function createSessions(deps: { access: AccessService; audit: AuditService; clock: Clock }) {
   const { access, audit } = deps;
   const refusalRows = createRefusalRows(deps.clock);
-  const subject = (
+  const createSubject = (
     action: string,
     caller: Caller | null,
     target: ActSubject["target"],
@@ -42,16 +42,19 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
     if (caller?.kind !== "person") {
       const target = { id: about.userId, label: about.label };
       const words = `${about.words}The sign-in needs another step.`;
-      return audit.write(subject("session.password_accepted", null, target, request), "ok", words);
+      return audit.write(createSubject("session.password_accepted", null, target, request), "ok", words);
     }
     const { userId: id, name, grants, signedInWith } = caller;
     if (about.action !== "setup.first_admin")
-      return audit.write(subject("session.sign_in", caller, { id, label: signedInWith }, request), "ok");
-    const first = subject(about.action, caller, { id, label: about.label }, request);
+      return audit.write(
+        createSubject("session.sign_in", caller, { id, label: signedInWith }, request),
+        "ok",
+      );
+    const first = createSubject(about.action, caller, { id, label: about.label }, request);
     return audit.write({ ...first, changes: { before: null, after: { name, grants } } }, "ok");
   }
 
-  async function audited<Answer extends { caller: Caller | null }>(
+  async function runAudited<Answer extends { caller: Caller | null }>(
     about: About,
     request: RequestContext,
     work: () => Promise<Answer>,
@@ -65,7 +68,8 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
       const outcome = refusals.includes(failure.code) ? "denied" : "failed";
       const target = { id: about.userId, label: about.label };
       const words = refusalRows.words(request.address, `${about.words}${failure.userMessage}`);
-      if (words !== null) await audit.write(subject(about.action, null, target, request), outcome, words);
+      if (words !== null)
+        await audit.write(createSubject(about.action, null, target, request), outcome, words);
       throw failure;
     }
   }
@@ -84,7 +88,7 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
       // An unknown username may be a password typed into the wrong field.
       const words = userId === null ? "An unknown name: " : `${username}: `;
       const about = { action: "session.sign_in", label: "password", userId, words };
-      return audited(about, request, () => access.signIn(input, headers, request.address));
+      return runAudited(about, request, () => access.signIn(input, headers, request.address));
     },
 
     async secondFactor(
@@ -100,7 +104,7 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
         userId: waiting?.userId ?? null,
         words: waiting === null ? "" : `${waiting.name}: `,
       };
-      return audited(about, request, () => access.secondFactor(input, headers, request.address));
+      return runAudited(about, request, () => access.secondFactor(input, headers, request.address));
     },
 
     /** @returns the options for `startAuthentication` in the browser */
@@ -109,7 +113,7 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
     async passkey(raw: PasskeySignInInput, headers: Headers, request: RequestContext): Promise<SignInAnswer> {
       const { response } = parseInput(passkeySignInInput, raw);
       const about = { action: "session.sign_in", label: "passkey", userId: null, words: "" };
-      return audited(about, request, () => access.passkeySignIn(response, headers, request.address));
+      return runAudited(about, request, () => access.passkeySignIn(response, headers, request.address));
     },
 
     /** @returns the identity provider's page to send the browser to. */
@@ -133,7 +137,12 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
       const outcome = await access.provider.finish(query, headers, request.address);
       const { setCookies } = outcome;
       const caller = "caller" in outcome ? outcome.caller : null;
-      const about = subject("session.sign_in", caller, { id: caller?.userId ?? null, label: name }, request);
+      const about = createSubject(
+        "session.sign_in",
+        caller,
+        { id: caller?.userId ?? null, label: name },
+        request,
+      );
       if ("caller" in outcome) {
         await audit.write(about, "ok");
         return { to: toSafeNextPath(outcome.next), setCookies };
@@ -148,7 +157,7 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
     createFirstAdmin(raw: SetupInput, headers: Headers, request: RequestContext): Promise<SignedIn> {
       const input = parseInput(setupInput, raw);
       const about = { action: "setup.first_admin", label: input.username, userId: null, words: "" };
-      return audited(about, request, () => access.createFirstAdmin(input, headers, request.address));
+      return runAudited(about, request, () => access.createFirstAdmin(input, headers, request.address));
     },
 
     async signOut(headers: Headers, request: RequestContext): Promise<string[]> {
@@ -156,7 +165,7 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
       const cookies = await access.signOut(headers);
       if (caller !== null) {
         const target = { id: caller.userId, label: caller.name };
-        await audit.write(subject("session.sign_out", caller, target, request), "ok");
+        await audit.write(createSubject("session.sign_out", caller, target, request), "ok");
       }
       return cookies;
     },

@@ -32,13 +32,13 @@ import { createEvidenceOperations } from "#core/monitoring/evidence/index.ts";
 import { createUserOperations } from "#core/platform/access/index.ts";
 import { createAuditOperations, verifyArchive } from "#core/platform/audit/index.ts";
 import { createTokenOperations } from "#core/platform/tokens/index.ts";
-import { untrustedProxy } from "../api/proxy-watch.ts";
-import { releasedLosses } from "../api/released/losses.ts";
+import { readUntrustedProxyProblem } from "../api/proxy-watch.ts";
+import { createReleasedLossOperations } from "../api/released/losses.ts";
 import { openBesideServer } from "../database/open-records.ts";
 import { createEvents } from "../events.ts";
 import { createExecute } from "../execution/execute.ts";
 import { createFailureLog } from "../execution/failure-log.ts";
-import { named } from "../execution/named.ts";
+import { assignOperationNames } from "../execution/named.ts";
 import { keyOfCommand } from "../keyring/master-key.ts";
 import type { Operations } from "../operations.ts";
 import { createRecords } from "../services/records.ts";
@@ -102,7 +102,7 @@ export async function openLocal({
   const lossDeps = { store: stores.lossRows, clusters: records.clusters, findEarlierSnapshots, clock };
   if (mayMigrate) await upgradeLosses(lossDeps);
   const losses = createLossReports({ ...lossDeps, datacenters: () => listSnapshotDatacenters(db) });
-  const operations = named({
+  const operations = assignOperationNames({
     ...createAuditOperations({
       audit: records.audit,
       loadSnapshotTarget: (id) => loadSnapshotTarget(snapshots, id),
@@ -119,7 +119,7 @@ export async function openLocal({
       snapshots,
     }),
     // `snapkeep changes --json` prints these losses.
-    ...releasedLosses(createLossOperations({ losses }), { losses }),
+    ...createReleasedLossOperations(createLossOperations({ losses }), { losses }),
     ...createTokenOperations(records.tokens),
     ...createUserOperations({ access: records.access }),
     ...createEvidenceOperations(records.evidence),
@@ -147,12 +147,12 @@ export async function openLocal({
     /** @throws AppError if nothing is known of a datacenter, because an empty result would look like a quiet one. */
     async assertDatacenter(name: string | undefined, clusterId?: string): Promise<void> {
       if (name === undefined) return;
-      const all = [...(await records.evidence.datacenters()), ...(await listSnapshotDatacenters(db))];
-      const known = new Set(
-        all.filter((one) => one.clusterId === (clusterId ?? one.clusterId)).map((one) => one.datacenter),
+      const datacenters = [...(await records.evidence.datacenters()), ...(await listSnapshotDatacenters(db))];
+      const datacenterNames = new Set(
+        datacenters.filter((dc) => dc.clusterId === (clusterId ?? dc.clusterId)).map((dc) => dc.datacenter),
       );
-      if (known.has(name.trim())) return;
-      const userMessage = `No datacenter named ${name}. Datacenters: ${[...known].sort(compareNames).join(", ") || "none yet"}.`;
+      if (datacenterNames.has(name.trim())) return;
+      const userMessage = `No datacenter named ${name}. Datacenters: ${[...datacenterNames].sort(compareNames).join(", ") || "none yet"}.`;
       throw new AppError({ code: "not_found", userMessage });
     },
     /** Clusters, schedules, retention and destinations. */
@@ -162,7 +162,7 @@ export async function openLocal({
     ): Promise<z.output<(typeof planned)[Name]["output"]>> =>
       run((planned as Operations)[name], caller, input, requestHere()) as never,
     untrustedProxy: () =>
-      untrustedProxy(db, { trustedHops: env.SNAPKEEP_TRUSTED_PROXIES, nowMs: clock.nowMs() }),
+      readUntrustedProxyProblem(db, { trustedHops: env.SNAPKEEP_TRUSTED_PROXIES, nowMs: clock.nowMs() }),
     /** The folder of the archives. */
     archivesFolder,
     /**

@@ -7,7 +7,7 @@ import { nullIfMissing } from "#core/kernel/missing-file.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { Base } from "../base.ts";
 import { counterName } from "./missing-database.ts";
-import { databaseOf } from "./open-records.ts";
+import { resolveSqlitePath } from "./open-records.ts";
 
 const settingKey = "database.origin";
 
@@ -34,9 +34,9 @@ export async function checkDatabaseOrigin(deps: Deps): Promise<{ stop: () => Pro
   const before = storedOrigin.readOr(stored, null);
   const [counter] = await Promise.allSettled([readFile(file, "utf8").catch(nullIfMissing)]);
   const counted = counter.status === "fulfilled" ? Number(counter.value) || 0 : 0;
-  const now: Origin = { count: counted, ...(await identityOf(deps)) };
+  const now: Origin = { count: counted, ...(await readDatabaseIdentity(deps)) };
   const isUnreadable = stored !== null && (before === null || counter.status === "rejected");
-  const doubt = isUnreadable ? "unreadable" : causeOf(before, now);
+  const doubt = isUnreadable ? "unreadable" : detectOldDatabaseCause(before, now);
   const cause = deps.isRestored ? "restored" : doubt;
   if (cause !== null) await deps.oldDatabase.note(cause);
 
@@ -55,15 +55,15 @@ export async function checkDatabaseOrigin(deps: Deps): Promise<{ stop: () => Pro
   return { stop: advance };
 }
 
-function causeOf(before: Origin | null, now: Origin): OldDatabaseCause | null {
+function detectOldDatabaseCause(before: Origin | null, now: Origin): OldDatabaseCause | null {
   if (now.count > (before?.count ?? 0)) return "rolled back";
   // `snapkeep records` moves the database on purpose.
   if (before === null || before.kind !== now.kind) return null;
   return before.marks.some((mark) => now.marks.includes(mark)) ? null : "copied";
 }
 
-async function identityOf({ db, env, images }: Deps): Promise<Omit<Origin, "count">> {
+async function readDatabaseIdentity({ db, env, images }: Deps): Promise<Omit<Origin, "count">> {
   if (images === null) return { kind: "postgresql", marks: [await readPostgresqlIdentity(db)] };
-  const { ino, birthtimeMs } = await stat(databaseOf(env));
+  const { ino, birthtimeMs } = await stat(resolveSqlitePath(env));
   return { kind: "sqlite", marks: [`inode ${ino}`, ...(birthtimeMs > 0 ? [`born ${birthtimeMs}`] : [])] };
 }

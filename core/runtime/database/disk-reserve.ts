@@ -22,21 +22,21 @@ export function createDiskReserve(
   async function runRound(): Promise<void> {
     const { freeBytes, diskBytes } = await readDiskSize(dataFolder);
     const wanted = Math.min(reserveBytesMax, Math.floor(diskBytes * reserveShare));
-    const held = await stat(file).then(
+    const reservedBytes = await stat(file).then(
       ({ size }) => size,
       () => 0,
     );
-    if (held > 0 && freeBytes < wanted / 4) {
+    if (reservedBytes > 0 && freeBytes < wanted / 4) {
       await rm(file, { force: true });
       log.error(
-        { freeBytes, releasedBytes: held },
+        { freeBytes, releasedBytes: reservedBytes },
         "disk full; reserved space was released, free up space now",
       );
-    } else if (held < wanted && freeBytes > wanted * 4) await hold(wanted);
+    } else if (reservedBytes < wanted && freeBytes > wanted * 4) await writeReserveFile(wanted);
   }
 
   /** Bytes that no file system can make smaller. */
-  async function hold(bytes: number): Promise<void> {
+  async function writeReserveFile(bytes: number): Promise<void> {
     const handle = await open(file, "w", 0o600);
     try {
       for (let left = bytes; left > 0; left -= chunkBytes)

@@ -10,14 +10,14 @@ export const counterName = "starts";
 /** Each is written after the database, so a first start that was killed never leaves one without it. */
 const traceNames = [counterName, anchorsName, `${databaseName}-wal`];
 
-const pathOf = (env: Env, name: string): string => path.resolve(env.SNAPKEEP_DATA, name);
-const has = (env: Env, name: string): boolean => existsSync(pathOf(env, name));
+const resolveDataPath = (env: Env, name: string): string => path.resolve(env.SNAPKEEP_DATA, name);
+const has = (env: Env, name: string): boolean => existsSync(resolveDataPath(env, name));
 
 /**
  * Why a start with SQLite must not create a database, or null. A service manager can restart Snapkeep between the
  * renaming of a damaged database and its restore. An empty one would block that restore, and offer the setup again.
  */
-export function whyNoNewDatabase(env: Env): string | null {
+export function findNewDatabaseObstacle(env: Env): string | null {
   if (has(env, databaseName) || env.SNAPKEEP_NEW_DATABASE === true) return null;
   const folder = path.resolve(env.SNAPKEEP_DATA);
   const startEmpty = "To start with an empty database, start Snapkeep once with SNAPKEEP_NEW_DATABASE=true.";
@@ -31,7 +31,10 @@ export function whyNoNewDatabase(env: Env): string | null {
 /** SQLite deletes the write-ahead log beside a new database, although it has the old one's latest changes. */
 export async function moveOldLogAside(env: Env, log: Logger): Promise<void> {
   if (has(env, databaseName)) return;
-  const files = toSqliteSidecarPaths(databaseName).map((name) => ({ name, file: pathOf(env, name) }));
+  const files = toSqliteSidecarPaths(databaseName).map((name) => ({
+    name,
+    file: resolveDataPath(env, name),
+  }));
   for (const { folder, names } of await moveAside(path.resolve(env.SNAPKEEP_DATA), files))
     log.warn({ folder, names }, "files of the previous database were moved");
 }

@@ -18,7 +18,7 @@ import { layFreshRecords, migrationsFolder } from "#testing/fresh-records.ts";
 import { refusal } from "#testing/refusal.ts";
 import { askPostgres } from "#testing/servers/postgres.ts";
 import { createTestDatabase, databaseUrlOf, withRecordsFile } from "#testing/test-records.ts";
-import { keyOfServer } from "../keyring/master-key.ts";
+import { loadServerKeyring } from "../keyring/master-key.ts";
 import { createRecords } from "../services/records.ts";
 import { moveRecords } from "./move-records.ts";
 
@@ -31,7 +31,7 @@ async function install() {
   const file = path.join(dataFolder, "snapkeep.db");
   layFreshRecords(file);
   const db = await openDatabase({ file, migrationsFolder });
-  const box = await keyOfServer({ env, dataFolder, db, log });
+  const box = await loadServerKeyring({ env, dataFolder, db, log });
   const { audit } = createRecords({ env, db, box, clock: systemClock, log, dataFolder, version: "test" });
   await audit.prepare();
   for (const by of ["first", "second", "third"])

@@ -15,10 +15,10 @@ import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { version } from "#core/kernel/release.ts";
 import { createSystemSubject } from "#core/platform/audit/index.ts";
-import { assertKeyOf, keyOfCommand } from "../keyring/master-key.ts";
+import { assertKeyMatchesMark, keyOfCommand } from "../keyring/master-key.ts";
 import { createRecords } from "../services/records.ts";
-import { databaseOf, postgresqlMigrationsOf } from "./open-records.ts";
-import { markPostgresqlUsed, postgresqlSource } from "./postgresql-marks.ts";
+import { getPostgresqlMigrationsFolder, resolveSqlitePath } from "./open-records.ts";
+import { createPostgresqlSource, markPostgresqlUsed } from "./postgresql-marks.ts";
 
 export type Moved = {
   counts: Record<string, number>;
@@ -41,7 +41,7 @@ export async function moveRecords(options: {
 }): Promise<Moved> {
   const { env, to, migrationsFolder, log } = options;
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
-  const file = databaseOf(env);
+  const file = resolveSqlitePath(env);
   if (readDatabaseUrl(env) !== null)
     throw new AppError({ code: "conflict", userMessage: "This installation already uses PostgreSQL." });
   if (!existsSync(file))
@@ -50,25 +50,25 @@ export async function moveRecords(options: {
       userMessage: `No Snapkeep data in ${dataFolder}. Set SNAPKEEP_DATA to the data folder.`,
     });
   const unlock = lockInstance(path.join(dataFolder, "instance.lock"));
-  const assertKey = (known: string | null): void => assertKeyOf({ env, dataFolder }, known);
+  const assertKey = (keyMark: string | null): void => assertKeyMatchesMark({ env, dataFolder }, keyMark);
   /** The audit log of a database, ready to be verified. */
-  async function auditIn(db: Database) {
+  async function openAuditLog(db: Database) {
     const box = await keyOfCommand({ env, dataFolder, db });
     const { audit } = createRecords({ env, db, box, clock: systemClock, log, dataFolder, version });
     await audit.prepare();
     return audit;
   }
   try {
-    const before = await closing(openDatabase({ file, migrationsFolder, assertKey }), async (db) =>
-      (await auditIn(db)).verify(),
+    const before = await runAndClose(openDatabase({ file, migrationsFolder, assertKey }), async (db) =>
+      (await openAuditLog(db)).verify(),
     );
-    const migrations = postgresqlMigrationsOf(migrationsFolder);
-    const source = postgresqlSource(env, to);
-    const target = () => openPostgresql({ ...source, migrationsFolder: migrations, lease: null });
-    await closing(target(), async () => undefined);
+    const migrations = getPostgresqlMigrationsFolder(migrationsFolder);
+    const source = createPostgresqlSource(env, to);
+    const openTargetDatabase = () => openPostgresql({ ...source, migrationsFolder: migrations, lease: null });
+    await runAndClose(openTargetDatabase(), async () => undefined);
     const { counts, confirm } = await copyToPostgresql(file, source);
-    await closing(target(), async (db) => {
-      const audit = await auditIn(db);
+    await runAndClose(openTargetDatabase(), async (db) => {
+      const audit = await openAuditLog(db);
       const after = await audit.verify();
       if (
         after.state !== before.state ||
@@ -90,7 +90,7 @@ export async function moveRecords(options: {
   }
 }
 
-async function closing<T>(opening: Promise<Database>, work: (db: Database) => Promise<T>): Promise<T> {
+async function runAndClose<T>(opening: Promise<Database>, work: (db: Database) => Promise<T>): Promise<T> {
   const db = await opening;
   try {
     return await work(db);

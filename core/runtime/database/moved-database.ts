@@ -15,17 +15,17 @@ export async function isOnlyMoved({
   backups,
   clock,
 }: Services): Promise<boolean> {
-  const found = await oldDatabase.read();
-  if (found === null || clock.seenMs() - found.seenMs < proofMs) return false;
+  const oldDatabaseState = await oldDatabase.read();
+  if (oldDatabaseState === null || clock.seenMs() - oldDatabaseState.seenMs < proofMs) return false;
   // Only a backup of the database shows a later pin. Markers and copies don't.
   let hasBackups = false;
-  for (const id of found.witnesses) {
+  for (const id of oldDatabaseState.witnesses) {
     const destination = await stores.copies.findDestination(id);
     if (!destination?.enabled || !ownership.isFresh(destination) || !listingTimes.hasSucceeded(destination))
       return false;
     const { backup, databaseUse } = await backups.readBackupStatus(destination);
     if (databaseUse === "none") continue;
-    hasBackups = Date.parse(backup?.lastAt ?? "") > found.atMs;
+    hasBackups = Date.parse(backup?.lastAt ?? "") > oldDatabaseState.atMs;
     if (!hasBackups) return false;
   }
   // Read again, because one of those looks may just have ended.

@@ -24,7 +24,7 @@ import { postgresqlMigrations } from "#testing/test-records.ts";
 import { openBase } from "../base.ts";
 import { checkPostgresql } from "../doctor/check-postgresql.ts";
 import { becomeActive } from "../instances/active-instance.ts";
-import { hasUsedPostgresql, postgresqlSource } from "./postgresql-marks.ts";
+import { createPostgresqlSource, hasUsedPostgresql } from "./postgresql-marks.ts";
 
 runPeriodically("schedules");
 
@@ -52,8 +52,8 @@ it.each([
       mkdirSync(path.dirname(file), { recursive: true });
       writeFileSync(file, "");
     }
-    postgresqlSource(env, "").verified?.add("known:5432");
-    const { verified } = postgresqlSource(env, "");
+    createPostgresqlSource(env, "").verified?.add("known:5432");
+    const { verified } = createPostgresqlSource(env, "");
     expect([hasUsedPostgresql(env), verified?.has("db:5432"), verified?.has("known:5432")]).toEqual([
       isUsed,
       verifies,

@@ -15,9 +15,9 @@ import {
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, createConflictError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { assertKeyOf } from "../keyring/master-key.ts";
-import { moveOldLogAside, whyNoNewDatabase } from "./missing-database.ts";
-import { markPostgresqlUsed, postgresqlSource } from "./postgresql-marks.ts";
+import { assertKeyMatchesMark } from "../keyring/master-key.ts";
+import { findNewDatabaseObstacle, moveOldLogAside } from "./missing-database.ts";
+import { createPostgresqlSource, markPostgresqlUsed } from "./postgresql-marks.ts";
 import { newDatabaseWarning } from "./whole-database.ts";
 
 type Options = {
@@ -40,9 +40,10 @@ export type OpenRecords = {
   close(): Promise<void>;
 };
 
-export const databaseOf = (env: Env): string => path.resolve(env.SNAPKEEP_DATA, "snapkeep.db");
+export const resolveSqlitePath = (env: Env): string => path.resolve(env.SNAPKEEP_DATA, "snapkeep.db");
 /** The migrations for PostgreSQL are in the folder beside those for SQLite. */
-export const postgresqlMigrationsOf = (migrationsFolder: string): string => `${migrationsFolder}-postgresql`;
+export const getPostgresqlMigrationsFolder = (migrationsFolder: string): string =>
+  `${migrationsFolder}-postgresql`;
 
 /**
  * Opens the server's database: the one in SNAPKEEP_DATABASE_URL, or else the file in the data folder, which no other
@@ -50,13 +51,13 @@ export const postgresqlMigrationsOf = (migrationsFolder: string): string => `${m
  */
 export async function openRecords(options: Options): Promise<OpenRecords> {
   const { env, dataFolder, migrationsFolder, log, onWritten, lease } = options;
-  const assertKey = (known: string | null): void => assertKeyOf({ env, dataFolder }, known);
+  const assertKey = (keyMark: string | null): void => assertKeyMatchesMark({ env, dataFolder }, keyMark);
   if (env.SNAPKEEP_NEW_DATABASE === true) log.warn(newDatabaseWarning);
   const url = readDatabaseUrl(env);
   if (url !== null) {
     const db = await openPostgresql({
-      ...postgresqlSource(env, url),
-      migrationsFolder: postgresqlMigrationsOf(migrationsFolder),
+      ...createPostgresqlSource(env, url),
+      migrationsFolder: getPostgresqlMigrationsFolder(migrationsFolder),
       lease,
       assertKey,
       onWritten,
@@ -64,12 +65,12 @@ export async function openRecords(options: Options): Promise<OpenRecords> {
     markPostgresqlUsed(env);
     return { db, images: null, recordsFault: () => null, isChecked: () => true, close: db.close };
   }
-  const refusal = whyNoNewDatabase(env);
+  const refusal = findNewDatabaseObstacle(env);
   if (refusal !== null) throw createConflictError(refusal);
   const unlock = lockInstance(path.join(dataFolder, "instance.lock"));
   try {
     await moveOldLogAside(env, log);
-    return await openFile(databaseOf(env), { migrationsFolder, assertKey, onWritten, log, unlock });
+    return await openFile(resolveSqlitePath(env), { migrationsFolder, assertKey, onWritten, log, unlock });
   } catch (error) {
     unlock();
     throw error;
@@ -84,12 +85,12 @@ export async function openBesideServer(
   options: Pick<Options, "env" | "dataFolder" | "migrationsFolder"> & { mayMigrate: boolean },
 ): Promise<{ db: Database; isAlone: boolean; close(): Promise<void> }> {
   const { env, dataFolder, migrationsFolder, mayMigrate } = options;
-  const assertKey = (known: string | null): void => assertKeyOf({ env, dataFolder }, known);
+  const assertKey = (keyMark: string | null): void => assertKeyMatchesMark({ env, dataFolder }, keyMark);
   const url = readDatabaseUrl(env);
   if (url !== null) {
-    const folder = postgresqlMigrationsOf(migrationsFolder);
+    const folder = getPostgresqlMigrationsFolder(migrationsFolder);
     const db = await openPostgresql({
-      ...postgresqlSource(env, url),
+      ...createPostgresqlSource(env, url),
       migrationsFolder: folder,
       lease: null,
       mayMigrate: false,
@@ -97,15 +98,15 @@ export async function openBesideServer(
     });
     return { db, isAlone: false, close: db.close };
   }
-  const file = databaseOf(env);
+  const file = resolveSqlitePath(env);
   if (!existsSync(file))
     throw new AppError({
       code: "not_found",
       userMessage:
-        whyNoNewDatabase(env) ??
+        findNewDatabaseObstacle(env) ??
         `No Snapkeep data in ${dataFolder}. Start the server once, or set SNAPKEEP_DATA to the data folder.`,
     });
-  const unlock = lockIfAlone(path.join(dataFolder, "instance.lock"));
+  const unlock = tryLockInstance(path.join(dataFolder, "instance.lock"));
   const isAlone = unlock !== null;
   try {
     // While a server runs, only that server can change the database's format.
@@ -125,7 +126,7 @@ export async function openBesideServer(
 }
 
 /** @returns the function that unlocks; null while a server runs. */
-function lockIfAlone(file: string): (() => void) | null {
+function tryLockInstance(file: string): (() => void) | null {
   try {
     return lockInstance(file);
   } catch (error) {
@@ -137,7 +138,7 @@ function lockIfAlone(file: string): (() => void) | null {
 async function openFile(
   file: string,
   options: Pick<Options, "migrationsFolder" | "log" | "onWritten"> & {
-    assertKey: (known: string | null) => void;
+    assertKey: (keyMark: string | null) => void;
     unlock: () => void;
   },
 ): Promise<OpenRecords> {
@@ -147,10 +148,10 @@ async function openFile(
   let fault: string | null = null;
   let isChecked = false;
   const images = createDatabaseImages(db, file, () => !isChecked);
-  void check.fault.then((found) => {
+  void check.fault.then((damage) => {
     isChecked = true;
-    if (found === null) return;
-    fault = describeDamagedDatabase(file, found);
+    if (damage === null) return;
+    fault = describeDamagedDatabase(file, damage);
     options.log.error(fault);
   });
   return {

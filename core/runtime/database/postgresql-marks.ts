@@ -36,7 +36,7 @@ export function markPostgresqlUsed(env: Env): void {
 }
 
 /** A database with the servers whose certificates this data folder has verified. */
-export function postgresqlSource(env: Env, url: string): Source {
+export function createPostgresqlSource(env: Env, url: string): Source {
   const file = path.resolve(env.SNAPKEEP_DATA, verifiedName);
   const isListed = (server: string) =>
     existsSync(file) && readFileSync(file, "utf8").split("\n").includes(server);

@@ -10,19 +10,19 @@ export const newDatabaseWarning =
   "Remove SNAPKEEP_NEW_DATABASE. With it, Snapkeep doesn't wait for a missing database to be restored.";
 
 /** Why an instance must write nothing into a database: the restore of a dump would then fail in part. Null: it can. */
-export function reasonToWait(env: Env, state: Contents["state"]): string | null {
+export function findReasonToWait(env: Env, state: Contents["state"]): string | null {
   if (state === "whole" || env.SNAPKEEP_NEW_DATABASE === true) return null;
   if (state === "partial") return partialWords;
   return hasUsedPostgresql(env) ? emptyWords : null;
 }
 
-/** Asks the database for {@link reasonToWait}. */
+/** Asks the database for {@link findReasonToWait}. */
 export function createWholeCheck(env: Env) {
   let isWaiting = false;
   return async (ask: Parameters<typeof readContents>[0]): Promise<string | null> => {
     const { state, isRestoring } = await readContents(ask);
     // With several jobs, pg_restore finishes the tables in any order.
-    const reason = reasonToWait(env, isWaiting && isRestoring ? "partial" : state);
+    const reason = findReasonToWait(env, isWaiting && isRestoring ? "partial" : state);
     isWaiting = reason !== null;
     if (state === "whole") markPostgresqlUsed(env);
     return reason;

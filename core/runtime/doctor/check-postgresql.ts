@@ -1,8 +1,8 @@
 import { describeIgnoredParameters, examinePostgresql } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { toAppError } from "#core/kernel/errors.ts";
-import { postgresqlSource } from "../database/postgresql-marks.ts";
-import { newDatabaseWarning, reasonToWait } from "../database/whole-database.ts";
+import { createPostgresqlSource } from "../database/postgresql-marks.ts";
+import { findReasonToWait, newDatabaseWarning } from "../database/whole-database.ts";
 import type { Finding } from "./finding.ts";
 
 const protectionWords = {
@@ -21,15 +21,16 @@ export async function* checkPostgresql(env: Env, url: string): AsyncGenerator<Fi
   try {
     for (const text of describeIgnoredParameters(url)) yield { name, result: "warning", text };
     const { address, schema, protection, state, ignoresSchema } = await examinePostgresql(
-      postgresqlSource(env, url),
+      createPostgresqlSource(env, url),
     );
-    const reason = reasonToWait(env, state);
+    const reason = findReasonToWait(env, state);
     if (reason !== null) {
       yield { name, result: "block", text: reason };
       return false;
     }
     yield { name, result: "pass", text: `${address}, schema ${schema}, ${protectionWords[protection]}` };
-    for (const text of warningsOf(env, address, state === "empty")) yield { name, result: "warning", text };
+    for (const text of generateWarnings(env, address, state === "empty"))
+      yield { name, result: "warning", text };
     if (ignoresSchema) yield { name, result: "warning", text: ignoredSchemaWords };
     return state !== "empty";
   } catch (error) {
@@ -38,7 +39,7 @@ export async function* checkPostgresql(env: Env, url: string): AsyncGenerator<Fi
   }
 }
 
-function* warningsOf(env: Env, address: string, isEmpty: boolean): Generator<string> {
+function* generateWarnings(env: Env, address: string, isEmpty: boolean): Generator<string> {
   if (isEmpty) yield "It is empty. The first start creates the tables.";
   else if (env.SNAPKEEP_NEW_DATABASE === true) yield newDatabaseWarning;
   if (/\.consul\.?:\d/.test(address))

@@ -10,10 +10,10 @@ import { createLogger } from "#core/kernel/logger.ts";
 import { formatByteSize } from "#core/kernel/words.ts";
 import { type LocalRuntime, openLocal } from "../commands/local.ts";
 import { openToOthers, prepareDataFolder } from "../database/data-folder.ts";
-import { whyNoNewDatabase } from "../database/missing-database.ts";
-import { databaseOf } from "../database/open-records.ts";
+import { findNewDatabaseObstacle } from "../database/missing-database.ts";
+import { resolveSqlitePath } from "../database/open-records.ts";
 import { newDatabaseWarning } from "../database/whole-database.ts";
-import { ownAddress } from "../services/records.ts";
+import { formatOwnAddress } from "../services/records.ts";
 import { checkPostgresql } from "./check-postgresql.ts";
 import type { Finding } from "./finding.ts";
 
@@ -42,7 +42,7 @@ export async function* checkUp({
       text: `The path in ${name} contains a comment, quotes, ~ or a variable. It exists, so it is used as it is written.`,
     };
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
-  yield await found("data folder", async () => {
+  yield await runCheck("data folder", async () => {
     prepareDataFolder(dataFolder);
     return dataFolder;
   });
@@ -55,9 +55,9 @@ export async function* checkUp({
   if (url !== null) {
     if (!(yield* checkPostgresql(env, url))) return;
   } else {
-    const file = databaseOf(env);
+    const file = resolveSqlitePath(env);
     if (!existsSync(file)) {
-      const refusal = whyNoNewDatabase(env);
+      const refusal = findNewDatabaseObstacle(env);
       yield refusal === null
         ? { name: "records", result: "warning", text: "None yet. They are created on first start." }
         : { name: "records", result: "block", text: refusal };
@@ -65,7 +65,7 @@ export async function* checkUp({
     }
     if (env.SNAPKEEP_NEW_DATABASE === true)
       yield { name: "settings", result: "warning", text: newDatabaseWarning };
-    yield await found("database", async () => {
+    yield await runCheck("database", async () => {
       const fault = await checkDatabase(file).fault;
       if (fault !== null) throw new Error(describeDamagedDatabase(file, fault));
       return "whole";
@@ -73,7 +73,7 @@ export async function* checkUp({
   }
   yield await checkDiskSpace(resolveArchivesFolder(env));
   let local: LocalRuntime | null = null;
-  yield await found("key", async () => {
+  yield await runCheck("key", async () => {
     local = await openLocal({ env, log: createLogger("silent"), migrationsFolder, mayMigrate: false });
     return "matches the database";
   });
@@ -105,7 +105,7 @@ async function checkProxy(local: LocalRuntime, env: Env): Promise<Finding> {
     : { name: "proxies", result: "warning", text: fault };
 }
 
-async function found(name: string, work: () => Promise<string>): Promise<Finding> {
+async function runCheck(name: string, work: () => Promise<string>): Promise<Finding> {
   try {
     return { name, result: "pass", text: await work() };
   } catch (error) {
@@ -115,7 +115,7 @@ async function found(name: string, work: () => Promise<string>): Promise<Finding
 }
 
 async function askServer(env: Env): Promise<Finding> {
-  const address = toReachableAddress(ownAddress(env));
+  const address = toReachableAddress(formatOwnAddress(env));
   try {
     const answer = await fetch(`${address}/readyz`, {
       headers: { accept: "application/json" },

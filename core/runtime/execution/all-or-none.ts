@@ -8,7 +8,7 @@ type Deps = Parameters<typeof createExecute>[0];
  * Runs several changes as one: if one is rejected, none is applied. The rejection stays in the audit log. Only
  * operations that read or change the database can be included, because others can't be rolled back.
  */
-export async function allOrNone<T>(
+export async function executeAllOrNone<T>(
   { db, audit, ...rest }: Deps,
   work: (run: ReturnType<typeof createExecute>) => Promise<T>,
 ): Promise<T> {
@@ -17,8 +17,8 @@ export async function allOrNone<T>(
   try {
     const result = await db.transaction((tx) => {
       const joined: Database = { ...db, transaction: (inner) => inner(tx) };
-      const write: AuditService["write"] = async (subject, outcome, detail, own) => {
-        if (own !== undefined) return audit.write(subject, outcome, detail, own);
+      const write: AuditService["write"] = async (subject, outcome, detail, callerTx) => {
+        if (callerTx !== undefined) return audit.write(subject, outcome, detail, callerTx);
         refusals.push(() => audit.write(subject, outcome, detail));
         return 0;
       };

@@ -61,9 +61,9 @@ export function createExecute(deps: Deps) {
   ): Promise<z.output<Op["output"]>> {
     const startedMs = performance.now();
     try {
-      if (request.isAhead === true && !isQuiet(operation)) throw onlyWhenAsked();
+      if (request.isAhead === true && !isQuiet(operation)) throw createNotPreloadableError();
       const output = await perform(request.isAhead === true ? withoutRows(deps) : deps, operation, {
-        caller: signedIn(caller),
+        caller: requireCaller(caller),
         raw: input,
         request,
       });
@@ -83,10 +83,11 @@ export function createExecute(deps: Deps) {
   };
 }
 
-const onlyWhenAsked = () =>
+const createNotPreloadableError = () =>
   new AppError({ code: "forbidden", userMessage: "This can't be loaded together with a page." });
 
-const forbidden = (reason: string) => new AppError({ code: "forbidden", userMessage: `${reason}.` });
+const createForbiddenError = (reason: string) =>
+  new AppError({ code: "forbidden", userMessage: `${reason}.` });
 
 /** A quiet operation writes entries for refusals alone. */
 const withoutRows = (deps: Deps): Deps => ({ ...deps, repeats: { count: () => null } });
@@ -100,12 +101,16 @@ async function writeRefusal(
   if (detail !== null) await audit.write(refusal.subject, refusal.outcome, detail);
 }
 
-function signedIn(caller: Caller | null): Caller {
+function requireCaller(caller: Caller | null): Caller {
   if (caller !== null) return caller;
   throw new AppError({ code: "unauthenticated", userMessage: "Sign in to continue." });
 }
 
-function subjectOf(operation: AnyOperation, caller: Caller | null, request: RequestContext): ActSubject {
+function createInitialSubject(
+  operation: AnyOperation,
+  caller: Caller | null,
+  request: RequestContext,
+): ActSubject {
   return {
     action: operation.auditAction,
     caller,
@@ -116,7 +121,7 @@ function subjectOf(operation: AnyOperation, caller: Caller | null, request: Requ
   };
 }
 
-function verdictOf(
+function decideAccess(
   caller: Caller,
   permission: Permission | null,
   scopes: readonly Scope[] | null,
@@ -124,7 +129,7 @@ function verdictOf(
   return caller.kind === "system" ? { allowed: true } : evaluateAccess(caller, permission, scopes);
 }
 
-function reachFor(caller: Caller, permission: Permission | null): Reach {
+function getCallerReach(caller: Caller, permission: Permission | null): Reach {
   return caller.kind === "system" || permission === null ? null : computeReach(caller, permission);
 }
 
@@ -141,9 +146,9 @@ async function perform(
   operation: AnyOperation,
   { caller, raw, request }: { caller: Caller; raw: unknown; request: RequestContext },
 ) {
-  const subject = subjectOf(operation, caller, request);
+  const subject = createInitialSubject(operation, caller, request);
   const later: (() => unknown)[] = [];
-  const reach = reachFor(caller, operation.permission);
+  const reach = getCallerReach(caller, operation.permission);
   const context = (tx: Tx): ActContext => ({
     caller,
     request,
@@ -160,8 +165,8 @@ async function perform(
   const lacking = findSessionPolicyError(caller, operation.signIn);
   if (lacking?.code === "unauthenticated") return refuse(deps, call, raw, lacking);
   // A caller without the permission anywhere learns nothing else, not even whether the input is valid.
-  const somewhere = verdictOf(caller, operation.permission, null);
-  if (!somewhere.allowed) return refuse(deps, call, raw, forbidden(somewhere.reason));
+  const somewhere = decideAccess(caller, operation.permission, null);
+  if (!somewhere.allowed) return refuse(deps, call, raw, createForbiddenError(somewhere.reason));
 
   const input: unknown = parseInput(operation.input, raw);
   subject.reason = operation.reason?.(input) ?? null;
@@ -226,12 +231,12 @@ async function findTarget(
 async function authorise(deps: Deps, { operation, subject }: Call, target: OperationTarget): Promise<void> {
   const { caller } = subject;
   if (caller === null || target.scopes === undefined) return;
-  const verdict = verdictOf(caller, operation.permission, target.scopes);
+  const verdict = decideAccess(caller, operation.permission, target.scopes);
   if (verdict.allowed) return;
   await writeRefusal(deps, { subject, outcome: "denied", detail: `${verdict.reason}.` });
   const hidden =
-    operation.seenWith !== undefined && !verdictOf(caller, operation.seenWith, target.scopes).allowed;
-  throw hidden ? createNotFoundError(target.kind) : forbidden(verdict.reason);
+    operation.seenWith !== undefined && !decideAccess(caller, operation.seenWith, target.scopes).allowed;
+  throw hidden ? createNotFoundError(target.kind) : createForbiddenError(verdict.reason);
 }
 
 async function runAudited(
@@ -247,7 +252,7 @@ async function runAudited(
     case "read":
       return withFailureRow(deps, subject, async () => {
         const output = await operation.run(context(db.prisma), input);
-        const judged = judgedOf(operation, output);
+        const judged = judgeOutput(operation, output);
         if (judged !== null) await audit.write(subject, judged.outcome, judged.detail ?? words);
         return output;
       });
@@ -265,7 +270,7 @@ async function runAudited(
       // An intent always gets its own outcome.
       return withFailureRow({ audit }, subject, async () => {
         const output = await operation.run(context(db.prisma), input);
-        const judged = judgedOf(operation, output);
+        const judged = judgeOutput(operation, output);
         await audit.write(subject, judged?.outcome ?? "ok", judged?.detail ?? words);
         return output;
       });
@@ -286,7 +291,7 @@ async function runAudited(
 
 type Judged = { outcome: "ok" | "failed"; detail?: string } | null;
 
-const judgedOf = ({ judge }: AnyOperation, output: unknown): Judged =>
+const judgeOutput = ({ judge }: AnyOperation, output: unknown): Judged =>
   judge === undefined ? { outcome: "ok" } : judge(output);
 
 async function withFailureRow<T>(

@@ -20,9 +20,9 @@ export function createRefusalRows(clock: Clock) {
     words(address: string, words: string): string | null {
       const nowMs = clock.monotonicMs();
       const from = toClientNetwork(address);
-      const known = networks.get(from);
-      const isFresh = known !== undefined && nowMs - known.sinceMs < windowMs;
-      const entry = isFresh ? known : { sinceMs: nowMs, rows: 0 };
+      const previousEntry = networks.get(from);
+      const isFresh = previousEntry !== undefined && nowMs - previousEntry.sinceMs < windowMs;
+      const entry = isFresh ? previousEntry : { sinceMs: nowMs, rows: 0 };
       entry.rows += 1;
       if (!isFresh) {
         networks.delete(from);

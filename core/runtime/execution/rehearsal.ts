@@ -21,7 +21,7 @@ const refused: Partial<Record<keyof Operations, RehearsalLimit>> = {
  * The operations of a rehearsal. Those that would write outside of it fail at once. The clients of clusters and
  * destinations would refuse too, but a restore would then end with an unknown outcome.
  */
-export function forRehearsal(operations: Operations): Operations {
+export function restrictForRehearsal(operations: Operations): Operations {
   const replaced = Object.entries(refused).map(([name, limit]) => {
     const refuse = () => Promise.reject(createRehearsalError(limit));
     return [name, { ...operations[name as keyof Operations], before: refuse, run: refuse }];

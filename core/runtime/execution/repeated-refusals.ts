@@ -18,7 +18,7 @@ export type RepeatedRefusals = ReturnType<typeof createRepeatedRefusals>;
 type Held = { count: number; fromMs: number; toMs: number; last: Refusal };
 type Series = { count: number; lastMs: number; held: Held | null };
 
-const timeOf = (ms: number): string => new Date(ms).toISOString().replace(/\.\d+Z$/, "Z");
+const formatIsoSeconds = (ms: number): string => new Date(ms).toISOString().replace(/\.\d+Z$/, "Z");
 
 /**
  * Summarizes the refusals of a user or token that repeats an action, because a script in a loop would fill the audit
@@ -31,17 +31,17 @@ export function createRepeatedRefusals(deps: {
 }) {
   const { audit, clock, log } = deps;
   /** By caller, action and outcome. Targets and texts aren't part of the key, because callers choose them. */
-  const all = new Map<string, Series>();
+  const seriesByKey = new Map<string, Series>();
 
   async function summarize(): Promise<void> {
-    for (const [key, series] of all) {
+    for (const [key, series] of seriesByKey) {
       const { held } = series;
       if (held === null) {
-        if (clock.monotonicMs() - series.lastMs >= pauseMs) all.delete(key);
+        if (clock.monotonicMs() - series.lastMs >= pauseMs) seriesByKey.delete(key);
         continue;
       }
       const { count, fromMs, toMs, last } = held;
-      const more = `${pluralize(count, "more request")} from ${timeOf(fromMs)} to ${timeOf(toMs)}`;
+      const more = `${pluralize(count, "more request")} from ${formatIsoSeconds(fromMs)} to ${formatIsoSeconds(toMs)}`;
       await audit.write(last.subject, last.outcome, `Summary of ${more}. The last one: ${last.detail}`);
       // Only after the write, so that a failed one loses nothing. More can have come in the meantime.
       const now = series.held ?? held;
@@ -62,8 +62,8 @@ export function createRepeatedRefusals(deps: {
       const { caller, action } = refusal.subject;
       if (caller === null || caller.kind === "system") return refusal.detail;
       const key = `${requireTicketOwnerId(caller)} ${action} ${refusal.outcome}`;
-      const series = all.get(key) ?? { count: 0, lastMs: 0, held: null };
-      all.set(key, series);
+      const series = seriesByKey.get(key) ?? { count: 0, lastMs: 0, held: null };
+      seriesByKey.set(key, series);
       series.count += 1;
       series.lastMs = clock.monotonicMs();
       if (series.count < singleEntriesMax) return refusal.detail;

@@ -16,8 +16,8 @@ export function runShared(operation: AnyOperation, context: ActContext, input: u
   const queue = queues.get(operation) ?? { last: Promise.resolve(), waiting: new Map() };
   queues.set(operation, queue);
   const key = JSON.stringify([context.caller, input]);
-  const known = queue.waiting.get(key);
-  if (known !== undefined) return known;
+  const waitingRun = queue.waiting.get(key);
+  if (waitingRun !== undefined) return waitingRun;
   const run = queue.last.then(() => {
     queue.waiting.delete(key);
     return operation.run(context, input);

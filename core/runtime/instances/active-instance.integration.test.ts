@@ -6,7 +6,7 @@ import { createSecretBox } from "#core/kernel/secret-box.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { askPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
-import { postgresqlMigrationsOf } from "../database/open-records.ts";
+import { getPostgresqlMigrationsFolder } from "../database/open-records.ts";
 import { becomeActive } from "./active-instance.ts";
 
 const secret = "a secret that all instances share";
@@ -30,7 +30,7 @@ describe("an instance on PostgreSQL", () => {
     const lease = await start(secret);
     const db = await openPostgresql({
       url,
-      migrationsFolder: postgresqlMigrationsOf(migrationsFolder),
+      migrationsFolder: getPostgresqlMigrationsFolder(migrationsFolder),
       lease,
     });
     await writeKeyMark(db, computeKeyMark(createSecretBox(secret)));

@@ -11,10 +11,10 @@ import {
 import type { Env } from "#core/kernel/env.ts";
 import { type AppError, isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { postgresqlMigrationsOf } from "../database/open-records.ts";
-import { postgresqlSource } from "../database/postgresql-marks.ts";
+import { getPostgresqlMigrationsFolder } from "../database/open-records.ts";
+import { createPostgresqlSource } from "../database/postgresql-marks.ts";
 import { createWholeCheck } from "../database/whole-database.ts";
-import { assertKeyOf } from "../keyring/master-key.ts";
+import { assertKeyMatchesMark } from "../keyring/master-key.ts";
 import { removeDeletedWhileWaiting } from "./deleted-elsewhere.ts";
 
 /** How often a waiting instance checks whether it could take over. */
@@ -55,14 +55,14 @@ export function becomeActive({
   for (const warning of describeIgnoredParameters(url)) log.warn(warning);
   const useless = new AbortController();
   const check = createCheck({ env, url, migrationsFolder }, (error) => useless.abort(error));
-  const tidy = atMostEvery(tidyEveryMs, () =>
+  const tidy = throttle(tidyEveryMs, () =>
     removeDeletedWhileWaiting({ env, migrationsFolder, log }).catch((error: unknown) =>
       log.debug({ err: error }, "deleted snapshots could not be read"),
     ),
   );
   return holdLease({
-    ...postgresqlSource(env, url),
-    address: instanceAddress(env),
+    ...createPostgresqlSource(env, url),
+    address: getInstanceAddress(env),
     obstacle: createWholeCheck(env),
     onLost,
     log,
@@ -81,21 +81,21 @@ function createCheck(
   { env, url, migrationsFolder }: Pick<Options, "env" | "url" | "migrationsFolder">,
   onFault: (error: AppError) => void,
 ): () => void {
-  const assertKey = (known: string | null) =>
-    assertKeyOf({ env, dataFolder: path.resolve(env.SNAPKEEP_DATA) }, known);
+  const assertKey = (keyMark: string | null) =>
+    assertKeyMatchesMark({ env, dataFolder: path.resolve(env.SNAPKEEP_DATA) }, keyMark);
   const options = {
-    ...postgresqlSource(env, url),
-    migrationsFolder: postgresqlMigrationsOf(migrationsFolder),
+    ...createPostgresqlSource(env, url),
+    migrationsFolder: getPostgresqlMigrationsFolder(migrationsFolder),
     assertKey,
   };
-  return atMostEvery(checkEveryMs, () =>
+  return throttle(checkEveryMs, () =>
     checkPostgresql(options).catch((error: unknown) => {
       if (isAppError(error) && error.code === "conflict") onFault(error);
     }),
   );
 }
 
-function atMostEvery(everyMs: number, work: () => Promise<void>): () => void {
+function throttle(everyMs: number, work: () => Promise<void>): () => void {
   let dueMs = 0;
   return () => {
     if (performance.now() < dueMs) return;
@@ -108,23 +108,25 @@ function atMostEvery(everyMs: number, work: () => Promise<void>): () => void {
 export const tunnelMarks = { required: "#tunnel", preferred: "#tunnel-or-plain" };
 
 /** The address for other instances. One with `https:` belongs to a proxy, which has a certificate. */
-function instanceAddress(env: Env): string {
-  const origin = env.SNAPKEEP_INSTANCE_URL ?? ownOrigin(env);
+function getInstanceAddress(env: Env): string {
+  const origin = env.SNAPKEEP_INSTANCE_URL ?? buildOwnOrigin(env);
   const { SNAPKEEP_INSTANCE_ENCRYPTION: isWanted } = env;
   if (isWanted === false || !origin.startsWith("http:")) return origin;
   // Released settings have to keep working behind a service mesh, which can refuse tunnels.
   return `${origin}${isWanted === true ? tunnelMarks.required : tunnelMarks.preferred}`;
 }
 
-function ownOrigin({ SNAPKEEP_HOST: host, SNAPKEEP_PORT: port }: Env): string {
+function buildOwnOrigin({ SNAPKEEP_HOST: host, SNAPKEEP_PORT: port }: Env): string {
   const isEverywhere = host === "0.0.0.0" || host === "::";
-  const own = isEverywhere ? (outsideAddress() ?? "127.0.0.1") : host;
-  return `http://${isIPv6(own) ? `[${own}]` : own}:${port}`;
+  const ownHost = isEverywhere ? (findExternalAddress() ?? "127.0.0.1") : host;
+  return `http://${isIPv6(ownHost) ? `[${ownHost}]` : ownHost}:${port}`;
 }
 
 /** The first address of this host that other hosts can reach, IPv4 before IPv6. */
-function outsideAddress(): string | null {
-  const all = Object.values(networkInterfaces()).flatMap((each) => each ?? []);
-  const outside = all.filter(({ internal, address }) => !internal && !address.startsWith("fe80:"));
+function findExternalAddress(): string | null {
+  const interfaceAddresses = Object.values(networkInterfaces()).flatMap((each) => each ?? []);
+  const outside = interfaceAddresses.filter(
+    ({ internal, address }) => !internal && !address.startsWith("fe80:"),
+  );
   return (outside.find(({ family }) => family === "IPv4") ?? outside[0])?.address ?? null;
 }

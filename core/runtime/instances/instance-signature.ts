@@ -1,12 +1,12 @@
 import path from "node:path";
 import type { Env } from "#core/kernel/env.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
-import { keyOfWaiting } from "../keyring/master-key.ts";
+import { readStandbyKey } from "../keyring/master-key.ts";
 
 type Sign = (text: string) => string;
 
 /** Signs messages between the instances of one installation. */
-export const signatureOf =
+export const createInstanceSigner =
   (box: SecretBox): Sign =>
   (text) =>
     box.sign("instance", text);
@@ -19,23 +19,23 @@ export function createInstanceSignature(env: Env): () => Sign | null {
   const installation = { env, dataFolder: path.resolve(env.SNAPKEEP_DATA) };
   let box: SecretBox | null = null;
   let readMs = 0;
-  function latest(before: SecretBox): SecretBox {
+  function reloadKeyIfDue(before: SecretBox): SecretBox {
     if (performance.now() - readMs < readEveryMs) return before;
     readMs = performance.now();
     try {
-      return keyOfWaiting(installation) ?? before;
+      return readStandbyKey(installation) ?? before;
     } catch {
       // Requests are still passed on while the shared folder can't be read.
       return before;
     }
   }
   return () => {
-    box ??= keyOfWaiting(installation);
-    const known = box;
-    if (known === null) return null;
+    box ??= readStandbyKey(installation);
+    const initialBox = box;
+    if (initialBox === null) return null;
     return (text) => {
-      box = latest(box ?? known);
-      return signatureOf(box)(text);
+      box = reloadKeyIfDue(box ?? initialBox);
+      return createInstanceSigner(box)(text);
     };
   };
 }

@@ -21,7 +21,7 @@ export async function readConsequences(
 ) {
   const { prisma } = db;
   const files = [toKeyFilePath(dataFolder), ...listOldKeyFiles(dataFolder)];
-  const fileOf = (mark: string) => files.find((file) => markInFile(file) === mark) ?? null;
+  const findKeyFileByMark = (mark: string) => files.find((file) => markInFile(file) === mark) ?? null;
   const backups = await prisma.auditEntry.findMany({
     where: { action: "records.backup" },
     orderBy: { entry: "asc" },
@@ -30,24 +30,24 @@ export async function readConsequences(
   return {
     database: db.dialect.database,
     /** The file with the new key; null: it is set as SNAPKEEP_SECRET. */
-    keyFile: fileOf(computeKeyMark(box)),
+    keyFile: findKeyFileByMark(computeKeyMark(box)),
     /** Oldest first. */
-    oldKeys: box.generations.earlier.map(({ at, mark }) => ({ until: at, file: fileOf(mark) })),
+    oldKeys: box.generations.earlier.map(({ at, mark }) => ({ until: at, file: findKeyFileByMark(mark) })),
     /** When `snapkeep backup` wrote a file, as far as the audit log in the database reaches. */
     backupFileTimes: backups.map(({ at }) => at.toISOString()),
     upgradeCopies: readdirSync(dataFolder)
       .filter((name) => name.startsWith(`${databaseName}.before-`) && /\d$/.test(name))
       .map((name) => path.join(dataFolder, name)),
-    clusters: await clustersIn(db),
-    destinations: await destinationsIn(db, box),
-    channels: await channelsIn(db, box),
+    clusters: await readClusterSecretFacts(db),
+    destinations: await readDestinationSecretFacts(db, box),
+    channels: await listChannelsWithSecrets(db, box),
     usersWithApps: apps.map(({ user }) => user.username ?? user.name).sort(),
     /** They don't depend on the key, and no user's removal ends them. */
     commandLineTokens: await prisma.apiToken.count({ where: { makerId: null, revokedAt: null } }),
   };
 }
 
-async function clustersIn({ prisma }: Database) {
+async function readClusterSecretFacts({ prisma }: Database) {
   return (await prisma.cluster.findMany({ orderBy: { name: "asc" } })).map((cluster) => ({
     name: cluster.name,
     isFromEnvironment: cluster.source === "environment",
@@ -57,7 +57,7 @@ async function clustersIn({ prisma }: Database) {
   }));
 }
 
-async function destinationsIn({ prisma }: Database, box: Keyring) {
+async function readDestinationSecretFacts({ prisma }: Database, box: Keyring) {
   const contexts = encryptedColumns.Destination;
   const backedUp = await prisma.setting.findMany({ where: { key: { startsWith: toBackupSettingKey("") } } });
   return (await prisma.destination.findMany({ orderBy: { name: "asc" } })).map((row) => {
@@ -77,7 +77,7 @@ async function destinationsIn({ prisma }: Database, box: Keyring) {
 }
 
 /** The names of those with a secret. The URL of most kinds is one. */
-async function channelsIn({ prisma }: Database, box: Keyring): Promise<string[]> {
+async function listChannelsWithSecrets({ prisma }: Database, box: Keyring): Promise<string[]> {
   return (await prisma.channel.findMany({ orderBy: { name: "asc" } })).flatMap(
     ({ id, name, sealedConfig }) => {
       const text = openIfFits(box, sealedConfig, encryptedColumns.Channel.sealedConfig(id));

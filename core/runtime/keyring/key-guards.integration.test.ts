@@ -8,7 +8,7 @@ import { makeTempFolder } from "#testing/leftovers.ts";
 import { refusal } from "#testing/refusal.ts";
 import { openTestDatabase } from "#testing/test-records.ts";
 import { assertCurrent, createKeyring, readKeyring, replaceKeyring } from "./keyring.ts";
-import { assertKeyOf, keyOfCommand, keyOfServer } from "./master-key.ts";
+import { assertKeyMatchesMark, keyOfCommand, loadServerKeyring } from "./master-key.ts";
 
 const keyOf = (name: string) => name.padEnd(40, "-");
 const [ownKey, otherKey] = [keyOf("own"), keyOf("other")];
@@ -43,8 +43,8 @@ it.each<[string, RegExp, Record<string, string>]>([
   ["no key", /another key/, {}],
 ])("with %s, the server, a command and an upgrade of a database say %s", async (_, result, files) => {
   const installation = installationWith(files);
-  const upgrade = async () => assertKeyOf(installation, markOfKey(ownKey));
-  expect(await refusal(keyOfServer(installation))).toMatch(result);
+  const upgrade = async () => assertKeyMatchesMark(installation, markOfKey(ownKey));
+  expect(await refusal(loadServerKeyring(installation))).toMatch(result);
   expect(await refusal(keyOfCommand(installation))).toMatch(result);
   expect(await refusal(upgrade())).toMatch(result);
   expect(await readKeyMark(db)).toBe(markOfKey(ownKey));
@@ -54,7 +54,7 @@ it.each<[string, RegExp, Record<string, string>]>([
 it("only the server replaces a key that is declared lost", async () => {
   const installation = installationWith({ "secret.key": otherKey }, { SNAPKEEP_KEY_LOST: "true" });
   expect(await refusal(keyOfCommand(installation))).toMatch("another key");
-  await keyOfServer(installation);
+  await loadServerKeyring(installation);
   expect(await readKeyMark(db)).toBe(markOfKey(otherKey));
 });
 

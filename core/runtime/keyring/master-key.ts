@@ -27,20 +27,20 @@ export const newKey = (): string => randomBytes(32).toString("base64url");
  * audit log signed with another key would break the chain forever, like manipulated ones.
  * @throws AppError `conflict` if the database has another key, unless SNAPKEEP_KEY_LOST confirms that it is lost.
  */
-export async function keyOfServer(
+export async function loadServerKeyring(
   installation: Installation & { db: Database; log: Logger },
 ): Promise<Keyring> {
   const { env, dataFolder, db, log } = installation;
-  const known = await readKeyMark(db);
+  const keyMark = await readKeyMark(db);
   const isLost = env.SNAPKEEP_KEY_LOST === true;
-  const key = readKey(installation, known, known === null || isLost);
-  if (key !== null && markOfKey(key) === known) {
+  const key = readKey(installation, keyMark, keyMark === null || isLost);
+  if (key !== null && markOfKey(key) === keyMark) {
     if (isLost) log.warn("SNAPKEEP_KEY_LOST is set, but the key is correct; remove this setting");
     return readKeyring(db, key);
   }
-  if (key === null || (known !== null && !isLost)) throw otherKey(installation, known);
+  if (key === null || (keyMark !== null && !isLost)) throw createWrongKeyError(installation, keyMark);
   await writeKeyMark(db, markOfKey(key));
-  if (known !== null)
+  if (keyMark !== null)
     log.error(
       { dataFolder },
       "SNAPKEEP_KEY_LOST: using a new instance key. The audit log hash chain is broken here, and Consul tokens have to be entered again",
@@ -52,10 +52,10 @@ export async function keyOfServer(
  * Checks the key before the database is migrated, so that the previous version can still use it after a mistake.
  * @throws AppError `conflict`
  */
-export function assertKeyOf(installation: Installation, known: string | null): void {
-  if (known === null || installation.env.SNAPKEEP_KEY_LOST === true) return;
-  const key = readKey(installation, known, false);
-  if (key === null || markOfKey(key) !== known) throw otherKey(installation, known);
+export function assertKeyMatchesMark(installation: Installation, keyMark: string | null): void {
+  if (keyMark === null || installation.env.SNAPKEEP_KEY_LOST === true) return;
+  const key = readKey(installation, keyMark, false);
+  if (key === null || markOfKey(key) !== keyMark) throw createWrongKeyError(installation, keyMark);
 }
 
 /**
@@ -63,29 +63,35 @@ export function assertKeyOf(installation: Installation, known: string | null): v
  * @throws AppError `conflict`
  */
 export const keyOfCommand = async (installation: Installation & { db: Database }): Promise<Keyring> =>
-  readKeyring(installation.db, await instanceKeyOf(installation));
+  readKeyring(installation.db, await readVerifiedInstanceKey(installation));
 
 /** @throws AppError `conflict` if it isn't that of the database. */
-export async function instanceKeyOf(installation: Installation & { db: Database }): Promise<string> {
-  const known = await readKeyMark(installation.db);
-  const key = readKey(installation, known, false);
-  if (key !== null && (known === null || markOfKey(key) === known)) return key;
-  throw otherKey(installation, known);
+export async function readVerifiedInstanceKey(
+  installation: Installation & { db: Database },
+): Promise<string> {
+  const keyMark = await readKeyMark(installation.db);
+  const key = readKey(installation, keyMark, false);
+  if (key !== null && (keyMark === null || markOfKey(key) === keyMark)) return key;
+  throw createWrongKeyError(installation, keyMark);
 }
 
 /** The key for a waiting instance; null until the first instance has created it. */
-export function keyOfWaiting(installation: Installation): SecretBox | null {
+export function readStandbyKey(installation: Installation): SecretBox | null {
   const key = readKey(installation, null, false);
   return key === null ? null : createSecretBox(key);
 }
 
 /**
  * Uses SNAPKEEP_SECRET, or else the key file; null if there is neither and none may be created.
- * @param known the mark in the database
+ * @param keyMark the mark in the database
  */
-function readKey({ env, dataFolder }: Installation, known: string | null, mayCreate: boolean): string | null {
+function readKey(
+  { env, dataFolder }: Installation,
+  keyMark: string | null,
+  mayCreate: boolean,
+): string | null {
   if (env.SNAPKEEP_SECRET !== undefined) return env.SNAPKEEP_SECRET;
-  settleKeyFile(dataFolder, known);
+  settleKeyFile(dataFolder, keyMark);
   const file = toKeyFilePath(dataFolder);
   if (!existsSync(file)) {
     if (!mayCreate) return null;
@@ -93,10 +99,10 @@ function readKey({ env, dataFolder }: Installation, known: string | null, mayCre
     inheritFolderOwner(file);
   }
   makePrivateIfOwn(file);
-  return checked(readFileSync(file, "utf8").trim(), file);
+  return requireLongSecret(readFileSync(file, "utf8").trim(), file);
 }
 
-function checked(secret: string, where: string): string {
+function requireLongSecret(secret: string, where: string): string {
   if (secret.length >= secretCharsMin) return secret;
   throw new AppError({
     code: "invalid_input",
@@ -104,26 +110,26 @@ function checked(secret: string, where: string): string {
   });
 }
 
-function otherKey({ env, dataFolder }: Installation, known: string | null): AppError {
+function createWrongKeyError({ env, dataFolder }: Installation, keyMark: string | null): AppError {
   const file = toKeyFilePath(dataFolder);
   return new AppError({
     code: "conflict",
-    userMessage: `The database in ${dataFolder} was encrypted with another key. ${whereLooked(env, file)} ${wayOn({ env, dataFolder }, known)}`,
+    userMessage: `The database in ${dataFolder} was encrypted with another key. ${describeKeyLookup(env, file)} ${describeKeyRemedy({ env, dataFolder }, keyMark)}`,
   });
 }
 
-function whereLooked(env: Env, file: string): string {
+function describeKeyLookup(env: Env, file: string): string {
   if (env.SNAPKEEP_SECRET !== undefined) return "The key in SNAPKEEP_SECRET doesn't match.";
   return existsSync(file)
     ? `SNAPKEEP_SECRET is not set, and the key in ${file} doesn't match.`
     : `SNAPKEEP_SECRET is not set, and ${file} doesn't exist.`;
 }
 
-function wayOn({ env, dataFolder }: Installation, known: string | null): string {
+function describeKeyRemedy({ env, dataFolder }: Installation, keyMark: string | null): string {
   const file = toKeyFilePath(dataFolder);
-  if (env.SNAPKEEP_SECRET !== undefined && isKeyFileOf(dataFolder, known))
+  if (env.SNAPKEEP_SECRET !== undefined && isKeyFileOf(dataFolder, keyMark))
     return `The correct key is in ${file}. Unset SNAPKEEP_SECRET.`;
-  const old = listOldKeyFiles(dataFolder).find((one) => markInFile(one) === known);
+  const old = listOldKeyFiles(dataFolder).find((oldFile) => markInFile(oldFile) === keyMark);
   if (old !== undefined)
     return `The database is from before a rotation, and its key is in ${old}. Move ${file} away, and copy that file in its place.`;
   return (

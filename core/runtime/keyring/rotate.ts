@@ -19,9 +19,9 @@ import { createSystemRequest, createSystemSubject } from "#core/platform/audit/i
 import { createRecords } from "../services/records.ts";
 import { type Consequences, readConsequences } from "./consequences.ts";
 import { encryptAgain } from "./encrypt-again.ts";
-import { chainKeyOf, createKeyring, type Keyring, readKeyring, replaceKeyring } from "./keyring.ts";
-import { instanceKeyOf, newKey } from "./master-key.ts";
-import { whileStopped } from "./while-stopped.ts";
+import { createKeyring, deriveChainKey, type Keyring, readKeyring, replaceKeyring } from "./keyring.ts";
+import { newKey, readVerifiedInstanceKey } from "./master-key.ts";
+import { runWhileStopped } from "./while-stopped.ts";
 
 type Counts = { secrets: number; lost: number; sessions: number };
 export type Rotation = Consequences & {
@@ -41,11 +41,11 @@ type Installation = { env: Env; dataFolder: string; log: Logger; db: Database };
 export function rotateKey(options: { env: Env; migrationsFolder: string; log: Logger }): Promise<Rotation> {
   const { env } = options;
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
-  return whileStopped({ ...options, dataFolder }, async (db) => {
+  return runWhileStopped({ ...options, dataFolder }, async (db) => {
     const installation = { ...options, dataFolder, db };
     const key = env.SNAPKEEP_NEW_SECRET ?? newKey();
-    const counts = (await isDone(db, key)) ? null : await rotateTo(key, installation);
-    const compactFault = await compact(db);
+    const counts = (await isDone(db, key)) ? null : await rotateToKey(key, installation);
+    const compactFault = await compactDatabase(db);
     return { counts, compactFault, ...(await readConsequences(installation, await readKeyring(db, key))) };
   });
 }
@@ -55,9 +55,9 @@ async function isDone(db: Database, key: string): Promise<boolean> {
   return (await readKeyring(db, key)).generations.earlier.length > 0;
 }
 
-async function rotateTo(key: string, installation: Installation): Promise<Counts> {
+async function rotateToKey(key: string, installation: Installation): Promise<Counts> {
   const { env, dataFolder, db } = installation;
-  const old = await instanceKeyOf(installation);
+  const old = await readVerifiedInstanceKey(installation);
   const before = await readKeyring(db, old);
   assertNew(key, before, env);
   const { audit } = createRecords({ ...installation, box: before, clock: systemClock, version });
@@ -70,7 +70,7 @@ async function rotateTo(key: string, installation: Installation): Promise<Counts
     const encrypted = await encryptAgain(before, after, tx);
     const sessions = await changeSignInKey(before, after, tx);
     const detail = `${pluralize(encrypted.secrets, "secret")} encrypted again, ${pluralize(sessions, "session")} ended`;
-    const lastEntry = await audit.changeKey(subjectOfRotation(), detail, chainKeyOf(secret), tx);
+    const lastEntry = await audit.changeKey(createRotationSubject(), detail, deriveChainKey(secret), tx);
     await replaceKeyring(db, before, { instanceKey: key, secret, lastEntry, at: new Date().toISOString() });
     return { ...encrypted, sessions };
   });
@@ -88,7 +88,7 @@ function assertNew(key: string, before: Keyring, env: Env): void {
     throw refuse(`SNAPKEEP_NEW_SECRET is the current key or an earlier one. Use a new key. ${example}`);
 }
 
-const subjectOfRotation = () => ({
+const createRotationSubject = () => ({
   ...createSystemSubject({
     action: "key.rotate",
     by: `command line (${readProcessUserName()})`,
@@ -98,7 +98,7 @@ const subjectOfRotation = () => ({
 });
 
 /** SQLite leaves replaced values in free space, and backups in destinations copy that, too. */
-async function compact(db: Database): Promise<string | null> {
+async function compactDatabase(db: Database): Promise<string | null> {
   if (db.dialect.database !== "sqlite") return null;
   try {
     await db.prisma.$executeRawUnsafe("VACUUM");

@@ -9,10 +9,10 @@ import {
 import type { Env } from "#core/kernel/env.ts";
 import { createConflictError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { openBesideServer, postgresqlMigrationsOf } from "../database/open-records.ts";
-import { postgresqlSource } from "../database/postgresql-marks.ts";
+import { getPostgresqlMigrationsFolder, openBesideServer } from "../database/open-records.ts";
+import { createPostgresqlSource } from "../database/postgresql-marks.ts";
 import { createWholeCheck } from "../database/whole-database.ts";
-import { ownAddress } from "../services/records.ts";
+import { formatOwnAddress } from "../services/records.ts";
 
 type Options = { env: Env; dataFolder: string; migrationsFolder: string; log: Logger };
 type Work<T> = (db: Database) => Promise<T>;
@@ -24,7 +24,7 @@ const leaseWaitMs = 8_000;
  * Runs `work` while no server and no second rotation can use the database. It doesn't check the key.
  * @throws AppError `conflict` if one does.
  */
-export function whileStopped<T>(options: Options, work: Work<T>): Promise<T> {
+export function runWhileStopped<T>(options: Options, work: Work<T>): Promise<T> {
   const url = readDatabaseUrl(options.env);
   return url === null ? withFile(options, work) : withLease({ ...options, url }, work);
 }
@@ -55,22 +55,22 @@ function lockOutBackups(dataFolder: string): () => void {
 
 async function withLease<T>(options: Options & { url: string }, work: Work<T>): Promise<T> {
   const { env, url, log } = options;
-  const source = postgresqlSource(env, url);
+  const source = createPostgresqlSource(env, url);
   const refused = new AbortController();
-  let lose: (error: Error) => void = () => undefined;
+  let rejectAsLost: (error: Error) => void = () => undefined;
   const lost = new Promise<never>((_, reject) => {
-    lose = reject;
+    rejectAsLost = reject;
   });
   lost.catch(() => undefined);
   let firstMs: number | null = null;
   const lease = await holdLease({
     ...source,
-    address: ownAddress(env),
+    address: formatOwnAddress(env),
     obstacle: createWholeCheck(env),
     log,
     signal: refused.signal,
     onLost: (reason) =>
-      lose(createConflictError(`${reason} Stop all instances, then run this command again.`)),
+      rejectAsLost(createConflictError(`${reason} Stop all instances, then run this command again.`)),
     onWaiting({ active, fault }) {
       firstMs ??= performance.now();
       if (performance.now() - firstMs < leaseWaitMs || (fault ?? active) === null) return;
@@ -79,7 +79,7 @@ async function withLease<T>(options: Options & { url: string }, work: Work<T>): 
     },
   });
   try {
-    const migrationsFolder = postgresqlMigrationsOf(options.migrationsFolder);
+    const migrationsFolder = getPostgresqlMigrationsFolder(options.migrationsFolder);
     const db = await openPostgresql({ ...source, migrationsFolder, lease, mayMigrate: false });
     return await Promise.race([work(db).finally(db.close), lost]);
   } finally {

@@ -5,14 +5,15 @@ import { sendHttp } from "#core/monitoring/channels/index.ts";
 import type { Receiver } from "#core/platform/audit/index.ts";
 
 /** The receivers of audit entries that the settings name. */
-export function auditReceivers(env: Env, targets: TargetPolicy): Receiver[] {
+export function createAuditReceivers(env: Env, targets: TargetPolicy): Receiver[] {
   const receivers: Receiver[] = [];
   if (env.SNAPKEEP_AUDIT_STDOUT === true) receivers.push({ name: "standard output", send: print });
-  if (env.SNAPKEEP_AUDIT_URL !== undefined) receivers.push(webhook(env, env.SNAPKEEP_AUDIT_URL, targets));
+  if (env.SNAPKEEP_AUDIT_URL !== undefined)
+    receivers.push(createWebhookReceiver(env, env.SNAPKEEP_AUDIT_URL, targets));
   return receivers;
 }
 
-function webhook(env: Env, firstUrl: string, targets: TargetPolicy): Receiver {
+function createWebhookReceiver(env: Env, firstUrl: string, targets: TargetPolicy): Receiver {
   const readUrl = followSecret(env, "SNAPKEEP_AUDIT_URL");
   const readAuthorization = followSecret(env, "SNAPKEEP_AUDIT_AUTHORIZATION");
   // The rest of the URL can be a secret, and replacing that must not send the whole log again.

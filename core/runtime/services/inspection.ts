@@ -10,7 +10,7 @@ import { createChoiceStore, createFindToRestore } from "#core/restore/full/index
 import type { TestIntervals } from "../base.ts";
 import type { NotificationServices } from "./notifications.ts";
 import type { SnapshotServices } from "./snapshots.ts";
-import { filesIn } from "./stores.ts";
+import { createFolderStore } from "./stores.ts";
 
 export type InspectionServices = ReturnType<typeof wireInspection>;
 
@@ -63,8 +63,8 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
   });
   const comparisons = createComparisonService({
     ...deps,
-    live: filesIn(dataFolder, "comparisons", "live"),
-    results: filesIn(dataFolder, "comparisons", "differences"),
+    live: createFolderStore(dataFolder, "comparisons", "live"),
+    results: createFolderStore(dataFolder, "comparisons", "differences"),
   });
   const growth = createGrowth({ store: stores.changes, contents });
   return { findToRestore, outages, losses, changes, summarizer, comparisons, growth };

@@ -18,7 +18,7 @@ type WriteStores = {
 
 /** Snapkeep's own writes to datacenters, which explain missing or restored records. */
 export function createOwnWrites({ restores, partialRestores }: WriteStores, plans: PartialRestoreFiles) {
-  async function deletionsIn(dc: Datacenter, since: Date, until: Date) {
+  async function listDeletingPlans(dc: Datacenter, since: Date, until: Date) {
     return (await partialRestores.listInEffect(dc, since, until)).flatMap((row) => {
       const { id, snapshotId, appliedAt: at } = row;
       const count = parseFacts(row).counts.delete;
@@ -38,7 +38,7 @@ export function createOwnWrites({ restores, partialRestores }: WriteStores, plan
         undone: undone.flatMap(({ undoneAt, ...row }) =>
           undoneAt === null ? [] : [{ at: undoneAt, removed: estimateRemovedByUndo(row) }],
         ),
-        deletions: await deletionsIn(dc, since, until),
+        deletions: await listDeletingPlans(dc, since, until),
       };
     },
 
@@ -46,7 +46,7 @@ export function createOwnWrites({ restores, partialRestores }: WriteStores, plan
     async readDeletedNames(dc: Datacenter, since: Date, until: Date) {
       const keys = createNameSet();
       const configEntries = new Set<string>();
-      for (const plan of await deletionsIn(dc, since, until))
+      for (const plan of await listDeletingPlans(dc, since, until))
         for await (const { kind, id } of readDeletedItems(plans, plan.id))
           if (kind === "kv") keys.add(Buffer.from(id, "base64url"));
           else configEntries.add(id);
@@ -61,11 +61,11 @@ export function createOwnWrites({ restores, partialRestores }: WriteStores, plan
     /** The IDs of the snapshots that were restored, in full or in part. A rollback repairs no deletion. */
     async restoredFrom(dc: Datacenter, since: Date, until: Date): Promise<string[]> {
       const restore = await restores.lastReplacing(dc, since, until);
-      const all = [
+      const appliedRestores = [
         ...(restore?.returnOf === null ? [restore] : []),
         ...(await partialRestores.listInEffect(dc, since, until)),
       ];
-      return [...new Set(all.map(({ snapshotId }) => snapshotId))];
+      return [...new Set(appliedRestores.map(({ snapshotId }) => snapshotId))];
     },
 
     /** When something was last written back. */

@@ -22,8 +22,8 @@ import {
   createSeenDatacenters,
 } from "#core/platform/clusters/index.ts";
 import { createTokenService, createTokenStore } from "#core/platform/tokens/index.ts";
-import { assertCurrent, chainKeysOf, fingerprintKeyOf, type Keyring } from "../keyring/keyring.ts";
-import { auditReceivers } from "./audit-receivers.ts";
+import { assertCurrent, chainKeysOf, deriveFingerprintKey, type Keyring } from "../keyring/keyring.ts";
+import { createAuditReceivers } from "./audit-receivers.ts";
 
 export type RecordsDeps = {
   env: Env;
@@ -40,7 +40,7 @@ export type RecordsDeps = {
 /** The services that only need the database, for the server and the command line. */
 export function createRecords({ env, db, box, clock, log, dataFolder, version, whenActive }: RecordsDeps) {
   const targets = createTargetPolicy(env.SNAPKEEP_PRIVATE_TARGETS, readNonConsulProxies(env));
-  const baseUrl = env.SNAPKEEP_BASE_URL ?? toReachableAddress(ownAddress(env));
+  const baseUrl = env.SNAPKEEP_BASE_URL ?? toReachableAddress(formatOwnAddress(env));
   const chainKeys = chainKeysOf(box);
   const anchorUrl = followSecret(env, "SNAPKEEP_AUDIT_ANCHOR_URL");
   const audit = createAuditService({
@@ -56,7 +56,7 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version, w
       everyMs: env.SNAPKEEP_AUDIT_ANCHOR_MINUTES * 60_000,
       post: (url, anchor) => postJson(anchorUrl() ?? url, anchor, targets),
     },
-    receivers: auditReceivers(env, targets),
+    receivers: createAuditReceivers(env, targets),
   });
   const managed = createManagedSettings();
   const clusters = createClusterService({
@@ -110,7 +110,7 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version, w
     baseUrl,
     chainKeys,
     /** The key for the fingerprints of secrets in the index of an archive's contents. */
-    fingerprintKey: fingerprintKeyOf(box),
+    fingerprintKey: deriveFingerprintKey(box),
     archivesFolder: resolveArchivesFolder(env),
     audit,
     clusters,
@@ -121,6 +121,6 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version, w
 }
 
 /** The server's own address, used if none is configured. */
-export function ownAddress({ SNAPKEEP_HOST: host, SNAPKEEP_PORT: port }: Env): string {
+export function formatOwnAddress({ SNAPKEEP_HOST: host, SNAPKEEP_PORT: port }: Env): string {
   return `http://${isIPv6(host) ? `[${host}]` : host}:${port}`;
 }

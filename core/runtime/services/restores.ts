@@ -6,7 +6,7 @@ import { createPartialRestoreService } from "#core/restore/partial/index.ts";
 import type { InspectionServices } from "./inspection.ts";
 import type { NotificationServices } from "./notifications.ts";
 import type { SnapshotServices } from "./snapshots.ts";
-import { filesIn, plansFolderIn } from "./stores.ts";
+import { createFolderStore, getPlansFolder } from "./stores.ts";
 
 /** Restores, partial restores and drills. */
 export function wireRestores(deps: SnapshotServices & InspectionServices & NotificationServices) {
@@ -29,7 +29,7 @@ export function wireRestores(deps: SnapshotServices & InspectionServices & Notif
     store: stores.restores,
     preflights,
     countWritingPartialRestores: partialRestoresIn,
-    checks: filesIn(dataFolder, "restores", "checks"),
+    checks: createFolderStore(dataFolder, "restores", "checks"),
     idleTimeoutMs: env.SNAPKEEP_IDLE_TIMEOUT_MS,
     answerTimeoutMs: env.SNAPKEEP_FIRST_BYTE_TIMEOUT_MS,
     watchMs: env.SNAPKEEP_RESTORE_WATCH_MS,
@@ -39,7 +39,7 @@ export function wireRestores(deps: SnapshotServices & InspectionServices & Notif
     ...deps,
     store: stores.partialRestores,
     restores: stores.restores,
-    folder: plansFolderIn(dataFolder),
+    folder: getPlansFolder(dataFolder),
     timeouts: { firstByteMs: env.SNAPKEEP_FIRST_BYTE_TIMEOUT_MS, idleMs: env.SNAPKEEP_IDLE_TIMEOUT_MS },
   });
   const drills = createDrillService({

@@ -16,7 +16,7 @@ import { createPartialRestoreFiles } from "#core/restore/partial/index.ts";
 import type { CommonBase, TestIntervals } from "../base.ts";
 import { createOwnWrites } from "./own-writes.ts";
 import { findRestoringDatacenters } from "./restoring-datacenters.ts";
-import { createStores, plansFolderIn } from "./stores.ts";
+import { createStores, getPlansFolder } from "./stores.ts";
 
 export type SnapshotServices = ReturnType<typeof wireSnapshots>;
 
@@ -24,7 +24,7 @@ export type SnapshotServices = ReturnType<typeof wireSnapshots>;
 export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
   const { db, deletion, env, events } = deps;
   const stores = createStores(db);
-  const plans = createPartialRestoreFiles(plansFolderIn(deps.dataFolder), deps.box);
+  const plans = createPartialRestoreFiles(getPlansFolder(deps.dataFolder), deps.box);
   const ownWrites = createOwnWrites(stores, plans);
   const bytesPerDay = env.SNAPKEEP_CHECK_GB_PER_DAY * 1e9;
   const isRestoring = async () => (await stores.restores.busyAnywhere()) > 0;

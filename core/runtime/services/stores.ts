@@ -31,7 +31,7 @@ export function createStores(db: Database) {
 }
 
 /** A folder for temporary archives and results. */
-export const filesIn = (...folder: string[]) => createLocalStore(path.join(...folder));
+export const createFolderStore = (...folder: string[]) => createLocalStore(path.join(...folder));
 
 /** The folder for the plans of partial restores. */
-export const plansFolderIn = (dataFolder: string): string => path.join(dataFolder, "recoveries");
+export const getPlansFolder = (dataFolder: string): string => path.join(dataFolder, "recoveries");

@@ -56,18 +56,18 @@ const azureClouds: Record<string, string> = {
 };
 
 /** Whether the agent uses this location. The documented example lists all of them, with empty values. */
-export function isInUse(kind: string, found: Record<string, string>): boolean {
+export function isInUse(kind: string, agentSettings: Record<string, string>): boolean {
   const requiredKey = {
     local_storage: "path",
     aws_storage: "s3_bucket",
     azure_blob_storage: "container_name",
     google_storage: "bucket",
   }[kind];
-  return requiredKey === undefined || Boolean(found[requiredKey]);
+  return requiredKey === undefined || Boolean(agentSettings[requiredKey]);
 }
 
 /** Ignores keys that need a session token, because they expire within hours. */
-export function lastingOf({ ...found }: Record<string, string>): Record<string, string> {
+export function omitTemporaryCredentials({ ...found }: Record<string, string>): Record<string, string> {
   if (found.session_token) {
     delete found.access_key_id;
     delete found.secret_access_key;
@@ -76,15 +76,21 @@ export function lastingOf({ ...found }: Record<string, string>): Record<string, 
 }
 
 export const isKnownOf = (kind: string, key: string): boolean => Object.hasOwn(knownKeys[kind] ?? {}, key);
-export const otherKey = (key: string) => (Object.hasOwn(otherKeys, key) ? otherKeys[key] : undefined);
+export const findUnmappedSetting = (key: string) =>
+  Object.hasOwn(otherKeys, key) ? otherKeys[key] : undefined;
 
 /**
  * @returns the reason if Snapkeep can't use the location
  * @throws AppError with the name of an invalid value
  */
-export function destinationOfAgent(kind: string, found: Record<string, string>): DriverConfig | string {
-  const given = Object.fromEntries(
-    Object.entries(knownKeys[kind] ?? {}).flatMap(([key, name]) => (found[key] ? [[name, found[key]]] : [])),
+export function convertAgentDestination(
+  kind: string,
+  agentSettings: Record<string, string>,
+): DriverConfig | string {
+  const driverFields = Object.fromEntries(
+    Object.entries(knownKeys[kind] ?? {}).flatMap(([key, name]) =>
+      agentSettings[key] ? [[name, agentSettings[key]]] : [],
+    ),
   );
   const read = (config: object): DriverConfig => {
     const parsed = readInput(driverConfig, config);
@@ -96,17 +102,17 @@ export function destinationOfAgent(kind: string, found: Record<string, string>):
   };
   switch (kind) {
     case "local_storage": {
-      const { path: folder = "" } = given;
+      const { path: folder = "" } = driverFields;
       // From which folder the agent was started isn't known here, so a relative path is refused.
       return read({ kind: "folder", path: path.isAbsolute(folder) ? path.resolve(folder) : folder });
     }
     case "aws_storage": {
-      const prefix = `${(given.prefix ?? "consul-snapshot").replace(/\/$/, "")}/`;
-      return read({ kind: "s3", ...given, prefix });
+      const prefix = `${(driverFields.prefix ?? "consul-snapshot").replace(/\/$/, "")}/`;
+      return read({ kind: "s3", ...driverFields, prefix });
     }
     case "azure_blob_storage": {
-      const { environment = "", account = "", ...others } = given;
-      if (found.service_principal_id && others.key === undefined)
+      const { environment = "", account = "", ...others } = driverFields;
+      if (agentSettings.service_principal_id && others.key === undefined)
         return `${noPrincipal} Add the container on the Destinations page.`;
       if (others.key === undefined && account !== "")
         return "It has no account key. Add the container on the Destinations page, with a key or the host's identity.";
@@ -120,7 +126,7 @@ export function destinationOfAgent(kind: string, found: Record<string, string>):
   }
 }
 
-export function nameOfDestination(config: DriverConfig): string {
+export function suggestDestinationName(config: DriverConfig): string {
   switch (config.kind) {
     case "folder":
       return config.path;

@@ -3,14 +3,22 @@ import { readCaFromFile, readCaFromFolder, readPem } from "#core/engine/consul/i
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import {
   agentDestinations,
-  destinationOfAgent,
+  convertAgentDestination,
+  findUnmappedSetting,
   isInUse,
   isKnownOf,
-  lastingOf,
-  nameOfDestination,
-  otherKey,
+  omitTemporaryCredentials,
+  suggestDestinationName,
 } from "./agent-destinations.ts";
-import { countOf, flagOf, isObject, isUnset, type JsonObject, minutesOf, textOf } from "./agent-values.ts";
+import {
+  isObject,
+  isUnset,
+  type JsonObject,
+  parseAgentCount,
+  parseAgentFlag,
+  parseAgentMinutes,
+  parseAgentText,
+} from "./agent-values.ts";
 import type { Settings } from "./form.ts";
 import { type JsonFile, readJson } from "./read-json.ts";
 
@@ -30,7 +38,7 @@ type KnownCluster = Pick<
 >;
 
 /** Treats `consul_snapshot` and `consul-snapshot` as equal, because it isn't documented which one some flags use. */
-const plain = (key: string): string => key.replaceAll("-", "_").toLowerCase();
+const normalizeKey = (key: string): string => key.replaceAll("-", "_").toLowerCase();
 
 const groups = ["login", "log", "snapshot", "backup_destinations"];
 const empty = "Empty, so the agent doesn't use it.";
@@ -52,7 +60,7 @@ const notNeeded: Record<string, string> = {
  * Converts the configuration of Consul Enterprise's snapshot agent to settings of Snapkeep.
  * @throws AppError `invalid_input` if the file isn't one, or if a value has the wrong type.
  */
-export function readAgentFile(file: string, name: string, known?: KnownCluster): AgentFile {
+export function readAgentFile(file: string, name: string, knownCluster?: KnownCluster): AgentFile {
   const refuse = (why: string) => new AppError({ code: "invalid_input", userMessage: `${file} ${why}` });
   let json: JsonFile;
   try {
@@ -63,8 +71,8 @@ export function readAgentFile(file: string, name: string, known?: KnownCluster):
   const { snapshot_agent: agent, ...others } = isObject(json.value) ? json.value : {};
   if (!isObject(agent)) throw refuse("has no snapshot_agent object.");
   try {
-    const translation = new Translation(name, known);
-    for (const [key, value] of entriesOf(agent)) translation.read(key, value);
+    const translation = new Translation(name, knownCluster);
+    for (const [key, value] of flattenSettings(agent)) translation.read(key, value);
     const lines: AgentLine[] = [
       ...translation.lines,
       ...Object.keys(others).map(
@@ -88,11 +96,12 @@ export function readAgentFile(file: string, name: string, known?: KnownCluster):
 }
 
 /** `snapshot.interval` and its value. Lists stay complete. */
-function entriesOf(agent: JsonObject, prefix = ""): [string, unknown][] {
+function flattenSettings(agent: JsonObject, prefix = ""): [string, unknown][] {
   return Object.entries(agent).flatMap(([key, value]): [string, unknown][] => {
-    const name = `${prefix}${plain(key)}`;
-    const isGroup = isObject(value) && !agentDestinations.includes(plain(key)) && name !== "login.meta";
-    if (isGroup && !isUnset(value)) return entriesOf(value, `${name}.`);
+    const name = `${prefix}${normalizeKey(key)}`;
+    const isGroup =
+      isObject(value) && !agentDestinations.includes(normalizeKey(key)) && name !== "login.meta";
+    if (isGroup && !isUnset(value)) return flattenSettings(value, `${name}.`);
     if (groups.includes(name) && !isUnset(value))
       throw new AppError({ code: "invalid_input", userMessage: `${name} must be an object.` });
     return [[name, value]];
@@ -109,13 +118,13 @@ class Translation {
   #last = 30;
   readonly #destinations: Settings["destinations"] = [];
 
-  constructor(name: string, known: Partial<KnownCluster> = {}) {
+  constructor(name: string, knownCluster: Partial<KnownCluster> = {}) {
     const {
       addresses = ["127.0.0.1:8500"],
       tlsServerName = "",
       tlsVerify = true,
       objectiveMinutes = 120,
-    } = known;
+    } = knownCluster;
     this.#cluster = { name, addresses, tlsServerName, tlsVerify, objectiveMinutes };
   }
 
@@ -123,7 +132,8 @@ class Translation {
     const shortKey = key.replace(/^backup_destinations\./, "");
     if (isUnset(value)) this.#say(shortKey, "not needed", empty);
     else if (agentDestinations.includes(shortKey))
-      for (const one of Array.isArray(value) ? value : [value]) this.#takeDestination(shortKey, one);
+      for (const destination of Array.isArray(value) ? value : [value])
+        this.#takeDestination(shortKey, destination);
     else {
       const taken = this.#take(key, value);
       if (taken !== null) this.#say(key, "taken over", taken);
@@ -137,31 +147,33 @@ class Translation {
     this.lines.push({ key, verdict, text });
   }
 
-  #takeDestination(kind: string, given: unknown): void {
-    if (!isObject(given))
+  #takeDestination(kind: string, rawSettings: unknown): void {
+    if (!isObject(rawSettings))
       throw new AppError({
         code: "invalid_input",
         userMessage: `${kind} must be an object or a list of them.`,
       });
-    const found = Object.fromEntries(
-      Object.entries(given)
+    const agentSettings = Object.fromEntries(
+      Object.entries(rawSettings)
         .filter(([, value]) => !isUnset(value))
         .map(([key, value]) => [
-          plain(key),
-          isKnownOf(kind, plain(key)) ? textOf(`${kind}.${plain(key)}`, value) : String(value),
+          normalizeKey(key),
+          isKnownOf(kind, normalizeKey(key))
+            ? parseAgentText(`${kind}.${normalizeKey(key)}`, value)
+            : String(value),
         ]),
     );
-    if (!isInUse(kind, found)) {
+    if (!isInUse(kind, agentSettings)) {
       this.#say(kind, "not needed", empty);
       return;
     }
-    const lasting = lastingOf(found);
-    const config = destinationOfAgent(kind, lasting);
+    const lasting = omitTemporaryCredentials(agentSettings);
+    const config = convertAgentDestination(kind, lasting);
     if (typeof config === "string") {
       this.#say(kind, "not supported", config);
       return;
     }
-    const name = nameOfDestination(config);
+    const name = suggestDestinationName(config);
     this.#destinations.push({
       name: name.slice(-60),
       cluster: this.#cluster.name,
@@ -174,8 +186,8 @@ class Translation {
       enabled: true,
       config,
     });
-    for (const key of Object.keys(found)) {
-      const other = otherKey(key);
+    for (const key of Object.keys(agentSettings)) {
+      const other = findUnmappedSetting(key);
       if (isKnownOf(kind, key) && key in lasting)
         this.#say(`${kind}.${key}`, "taken over", `Used for destination ${name}.`);
       else if (other === undefined) this.#say(`${kind}.${key}`, "unknown", unknownText);
@@ -185,7 +197,7 @@ class Translation {
 
   /** @returns a description of the converted setting; null if Snapkeep has no equivalent */
   #take(key: string, value: unknown): string | null {
-    const text = () => textOf(key, value);
+    const text = () => parseAgentText(key, value);
     switch (key) {
       case "http_addr":
         this.#cluster.addresses = [text()];
@@ -213,12 +225,12 @@ class Translation {
         this.#cluster.tlsServerName = text();
         return "TLS server name.";
       case "snapshot.interval":
-        return this.#takeInterval(minutesOf(key, value));
+        return this.#takeInterval(parseAgentMinutes(key, value));
       case "snapshot.retain":
-        this.#last = countOf(key, value);
+        this.#last = parseAgentCount(key, value);
         return this.#last > 0 ? `Retention keeps the last ${this.#last}.` : "Nothing is deleted.";
       case "snapshot.stale":
-        this.#mode = flagOf(key, value) ? "stale" : "consistent";
+        this.#mode = parseAgentFlag(key, value) ? "stale" : "consistent";
         return this.#mode === "stale" ? "Stale mode." : "Consistent mode.";
       default:
         return null;
@@ -230,7 +242,7 @@ class Translation {
       this.#cron = null;
       return "No schedule: the agent takes one snapshot each time it is started. Add a schedule to replace the job that starts the agent.";
     }
-    const cron = cronOf(minutes);
+    const cron = convertIntervalToCron(minutes);
     this.#cron = cron.text;
     this.#cluster.objectiveMinutes = Math.max(5, Math.ceil(2 * cron.minutes));
     const isSame = cron.minutes === minutes;
@@ -278,13 +290,13 @@ const noLogin = "Snapkeep doesn't support Consul auth methods. Set an ACL token 
 const unknownText = "Unknown setting. Check the spelling.";
 
 /** The longest common schedule that isn't less frequent than the interval. */
-function cronOf(minutes: number): { text: string; minutes: number } {
-  const longest = (steps: readonly number[]) => steps.findLast((step) => step <= minutes);
-  const hours = longest([1, 2, 3, 4, 6, 8, 12, 24].map((step) => step * 60));
+function convertIntervalToCron(minutes: number): { text: string; minutes: number } {
+  const findLongestStep = (steps: readonly number[]) => steps.findLast((step) => step <= minutes);
+  const hours = findLongestStep([1, 2, 3, 4, 6, 8, 12, 24].map((step) => step * 60));
   if (hours !== undefined) {
     const text = hours === 60 ? "0 * * * *" : hours === 1_440 ? "0 0 * * *" : `0 */${hours / 60} * * *`;
     return { text, minutes: hours };
   }
-  const step = longest([1, 2, 3, 4, 5, 6, 10, 12, 15, 20, 30]) ?? 1;
+  const step = findLongestStep([1, 2, 3, 4, 5, 6, 10, 12, 15, 20, 30]) ?? 1;
   return { text: step === 1 ? "* * * * *" : `*/${step} * * * *`, minutes: step };
 }

@@ -8,9 +8,9 @@ import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Keyring } from "../keyring/keyring.ts";
 import type { Operations } from "../operations.ts";
-import { type Entry, subjectOf } from "./doubts.ts";
+import { type Entry, getSettingsEntryName } from "./doubts.ts";
 import { type SavedConfigs, withoutEmptyFiles, withSavedSecrets } from "./empty-files.ts";
-import { fileFieldsOf, invalidSettings, readSettings, type Settings } from "./form.ts";
+import { createInvalidSettingsError, filterEntryFileFields, readSettings, type Settings } from "./form.ts";
 import { readLastApplied, writeLastApplied } from "./last-applied.ts";
 import { followCredentials } from "./renewed-credentials.ts";
 
@@ -58,39 +58,49 @@ export async function applySettingsFile(
   const emptyFields = read.fileFields.filter(({ isEmpty }) => isEmpty);
   for (const { setting } of emptyFields) deps.log.warn({ setting }, "credential file is empty");
   const { sign, renewed } = createMarks(box);
-  const markOf = (kind: string, entry: object) => sign(`${kind} ${JSON.stringify(entry)}`);
+  const signEntry = (kind: string, entry: object) => sign(`${kind} ${JSON.stringify(entry)}`);
   const marks = Object.entries(settings).flatMap(([kind, entries]) =>
-    entries.map((entry) => markOf(kind, entry)),
+    entries.map((entry) => signEntry(kind, entry)),
   );
   const textMark = sign(written);
   const applied = await readLastApplied(db.prisma);
   const hasRun =
     applied === null ? hasRunBeforeUpgrade(before, marks) : renewed(applied.textMark) === textMark;
-  if (doubts.length > 0 && !hasRun) throw invalidSettings(file, doubts.join("; "));
-  const stored = new Set([...knownMarks(before, text, marks)].map(renewed));
+  if (doubts.length > 0 && !hasRun) throw createInvalidSettingsError(file, doubts.join("; "));
+  const stored = new Set([...parseAppliedMarks(before, text, marks)].map(renewed));
   // Of two entries, the one that is left may never have been applied. Earlier versions didn't record their doubts.
   const hadDoubts = applied?.hasDoubts ?? [...stored].some((mark) => !marks.includes(mark));
-  const known = hadDoubts && doubts.length === 0 ? new Set<string>() : stored;
+  const appliedMarks = hadDoubts && doubts.length === 0 ? new Set<string>() : stored;
   // If only a file has become empty, saving the entry would do nothing but erase a secret.
   const isEmptied = (kind: keyof Settings, at: number) =>
-    applied !== null && hasRun && fileFieldsOf(emptyFields, kind, at).length > 0;
-  const isNew = (kind: keyof Settings) => (entry: Entry, at: number, all: readonly Entry[]) =>
-    !known.has(markOf(kind, entry)) &&
+    applied !== null && hasRun && filterEntryFileFields(emptyFields, kind, at).length > 0;
+  const isNew = (kind: keyof Settings) => (entry: Entry, at: number, siblingEntries: readonly Entry[]) =>
+    !appliedMarks.has(signEntry(kind, entry)) &&
     !isEmptied(kind, at) &&
-    all.findLastIndex((one) => subjectOf(one) === subjectOf(entry)) === at;
+    siblingEntries.findLastIndex(
+      (otherEntry) => getSettingsEntryName(otherEntry) === getSettingsEntryName(entry),
+    ) === at;
   const saved = await clusters.list();
   const configs = emptyFields.length === 0 ? null : await deps.savedConfigs();
   const newWithSecrets = <Configured extends Settings["destinations" | "channels"][number]>(
     kind: keyof SavedConfigs,
-    all: Configured[],
+    configuredEntries: Configured[],
   ) =>
-    all.flatMap((one, at) =>
-      isNew(kind)(one, at, all)
-        ? [withSavedSecrets(one, fileFieldsOf(emptyFields, kind, at), configs?.[kind].get(one.name))]
+    configuredEntries.flatMap((configuredEntry, at) =>
+      isNew(kind)(configuredEntry, at, configuredEntries)
+        ? [
+            withSavedSecrets(
+              configuredEntry,
+              filterEntryFileFields(emptyFields, kind, at),
+              configs?.[kind].get(configuredEntry.name),
+            ),
+          ]
         : [],
     );
   const changed: Settings = {
-    clusters: settings.clusters.filter(isNew("clusters")).map((one) => withoutEmptyFiles(one, read, saved)),
+    clusters: settings.clusters
+      .filter(isNew("clusters"))
+      .map((cluster) => withoutEmptyFiles(cluster, read, saved)),
     schedules: settings.schedules.filter(isNew("schedules")),
     retention: settings.retention.filter(isNew("retention")),
     destinations: newWithSecrets("destinations", settings.destinations),
@@ -98,9 +108,9 @@ export async function applySettingsFile(
   };
   await deps.together(async (execute) => {
     await applySettings(changed, { clusters, execute });
-    const ids = await idsOf(settings, { clusters, execute });
+    const ids = await listConfiguredIds(settings, { clusters, execute });
     managed.hold(file, ids, doubts);
-    managed.follow(followCredentials(read, await entryIds(settings, { clusters, execute })));
+    managed.follow(followCredentials(read, await readEntryIds(settings, { clusters, execute })));
     await writeLastApplied(db.prisma, { file, textMark, ids, hasDoubts: doubts.length > 0 });
     await writeSetting(db.prisma, noted, JSON.stringify(marks));
   });
@@ -115,7 +125,7 @@ export async function followAppliedFile(
 ): Promise<void> {
   const applied = await readLastApplied(deps.db.prisma);
   if (applied === null) return;
-  const ids = { clusters: await clusterIds(deps.clusters) };
+  const ids = { clusters: await readClusterIdsByName(deps.clusters) };
   try {
     const read = readSettings(applied.file);
     const isApplied = deps.box.boxes.some(
@@ -151,25 +161,26 @@ function hasRunBeforeUpgrade(before: string | null, marks: readonly string[]): b
 }
 
 /** Earlier versions stored one hash of the whole file. */
-function knownMarks(before: string | null, text: string, marks: string[]): ReadonlySet<string> {
+function parseAppliedMarks(before: string | null, text: string, marks: string[]): ReadonlySet<string> {
   if (before?.startsWith("[")) return new Set(storedMarks.readOr(before, []));
   return new Set(before === createHash("sha256").update(text).digest("hex") ? marks : []);
 }
 
 /** Creates missing settings and updates different ones. */
 export async function applySettings(settings: Settings, { clusters, execute }: ApplyDeps): Promise<void> {
-  const known = new Map((await clusters.list()).map((cluster) => [cluster.name, cluster]));
+  const clustersByName = new Map((await clusters.list()).map((cluster) => [cluster.name, cluster]));
   for (const wanted of settings.clusters) {
-    const before = known.get(wanted.name);
+    const before = clustersByName.get(wanted.name);
     if (before === undefined) await execute("clusters.create", wanted);
     else await execute("clusters.update", { objectiveFollows: false, ...wanted, id: before.id });
   }
-  const idOf = await namesToIds(clusters);
+  const idOf = await loadClusterIdLookup(clusters);
   for (const { cluster, ...rest } of settings.schedules)
     await execute("schedules.save", { ...rest, clusterId: idOf(cluster) });
   for (const { cluster, ...rest } of settings.retention)
     await execute("retention.save", { ...rest, clusterId: idOf(cluster) });
-  const destinations = settings.destinations.length === 0 ? null : await idsByName("destinations", execute);
+  const destinations =
+    settings.destinations.length === 0 ? null : await readIdsByName("destinations", execute);
   for (const { cluster, ...rest } of settings.destinations) {
     const id = destinations?.get(rest.name);
     const clusterId = cluster === undefined ? null : idOf(cluster);
@@ -178,7 +189,7 @@ export async function applySettings(settings: Settings, { clusters, execute }: A
     await execute("copies.saveDestination", { ...whole, ...(id === undefined ? {} : { id }) });
   }
   if (settings.channels.length === 0) return;
-  const channels = await idsByName("channels", execute);
+  const channels = await readIdsByName("channels", execute);
   for (const { cluster, ...rest } of settings.channels) {
     const id = channels.get(rest.name);
     const clusterId = cluster === undefined ? null : idOf(cluster);
@@ -186,21 +197,23 @@ export async function applySettings(settings: Settings, { clusters, execute }: A
   }
 }
 
-const clusterIds = async (clusters: ApplyDeps["clusters"]) =>
+const readClusterIdsByName = async (clusters: ApplyDeps["clusters"]) =>
   new Map((await clusters.list()).map(({ id, name }) => [name, id]));
 
-async function entryIds(settings: Settings, { clusters, execute }: ApplyDeps) {
-  const of = (kind: "channels" | "destinations") =>
-    settings[kind].length === 0 ? new Map<string, string>() : idsByName(kind, execute);
+async function readEntryIds(settings: Settings, { clusters, execute }: ApplyDeps) {
+  const readIdsIfConfigured = (kind: "channels" | "destinations") =>
+    settings[kind].length === 0 ? new Map<string, string>() : readIdsByName(kind, execute);
   return {
-    clusters: await clusterIds(clusters),
-    destinations: await of("destinations"),
-    channels: await of("channels"),
+    clusters: await readClusterIdsByName(clusters),
+    destinations: await readIdsIfConfigured("destinations"),
+    channels: await readIdsIfConfigured("channels"),
   };
 }
 
-async function namesToIds(clusters: Pick<ClusterService, "list">): Promise<(name: string) => string> {
-  const ids = await clusterIds(clusters);
+async function loadClusterIdLookup(
+  clusters: Pick<ClusterService, "list">,
+): Promise<(name: string) => string> {
+  const ids = await readClusterIdsByName(clusters);
   return (name) => {
     const id = ids.get(name);
     if (id !== undefined) return id;
@@ -210,28 +223,36 @@ async function namesToIds(clusters: Pick<ClusterService, "list">): Promise<(name
 }
 
 /** The ids of channels or destinations by their names. */
-async function idsByName(kind: "channels" | "destinations", execute: Execute): Promise<Map<string, string>> {
-  const found = await execute(kind === "channels" ? "alerts.channels" : "copies.destinations", {});
-  const all = (found as Record<typeof kind, { id: string; name: string }[]>)[kind];
-  return new Map(all.map(({ id, name }) => [name, id]));
+async function readIdsByName(
+  kind: "channels" | "destinations",
+  execute: Execute,
+): Promise<Map<string, string>> {
+  const response = await execute(kind === "channels" ? "alerts.channels" : "copies.destinations", {});
+  const entries = (response as Record<typeof kind, { id: string; name: string }[]>)[kind];
+  return new Map(entries.map(({ id, name }) => [name, id]));
 }
 
-async function idsOf(settings: Settings, { clusters, execute }: ApplyDeps): Promise<string[]> {
+async function listConfiguredIds(settings: Settings, { clusters, execute }: ApplyDeps): Promise<string[]> {
   type Scoped = { id: string; clusterId: string; datacenter: string | null };
-  const idOf = await namesToIds(clusters);
+  const idOf = await loadClusterIdLookup(clusters);
   const { schedules } = (await execute("schedules.list", {})) as { schedules: Scoped[] };
   const { retentions } = (await execute("retention.list", {})) as { retentions: Scoped[] };
-  const { channels, destinations } = await entryIds(settings, { clusters, execute });
-  const among = (all: Scoped[], wanted: { cluster: string; datacenter: string | null }[]): string[] =>
+  const { channels, destinations } = await readEntryIds(settings, { clusters, execute });
+  const findMatchingIds = (
+    savedEntries: Scoped[],
+    wanted: { cluster: string; datacenter: string | null }[],
+  ): string[] =>
     wanted.flatMap(({ cluster, datacenter }) =>
-      all
-        .filter((one) => one.clusterId === idOf(cluster) && one.datacenter === datacenter)
+      savedEntries
+        .filter(
+          (savedEntry) => savedEntry.clusterId === idOf(cluster) && savedEntry.datacenter === datacenter,
+        )
         .map(({ id }) => id),
     );
   return [
     ...settings.clusters.map(({ name }) => idOf(name)),
-    ...among(schedules, settings.schedules),
-    ...among(retentions, settings.retention),
+    ...findMatchingIds(schedules, settings.schedules),
+    ...findMatchingIds(retentions, settings.retention),
     ...settings.destinations.flatMap(({ name }) => destinations.get(name) ?? []),
     ...settings.channels.flatMap(({ name }) => channels.get(name) ?? []),
   ];

@@ -8,13 +8,16 @@ import { isToken, readSecretFile } from "#core/kernel/secret-file.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { saveChannelInput } from "#core/monitoring/alerts/contract.ts";
 import { clusterInput } from "#core/platform/clusters/contract.ts";
-import { droppedFields, repeatedEntries } from "./doubts.ts";
+import { describeRepeatedEntries, describeUnknownFields } from "./doubts.ts";
 import { readJson } from "./read-json.ts";
 
 /** The settings file identifies clusters by name, because Snapkeep creates the IDs. */
 const cluster = z.string().trim().min(1).max(60);
 /** An empty value from a template means all datacenters. */
-const datacenter = z.preprocess((given) => (given === "" ? null : given), saveScheduleInput.shape.datacenter);
+const datacenter = z.preprocess(
+  (rawDatacenter) => (rawDatacenter === "" ? null : rawDatacenter),
+  saveScheduleInput.shape.datacenter,
+);
 const settings = z.strictObject({
   clusters: z.array(z.strictObject(clusterInput.shape)).default([]),
   schedules: z
@@ -45,8 +48,11 @@ export type Settings = z.output<typeof settings>;
 /** A field whose value comes from a file. `setting` is its position, such as `clusters.0.tokenFile`. */
 export type FileField = { setting: string; field: string; file: string; isEmpty: boolean };
 
-export const fileFieldsOf = (all: readonly FileField[], kind: keyof Settings, index: number): FileField[] =>
-  all.filter(({ setting }) => setting.startsWith(`${kind}.${index}.`));
+export const filterEntryFileFields = (
+  allFileFields: readonly FileField[],
+  kind: keyof Settings,
+  index: number,
+): FileField[] => allFileFields.filter(({ setting }) => setting.startsWith(`${kind}.${index}.`));
 
 export type SettingsFile = {
   settings: Settings;
@@ -58,7 +64,7 @@ export type SettingsFile = {
   fileFields: FileField[];
 };
 
-export const invalidSettings = (file: string, why: string): AppError =>
+export const createInvalidSettingsError = (file: string, why: string): AppError =>
   new AppError({ code: "invalid_input", userMessage: `Invalid settings in ${file}: ${ensureFullStop(why)}` });
 
 /**
@@ -71,14 +77,17 @@ export function readSettings(file: string): SettingsFile {
     const { value, text: written, lines, repeats } = readJson(file);
     const doubts = [...repeats];
     const fileFields: FileField[] = [];
-    const given = withFiles(value, { doubts, fileFields });
-    const read = readInput(settings, given);
+    const rawSettings = withFiles(value, { doubts, fileFields });
+    const read = readInput(settings, rawSettings);
     if (read.fault !== null)
       throw new Error(`${read.fault.path.join(".") || "the file"}: ${read.fault.words}`);
-    doubts.push(...repeatedEntries(read.data, lines), ...droppedFields(given, read.data, lines));
-    return { settings: read.data, written, text: JSON.stringify(given), doubts, fileFields };
+    doubts.push(
+      ...describeRepeatedEntries(read.data, lines),
+      ...describeUnknownFields(rawSettings, read.data, lines),
+    );
+    return { settings: read.data, written, text: JSON.stringify(rawSettings), doubts, fileFields };
   } catch (error) {
-    throw invalidSettings(file, error instanceof Error ? error.message : String(error));
+    throw createInvalidSettingsError(file, error instanceof Error ? error.message : String(error));
   }
 }
 

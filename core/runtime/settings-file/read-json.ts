@@ -24,7 +24,7 @@ const hcl = /^(?:\s*(?:#|\/\/)[^\n]*\n)*\s*[\w-]+\s*(?:"[^"\n]*"\s*)?[={]/;
 export function readJson(file: string): JsonFile {
   const text = decodeText(readFileSync(file));
   try {
-    return { value: JSON5.parse(text), text, ...positionsIn(text) };
+    return { value: JSON5.parse(text), text, ...scanKeyPositions(text) };
   } catch (error) {
     if (hcl.test(text))
       throw new Error("it is HCL, and Snapkeep only reads JSON. Write the same settings as JSON");
@@ -34,7 +34,7 @@ export function readJson(file: string): JsonFile {
 }
 
 /** @param text has a valid syntax. */
-function positionsIn(text: string): Pick<JsonFile, "lines" | "repeats"> {
+function scanKeyPositions(text: string): Pick<JsonFile, "lines" | "repeats"> {
   const lines = new Map<string, number>();
   const repeats: string[] = [];
   /** The objects and lists around a token. `keys` null: a list. */
@@ -46,7 +46,7 @@ function positionsIn(text: string): Pick<JsonFile, "lines" | "repeats"> {
     else if (token === "," && inner !== undefined) inner.isNext = true;
     else if (inner?.isNext && !/^[\n/]/.test(token)) {
       inner.isNext = false;
-      inner.at = inner.keys === null ? Number(inner.at) + 1 : keyOf(token);
+      inner.at = inner.keys === null ? Number(inner.at) + 1 : parseKeyToken(token);
       const path = open.map(({ at }) => at).join(".");
       const first = inner.keys?.get(path);
       if (first !== undefined) repeats.push(`${path} is set twice, in lines ${first} and ${line}`);
@@ -60,4 +60,4 @@ function positionsIn(text: string): Pick<JsonFile, "lines" | "repeats"> {
   return { lines, repeats };
 }
 
-const keyOf = (token: string): string => Object.keys(JSON5.parse(`{${token}:0}`))[0] ?? token;
+const parseKeyToken = (token: string): string => Object.keys(JSON5.parse(`{${token}:0}`))[0] ?? token;

@@ -9,7 +9,7 @@ import { readSecretFile } from "#core/kernel/secret-file.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { channelConfig } from "#core/monitoring/channels/contract.ts";
 import { clusterInput } from "#core/platform/clusters/contract.ts";
-import { type FileField, fileFieldsOf, type SettingsFile } from "./form.ts";
+import { type FileField, filterEntryFileFields, type SettingsFile } from "./form.ts";
 
 /** Other fields can come from files, too. They only change at a start, which records that in the audit log. */
 const credentialFields = {
@@ -31,17 +31,18 @@ export function followCredentials(
   const followed = new Map<string, FileCredentials>();
   function add(kind: EntryKind, index: number, name: string, check: (texts: FieldTexts) => object): void {
     const id = ids[kind]?.get(name);
-    const fields = fileFieldsOf(fileFields, kind, index).filter(({ field }) =>
+    const fields = filterEntryFileFields(fileFields, kind, index).filter(({ field }) =>
       credentialFields[kind].includes(field),
     );
     if (id !== undefined) followed.set(id, followFields(fields, check));
   }
   for (const [index, cluster] of settings.clusters.entries())
-    add("clusters", index, cluster.name, (texts) => checkedCluster({ ...cluster, ...texts }));
+    add("clusters", index, cluster.name, (texts) => validateRenewedCluster({ ...cluster, ...texts }));
   for (const [index, { name, config }] of settings.destinations.entries())
-    if (config !== undefined) add("destinations", index, name, (texts) => checkedDestination(config, texts));
+    if (config !== undefined)
+      add("destinations", index, name, (texts) => validateRenewedDestination(config, texts));
   for (const [index, { name, config }] of settings.channels.entries())
-    add("channels", index, name, (texts) => parsed(channelConfig, { ...config, ...texts }));
+    add("channels", index, name, (texts) => parseOrThrow(channelConfig, { ...config, ...texts }));
   return followed;
 }
 
@@ -70,8 +71,8 @@ function followFields(fields: readonly FileField[], check: (texts: FieldTexts) =
   return followFiles({ files: () => fields.map(({ file }) => file), first, next });
 }
 
-function checkedCluster(entry: object): object {
-  const cluster = parsed(clusterInput, entry);
+function validateRenewedCluster(entry: object): object {
+  const cluster = parseOrThrow(clusterInput, entry);
   assertWhole(
     {
       ca: cluster.caPem ?? "",
@@ -84,17 +85,18 @@ function checkedCluster(entry: object): object {
 }
 
 /** A connection string of Azure also names the account, and the copies that Snapkeep knows aren't in another one. */
-function checkedDestination(saved: DriverConfig, texts: FieldTexts): object {
-  const renewed = parsed(driverConfig, { ...saved, ...texts });
+function validateRenewedDestination(saved: DriverConfig, texts: FieldTexts): object {
+  const renewed = parseOrThrow(driverConfig, { ...saved, ...texts });
   if (formatDestinationLocation(renewed) !== formatDestinationLocation(saved))
-    throw invalid("The renewed key is for another location");
+    throw createInvalidInputError("The renewed key is for another location");
   return renewed;
 }
 
-function parsed<Schema extends z.ZodType>(schema: Schema, entry: object): z.output<Schema> {
+function parseOrThrow<Schema extends z.ZodType>(schema: Schema, entry: object): z.output<Schema> {
   const read = readInput(schema, entry);
-  if (read.fault !== null) throw invalid(describeInputFault(read.fault));
+  if (read.fault !== null) throw createInvalidInputError(describeInputFault(read.fault));
   return read.data;
 }
 
-const invalid = (why: string) => new AppError({ code: "invalid_input", userMessage: ensureFullStop(why) });
+const createInvalidInputError = (why: string) =>
+  new AppError({ code: "invalid_input", userMessage: ensureFullStop(why) });

@@ -1,8 +1,8 @@
 import type { ActSubject, Caller, RequestContext } from "#core/kernel/operation.ts";
 import { findWeakenings } from "#core/monitoring/protection/index.ts";
 import { createLocalPlans } from "../commands/local-plans.ts";
-import { allOrNone } from "../execution/all-or-none.ts";
-import { named } from "../execution/named.ts";
+import { executeAllOrNone } from "../execution/all-or-none.ts";
+import { assignOperationNames } from "../execution/named.ts";
 import type { Operations } from "../operations.ts";
 import type { BackupServices } from "../services.ts";
 import { applySettings } from "./apply.ts";
@@ -15,7 +15,7 @@ type SettingChange = { setting: string; before: unknown; after: unknown };
 type TakeOver = { changes: SettingChange[]; reductions: string[] };
 
 type Deps = {
-  executing: Parameters<typeof allOrNone>[0];
+  executing: Parameters<typeof executeAllOrNone>[0];
   services: BackupServices;
   caller: Caller;
   requestHere: () => RequestContext;
@@ -29,43 +29,43 @@ const rolledBack = new Error("The settings were only tried.");
  */
 export function createTakeOver({ executing, services, caller, requestHere }: Deps) {
   const { clock, clusters, managed, readSettings } = services;
-  const plans = named(createLocalPlans(services)) as Operations;
+  const plans = assignOperationNames(createLocalPlans(services)) as Operations;
   /** @param isWanted decides whether the changes stay. */
-  return async (settings: Settings, isWanted: (found: TakeOver) => boolean): Promise<TakeOver> => {
+  return async (settings: Settings, isWanted: (takeOver: TakeOver) => boolean): Promise<TakeOver> => {
     // The server applies only changed entries of its file, so it would never revert such a change.
     const applied = await readLastApplied(services.db.prisma);
     if (applied !== null) managed.hold(applied.file, applied.ids);
     const changes: SettingChange[] = [];
     let reductions: string[] = [];
-    const found = () => ({ changes, reductions });
+    const getTakeOver = () => ({ changes, reductions });
     const { audit } = executing;
     const write: typeof audit.write = (subject, outcome, ...rest) => {
-      if (outcome === "ok") changes.push(...replacedBy(subject));
+      if (outcome === "ok") changes.push(...extractSettingChanges(subject));
       return audit.write(subject, outcome, ...rest);
     };
-    await allOrNone({ ...executing, audit: { ...audit, write } }, async (run) => {
+    await executeAllOrNone({ ...executing, audit: { ...audit, write } }, async (run) => {
       const before = await readSettings();
       await applySettings(settings, {
         clusters,
         execute: (name, input) => run(plans[name], caller, input, requestHere()),
       });
-      // `lossesIn` has its own words for the cluster.
+      // `describeSurprisingChanges` has its own words for the cluster.
       const weaker = findWeakenings(before, await readSettings(), new Date(clock.nowMs()));
       const texts = weaker.filter(({ topic }) => topic !== "cluster").map(({ text }) => text);
-      reductions = [...new Set([...texts, ...lossesIn(changes)])];
-      if (!isWanted(found())) throw rolledBack;
+      reductions = [...new Set([...texts, ...describeSurprisingChanges(changes)])];
+      if (!isWanted(getTakeOver())) throw rolledBack;
     }).catch((error: unknown) => (error === rolledBack ? undefined : Promise.reject(error)));
-    return found();
+    return getTakeOver();
   };
 }
 
-const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
+const isSame = (value: unknown, other: unknown): boolean => JSON.stringify(value) === JSON.stringify(other);
 
 /** A new key or lock for a destination needs no confirmation. `findWeakenings` finds those that reduce protection. */
 const connectionFields = ["location", "config"];
 
 /** The values that an operation has replaced, from its audit entry, which has no secrets. */
-function replacedBy({ action, changes }: Pick<ActSubject, "action" | "changes">): SettingChange[] {
+function extractSettingChanges({ action, changes }: Pick<ActSubject, "action" | "changes">): SettingChange[] {
   const { before, after } = changes ?? {};
   if (!before || !after) return [];
   const [kind] = action.split(".");
@@ -76,7 +76,7 @@ function replacedBy({ action, changes }: Pick<ActSubject, "action" | "changes">)
 }
 
 /** Changes that an operator doesn't expect of an import, even if they weaken nothing. */
-function lossesIn(changes: readonly SettingChange[]): string[] {
+function describeSurprisingChanges(changes: readonly SettingChange[]): string[] {
   return changes.flatMap(({ setting, before, after }) => {
     if (setting === "cluster.addresses" && Array.isArray(before) && Array.isArray(after))
       return before.every((address) => after.includes(address))

@@ -7,7 +7,7 @@ import { noRules, usualRules } from "#core/backup/retention/names.ts";
 import { openDatabase, openPostgresql } from "#core/engine/db/index.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { readEnv } from "#core/kernel/env.ts";
-import { postgresqlSource } from "#core/runtime/database/postgresql-marks.ts";
+import { createPostgresqlSource } from "#core/runtime/database/postgresql-marks.ts";
 import { chainKeysOf } from "#core/runtime/keyring/keyring.ts";
 import { keyOfCommand } from "#core/runtime/keyring/master-key.ts";
 import { addAuditEntries } from "./seed-audit.ts";
@@ -24,7 +24,7 @@ const db =
   env.SNAPKEEP_DATABASE_URL === undefined
     ? await openDatabase({ file: path.join(dataFolder, "snapkeep.db"), migrationsFolder })
     : await openPostgresql({
-        ...postgresqlSource(env, env.SNAPKEEP_DATABASE_URL),
+        ...createPostgresqlSource(env, env.SNAPKEEP_DATABASE_URL),
         migrationsFolder: `${migrationsFolder}-postgresql`,
         lease: null,
         statementMs: hourMs,

@@ -26,7 +26,7 @@ const changeBar = z.object({
 type ChangeBar = z.infer<typeof changeBar>;
 const barsMax = 100;
 
-export const releasedChanges = (
+export const createReleasedChangeOperations = (
   { "changes.list": today }: ReturnType<typeof createChangeOperations>,
   { losses, stores, clock }: Deps,
 ) => ({

@@ -7,7 +7,7 @@ import { everywhere } from "#core/kernel/scope.ts";
 import type { Services } from "../../services.ts";
 import { withAnswer } from "./with-answer.ts";
 
-export const releasedKeptSnapshots = (
+export const createReleasedRetentionOperations = (
   { "retention.outlook": today }: ReturnType<typeof createOutlookOperations>,
   { copies, oldDatabase }: Pick<Services, "copies" | "oldDatabase">,
 ) => ({

@@ -12,7 +12,7 @@ const releasedState = liveState.extend({
   removal: removal.nullable(),
 });
 
-export const releasedLosses = (
+export const createReleasedLossOperations = (
   { "losses.list": today }: ReturnType<typeof createLossOperations>,
   { losses }: { losses: Pick<LossReports, "openLarge"> },
 ) => ({
@@ -25,7 +25,7 @@ export const releasedLosses = (
         datacenters: datacenters.map((state) => ({
           ...state,
           losses: state.losses.map(toReleasedLoss),
-          removal: removals.find((one) => toScopeKey(one) === toScopeKey(state)) ?? null,
+          removal: removals.find((largeLoss) => toScopeKey(largeLoss) === toScopeKey(state)) ?? null,
         })),
       };
     },
@@ -36,7 +36,7 @@ export const releasedLosses = (
 function toReleasedLoss(today: Loss): z.infer<typeof releasedLoss> {
   const parts = today.parts.map((part) => ({
     ...part,
-    selections: part.selections.map((one) => ({ ...one, onlyMissing: true as const })),
+    selections: part.selections.map((selection) => ({ ...selection, onlyMissing: true as const })),
   }));
   const selections = parts.flatMap((part) => part.selections);
   return { ...today, parts, selections, isCritical: today.severity === "critical" };

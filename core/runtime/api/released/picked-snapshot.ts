@@ -15,7 +15,7 @@ import { selectionsMax } from "#core/restore/partial/contract.ts";
 import type { Services } from "../../services.ts";
 import { withAnswer } from "./with-answer.ts";
 
-export const releasedPick = (
+export const createReleasedPickOperations = (
   { "datacenters.pick": today }: ReturnType<typeof createDatacenterOperations>,
   { datacenters }: Pick<Services, "datacenters">,
 ) => ({
@@ -24,7 +24,7 @@ export const releasedPick = (
     async run(_, input) {
       const { changed, existing, ...picked } = await datacenters.pick(input);
       const groups = changed
-        ? [...changed.keyPaths.map(changedGroup), ...changedEntryGroups(changed.configEntries)]
+        ? [...changed.keyPaths.map(toChangedKeyGroup), ...toChangedEntryGroups(changed.configEntries)]
         : [];
       return { ...picked, reverted: existing === undefined ? groups : [existing] };
     },
@@ -32,7 +32,7 @@ export const releasedPick = (
 });
 
 /** A folder's plan also has its missing keys, and those that were written after the latest snapshot. */
-function changedGroup({ keyId, text, isUtf8, isFolder, count, names }: ChangedPath): PickGroup {
+function toChangedKeyGroup({ keyId, text, isUtf8, isFolder, count, names }: ChangedPath): PickGroup {
   const byPrefix = isUtf8 ? [{ prefix: text }] : [];
   return {
     id: `changed:${keyId}`,
@@ -47,7 +47,7 @@ function changedGroup({ keyId, text, isUtf8, isFolder, count, names }: ChangedPa
 }
 
 /** Each group fits into one plan. */
-function changedEntryGroups(identities: readonly string[]): PickGroup[] {
+function toChangedEntryGroups(identities: readonly string[]): PickGroup[] {
   const kind = "config-entry";
   const restorable = identities.filter((identity) => !isConsulsOwn(kind, identity));
   const batches = groupBy(restorable.entries(), ([at]) => Math.floor(at / selectionsMax));

@@ -48,7 +48,7 @@ export const removal = z.object({
 });
 type Removal = z.infer<typeof removal>;
 
-function stateOf({ endedAt, markedBy, isSeenTwice }: StoredLoss): Removal["state"] {
+function toRemovalState({ endedAt, markedBy, isSeenTwice }: StoredLoss): Removal["state"] {
   if (endedAt === null) return isSeenTwice ? "open" : "suspected";
   return markedBy === null ? "over" : "confirmed";
 }
@@ -61,7 +61,7 @@ export function toRemoval(loss: ShownLoss): Removal {
     clusterId,
     clusterName,
     datacenter,
-    state: stateOf(loss),
+    state: toRemovalState(loss),
     first: toSnapshotMoment(loss.missingInId, loss.missingInAt) ?? {
       snapshotId: "",
       takenAt: loss.startedAt.toISOString(),

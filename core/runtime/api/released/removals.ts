@@ -28,8 +28,8 @@ export const createRemovalOperations = (deps: Deps) => ({
     auditAction: "removal.list",
     target: () => ({ kind: "removal", id: null, label: "removals" }),
     async run({ reach }, { cursor, limit, ...filter }) {
-      const found = await deps.losses.largePage({ ...filter, reach }, readTimeCursor(cursor), limit);
-      const { rows, nextCursor } = toTimePage(found, limit, ({ startedAt }) => startedAt);
+      const largeLosses = await deps.losses.largePage({ ...filter, reach }, readTimeCursor(cursor), limit);
+      const { rows, nextCursor } = toTimePage(largeLosses, limit, ({ startedAt }) => startedAt);
       return { rows: rows.map(toRemoval), nextCursor };
     },
   }),

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { ScheduledDatacenter, ScheduleList } from "#core/backup/schedules/contract.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
-import { answerOf } from "./schedules-answer.ts";
+import { buildSchedulesAnswer } from "./schedules-answer.ts";
 
 const now = Date.parse("2026-07-23T03:14:00Z");
 
@@ -37,7 +37,7 @@ const alert = (datacenter: string, severity: AlertView["severity"], title: strin
 });
 const answer = (datacenters: ScheduledDatacenter[], alerts: AlertView[] = [], enabled = true) => {
   const schedules = [{ id: "d-1", enabled }] as ScheduleList["schedules"];
-  const { tone, title, detail } = answerOf({ places: datacenters, schedules }, alerts, now);
+  const { tone, title, detail } = buildSchedulesAnswer({ places: datacenters, schedules }, alerts, now);
   return `${tone}: ${title}. ${detail}`;
 };
 

@@ -36,22 +36,22 @@ export const createSchedulesAnswerOperations = ({ alerts, clock, schedules }: De
     target: () => ({ kind: "cluster", id: null, label: "clusters" }),
     async run({ caller, reach }) {
       const viewer = caller.kind === "system" ? null : caller;
-      return answerOf(await schedules.list(reach), await alerts.open(viewer), clock.nowMs());
+      return buildSchedulesAnswer(await schedules.list(reach), await alerts.open(viewer), clock.nowMs());
     },
   }),
 });
 
 /** Says whether all datacenters are backed up, based on the worst known problem. */
-export function answerOf(
+export function buildSchedulesAnswer(
   { places: datacenters, schedules }: ScheduleList,
   alerts: readonly AlertView[],
   now: number,
 ): SchedulesAnswer {
   const nameOf = createDatacenterLabeler(datacenters);
-  const { names, onTime, next } = wordsOf(datacenters, nameOf, now);
+  const { names, onTime, next } = buildScheduleTexts(datacenters, nameOf, now);
   const open = alerts.filter(({ endedAt, severity }) => endedAt === null && severity !== "notice");
-  const about = (dc: ScheduledDatacenter): AlertView | null =>
-    open.find((one) => one.clusterId === dc.clusterId && one.datacenter === dc.datacenter) ?? null;
+  const findOpenAlert = (dc: ScheduledDatacenter): AlertView | null =>
+    open.find((alert) => alert.clusterId === dc.clusterId && alert.datacenter === dc.datacenter) ?? null;
   const nothing = { alarm: null, without: null };
   const is = (...states: RunState[]) =>
     datacenters.filter(({ lastRun }) => states.some((state) => state === lastRun?.state));
@@ -66,7 +66,7 @@ export function answerOf(
         : `The last runs of ${failed.length} datacenters failed`;
     const at = formatUtcShort(first.lastRun?.dueAt, now);
     const detail = [`${why === "" ? "It failed" : withoutStop(why)} at ${at}.`, onTime, next];
-    return { ...nothing, tone: "bad", title, detail: joined(detail), alarm: about(first) };
+    return { ...nothing, tone: "bad", title, detail: joinIntoSentence(detail), alarm: findOpenAlert(first) };
   }
   const [worst] = open.filter(({ severity, clusterId }) => severity === "critical" || clusterId !== null);
   if (worst !== undefined) {
@@ -75,7 +75,7 @@ export function answerOf(
       ...nothing,
       tone,
       title: withoutStop(worst.title),
-      detail: joined([worst.detail, next]),
+      detail: joinIntoSentence([worst.detail, next]),
       alarm: worst,
     };
   }
@@ -85,19 +85,21 @@ export function answerOf(
       others.length === 0
         ? `${nameOf(unplanned)} has no schedule`
         : `${others.length + 1} datacenters have no schedule`;
-    const detail = joined(["Snapshots are only taken manually there.", next]);
+    const detail = joinIntoSentence(["Snapshots are only taken manually there.", next]);
     return { ...nothing, tone: "warn", title, detail, without: unplanned };
   }
-  const off = datacenters.filter((dc) => schedules.some((one) => one.id === dc.scheduleId && !one.enabled));
+  const off = datacenters.filter((dc) =>
+    schedules.some((schedule) => schedule.id === dc.scheduleId && !schedule.enabled),
+  );
   if (off.length > 0) {
     const title = `Snapshots of ${names(off)} are paused`;
-    const detail = joined(["The schedule is disabled.", next]);
+    const detail = joinIntoSentence(["The schedule is disabled.", next]);
     return { ...nothing, tone: "warn", title, detail };
   }
   const poor = is("stale", "missed", "skipped");
   if (poor.length > 0) {
     const title = `The last run of ${names(poor)} left no good snapshot`;
-    return { ...nothing, tone: "warn", title, detail: joined([onTime, next]) };
+    return { ...nothing, tone: "warn", title, detail: joinIntoSentence([onTime, next]) };
   }
   const waiting = datacenters.filter(({ lastRun }) => lastRun === null);
   if (datacenters.length === 0 || waiting.length > 0) {
@@ -114,9 +116,9 @@ export function answerOf(
   return { ...nothing, tone: "good", title, detail: next };
 }
 
-const joined = (all: readonly string[]): string => joinSentences(...all);
+const joinIntoSentence = (texts: readonly string[]): string => joinSentences(...texts);
 
-function wordsOf(datacenters: readonly ScheduledDatacenter[], nameOf: LabelOf, now: number) {
+function buildScheduleTexts(datacenters: readonly ScheduledDatacenter[], nameOf: LabelOf, now: number) {
   const names = (some: readonly ScheduledDatacenter[]): string =>
     (some.length > namesMax ? formatShortList : formatAndList)(some.map(nameOf));
   const fine = datacenters.filter(({ lastRun }) => lastRun?.state === "verified");

@@ -25,7 +25,7 @@ const output = valueDifference.extend({
 type WithLines = z.infer<typeof output>;
 
 /** Pages compare the two values themselves. */
-export function releasedValueLines(today: ReturnType<typeof createComparisonOperations>) {
+export function createReleasedValueOperations(today: ReturnType<typeof createComparisonOperations>) {
   const { whileWaiting: _value, ...value } = today["comparisons.value"];
   const { whileWaiting: _reveal, ...reveal } = today["comparisons.reveal"];
   return {
@@ -45,13 +45,13 @@ export function releasedValueLines(today: ReturnType<typeof createComparisonOper
 export const withLines = ({ before, after }: ValueDifference): WithLines => ({
   before,
   after,
-  ...textOf(before, after),
+  ...buildLineDiff(before, after),
 });
 
 /** Larger values are not compared line by line, because this blocks other requests. */
 const shownDiff = { pretty: true, charactersMax: 256 * 1024, linesMax: 5_000 };
 
-function textOf(
+function buildLineDiff(
   before: ValueDifference["before"],
   after: ValueDifference["after"],
 ): Pick<WithLines, "text" | "without"> {
@@ -67,9 +67,9 @@ function textOf(
     return { text: null, without: "There is no line-by-line diff for binary values." };
   if (texts.some((value) => value?.isCut))
     return { text: null, without: "The values are too large for a line-by-line diff." };
-  const textIn = (side: ValueDifference["before"]) =>
+  const decodeSideText = (side: ValueDifference["before"]) =>
     side?.value.state === "open" ? Buffer.from(side.value.base64, "base64").toString("utf8") : "";
-  const diff = diffTexts(textIn(before), textIn(after), shownDiff);
+  const diff = diffTexts(decodeSideText(before), decodeSideText(after), shownDiff);
   const hunks = toTextHunks(diff);
   if ("without" in hunks) return { text: null, without: hunks.without };
   const isJson = diff.kind === "lines" && diff.pretty;
