@@ -4,7 +4,7 @@ import { buffer } from "node:stream/consumers";
 import { startBytes } from "#core/engine/archive/index.ts";
 import { UsageError } from "./exit.ts";
 import type { CommandIo } from "./io.ts";
-import { visible } from "./visible-text.ts";
+import { escapeForTerminal } from "./visible-text.ts";
 
 /** An archive named on the command line. */
 export type ArchiveFile = {
@@ -27,12 +27,16 @@ export function openStdin({ progress }: CommandIo): ArchiveFile {
 
 /** @throws UsageError if the file doesn't exist or can't be read */
 export async function openFile(name: string, file: string, { progress }: CommandIo): Promise<ArchiveFile> {
-  const stats = await stat(file).catch((error: unknown) => Promise.reject(unreadable(name, error)));
+  const stats = await stat(file).catch((error: unknown) =>
+    Promise.reject(toUnreadableFileError(name, error)),
+  );
   if (stats.isDirectory())
     throw new UsageError(
-      `${visible(name)} is a folder. For its latest good archive, use latest --in FOLDER.`,
+      `${escapeForTerminal(name)} is a folder. For its latest good archive, use latest --in FOLDER.`,
     );
-  await access(file, constants.R_OK).catch((error: unknown) => Promise.reject(unreadable(name, error)));
+  await access(file, constants.R_OK).catch((error: unknown) =>
+    Promise.reject(toUnreadableFileError(name, error)),
+  );
   const totalBytes = stats.isFile() ? stats.size : null;
   const add = (bytes: number) => progress.add(name, bytes, totalBytes);
   const open = () => countBytes(createReadStream(file, { highWaterMark: readBytes }), add);
@@ -53,7 +57,7 @@ function readStdin(): AsyncIterable<Uint8Array> {
   return createReadStream("", { fd: 0, autoClose: false, highWaterMark: readBytes });
 }
 
-export async function exists(file: string): Promise<boolean> {
+export async function isExistingPath(file: string): Promise<boolean> {
   return await stat(file).then(
     () => true,
     (error: unknown) => !isCode(error, "ENOENT") && !isCode(error, "ENOTDIR"),
@@ -66,7 +70,7 @@ export async function assertFree(file: string): Promise<void> {
     () => true,
     () => false,
   );
-  if (fileExists) throw new UsageError(`${visible(file)} already exists and won't be overwritten.`);
+  if (fileExists) throw new UsageError(`${escapeForTerminal(file)} already exists and won't be overwritten.`);
 }
 
 export const readStart = (file: string): Promise<Buffer> =>
@@ -77,7 +81,7 @@ export async function* asBuffers(source: AsyncIterable<Uint8Array>): AsyncGenera
 }
 
 /** @throws UsageError when the environment is wrong */
-export function readEnvOf<Env>(readEnv: () => Env): Env {
+export function readEnvOrThrowUsage<Env>(readEnv: () => Env): Env {
   try {
     return readEnv();
   } catch (error) {
@@ -86,7 +90,7 @@ export function readEnvOf<Env>(readEnv: () => Env): Env {
 }
 
 /** An unreadable file is a usage error and says nothing about the archive. Other errors pass through. */
-export function unreadable(name: string, error: unknown): unknown {
+export function toUnreadableFileError(name: string, error: unknown): unknown {
   if (!(error instanceof Error) || !("syscall" in error)) return error;
   const reasons: { readonly [code: string]: string } = {
     ENOENT: "file not found",
@@ -94,7 +98,9 @@ export function unreadable(name: string, error: unknown): unknown {
     EISDIR: "it is a folder",
   };
   const code = "code" in error ? String(error.code) : "";
-  return new UsageError(`Can't read ${visible(name)}: ${reasons[code] ?? visible(error.message)}.`);
+  return new UsageError(
+    `Can't read ${escapeForTerminal(name)}: ${reasons[code] ?? escapeForTerminal(error.message)}.`,
+  );
 }
 
 function isCode(error: unknown, code: string): boolean {

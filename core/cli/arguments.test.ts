@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { names, oneOf, parseArguments, wholeNumber } from "./arguments.ts";
+import { parseArguments, parseChoiceFlag, parseWholeNumberFlag, requirePositionals } from "./arguments.ts";
 import { isWanted, parseDiffQuestion } from "./diff-question.ts";
 import { UsageError } from "./exit.ts";
 import { parseKind } from "./kinds.ts";
@@ -30,16 +30,18 @@ describe("arguments", () => {
   });
 
   it("accept valid values for the flag", () => {
-    expect(oneOf("format", undefined, ["pretty", "json"], "pretty")).toBe("pretty");
-    expect(() => oneOf("format", "xml", ["pretty", "json"], "pretty")).toThrow(
+    expect(parseChoiceFlag("format", undefined, ["pretty", "json"], "pretty")).toBe("pretty");
+    expect(() => parseChoiceFlag("format", "xml", ["pretty", "json"], "pretty")).toThrow(
       "Invalid value 'xml' for --format. Use pretty, json.",
     );
-    expect([wholeNumber("n", "0"), wholeNumber("n", undefined)]).toEqual([0, undefined]);
+    expect([parseWholeNumberFlag("n", "0"), parseWholeNumberFlag("n", undefined)]).toEqual([0, undefined]);
     for (const wrong of ["-1", "1.5", "", "1e3", "99999999"]) {
-      expect(() => wholeNumber("n", wrong)).toThrow(UsageError);
+      expect(() => parseWholeNumberFlag("n", wrong)).toThrow(UsageError);
     }
-    expect(() => names([], 1, 1, "one FILE")).toThrow("Missing argument. Expected one FILE.");
-    expect(() => names(["a", "b"], 1, 1, "one FILE")).toThrow("Too many arguments. Expected one FILE.");
+    expect(() => requirePositionals([], 1, 1, "one FILE")).toThrow("Missing argument. Expected one FILE.");
+    expect(() => requirePositionals(["a", "b"], 1, 1, "one FILE")).toThrow(
+      "Too many arguments. Expected one FILE.",
+    );
   });
 });
 

@@ -55,7 +55,7 @@ function assertOneTarget(
 }
 
 /** @throws UsageError if the value isn't one of the choices */
-export function oneOf<const Choice extends string>(
+export function parseChoiceFlag<const Choice extends string>(
   flag: string,
   value: string | undefined,
   choices: readonly Choice[],
@@ -68,15 +68,20 @@ export function oneOf<const Choice extends string>(
 }
 
 /** The output format. `--json` is the same as `--format json`. @throws UsageError */
-export function formatOf<const Format extends string>(
+export function parseFormatFlag<const Format extends string>(
   values: { format?: string | undefined; json?: boolean | undefined },
   { format: { choices } }: { format: { choices: readonly [Format, ...Format[]] } },
 ): Format {
-  return oneOf("format", values.format ?? (values.json === true ? "json" : undefined), choices, choices[0]);
+  return parseChoiceFlag(
+    "format",
+    values.format ?? (values.json === true ? "json" : undefined),
+    choices,
+    choices[0],
+  );
 }
 
 /** A whole number, from 0 if there is no range. @throws UsageError */
-export function wholeNumber(
+export function parseWholeNumberFlag(
   flag: string,
   value: string | undefined,
   range?: readonly [number, number],
@@ -89,7 +94,12 @@ export function wholeNumber(
 }
 
 /** @throws UsageError if the number of arguments is wrong */
-export function names(positionals: readonly string[], min: number, max: number, expected: string): string[] {
+export function requirePositionals(
+  positionals: readonly string[],
+  min: number,
+  max: number,
+  expected: string,
+): string[] {
   if (positionals.length >= min && positionals.length <= max) return [...positionals];
   const fault = positionals.length < min ? "Missing argument" : "Too many arguments";
   throw new UsageError(`${fault}. Expected ${expected}.`);

@@ -2,10 +2,10 @@ import { describeMixedPartitions, exportKeys } from "#core/engine/archive/index.
 import { pluralize } from "#core/kernel/words.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { type ExitCode, exitCodes } from "./exit.ts";
-import { complainOfFindings } from "./findings-text.ts";
+import { printArchiveFindings } from "./findings-text.ts";
 import { createHeldOutput } from "./held-output.ts";
-import { type CommandIo, complain } from "./io.ts";
-import { visible } from "./visible-text.ts";
+import { type CommandIo, printToStderr } from "./io.ts";
+import { escapeForTerminal } from "./visible-text.ts";
 
 const namedMax = 20;
 
@@ -22,33 +22,34 @@ export async function writeExport(archive: ArchiveFile, prefix: string, io: Comm
     onKey(key, fault, partition) {
       counts.keys += 1;
       if (fault === null) partitions.add(partition);
-      if (fault !== null && counts.leftOut++ < namedMax) leftOutLines.push(`  ${visible(key)}: ${fault}`);
+      if (fault !== null && counts.leftOut++ < namedMax)
+        leftOutLines.push(`  ${escapeForTerminal(key)}: ${fault}`);
       if (fault === null && isRefusedByNewerConsul(key) && counts.refused++ < namedMax)
-        refusedLines.push(`  "${visible(key)}"`);
+        refusedLines.push(`  "${escapeForTerminal(key)}"`);
     },
     async onReport(report) {
       io.progress.hide();
       isIntact = report.ok;
-      if (!isIntact) await complainOfFindings(io, archive.name, report);
+      if (!isIntact) await printArchiveFindings(io, archive.name, report);
       return isIntact;
     },
   });
   for await (const piece of pieces) if (piece !== "") await heldOutput.write(piece);
   if (!isIntact) return exitCodes.found;
   await heldOutput.release();
-  if (counts.keys === 0) await complain(io, "No keys found. The export is empty.");
+  if (counts.keys === 0) await printToStderr(io, "No keys found. The export is empty.");
   const mixed = describeMixedPartitions(partitions);
   if (mixed !== null) {
     const todo = 'Split it by the field "partition", and import each part into its own partition.';
-    await complain(io, `The export ${visible(mixed)}. ${todo}`);
+    await printToStderr(io, `The export ${escapeForTerminal(mixed)}. ${todo}`);
   }
   if (counts.refused > 0) {
     const warning = `The export has ${pluralize(counts.refused, "key")} that Consul 1.22 and later reject, as do recent patch releases of earlier versions. The import stops at the first such key, unless the agent has disable_kv_key_validation.`;
-    await complain(io, withNames(warning, refusedLines, counts.refused));
+    await printToStderr(io, withNames(warning, refusedLines, counts.refused));
   }
   if (counts.leftOut === 0) return exitCodes.fine;
   const problem = `Left out ${pluralize(counts.leftOut, "key")} that consul kv import can't write. Use a partial restore, or --get-id.`;
-  await complain(io, withNames(problem, leftOutLines, counts.leftOut));
+  await printToStderr(io, withNames(problem, leftOutLines, counts.leftOut));
   return exitCodes.found;
 }
 

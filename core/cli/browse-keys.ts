@@ -11,12 +11,12 @@ import { formatCount, pluralize } from "#core/kernel/words.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { openContents } from "./contents.ts";
 import { type ExitCode, exitCodes, UsageError } from "./exit.ts";
-import { complainOfFindings } from "./findings-text.ts";
+import { printArchiveFindings } from "./findings-text.ts";
 import type { CommandIo } from "./io.ts";
 import { createJsonList } from "./json-list.ts";
 import { formatBytes } from "./numbers.ts";
 import { createTable } from "./table.ts";
-import { visible } from "./visible-text.ts";
+import { escapeForTerminal } from "./visible-text.ts";
 
 type Format = "pretty" | "json";
 
@@ -32,16 +32,16 @@ export async function listChildren(
   return await withIndex(archive, io, async (index) => {
     const firstPage = await index.kv.children(prefix, { limit: pageItems });
     const { totals } = firstPage;
-    const pages = childrenFrom(index, prefix, firstPage);
+    const pages = readChildPages(index, prefix, firstPage);
     if (format === "json") {
       const list = createJsonList(io.out.write, { prefix, ...totals }, "children");
-      await forEach(pages, (child) => list.add(toJsonChild(child)));
+      await writeEachItem(pages, (child) => list.add(toJsonChild(child)));
       await list.end({});
       return;
     }
     const table = createTable(io.out.write, [{ right: "KEYS" }, { right: "SIZE" }, "NAME"]);
-    await forEach(pages, ({ keys, valueBytes, name, entry }) => {
-      const label = `${name === "" ? "(the prefix itself)" : visible(name)}${namespaceText(entry)}`;
+    await writeEachItem(pages, ({ keys, valueBytes, name, entry }) => {
+      const label = `${name === "" ? "(the prefix itself)" : escapeForTerminal(name)}${formatNamespaceSuffix(entry)}`;
       return table.add([{ right: formatCount(keys) }, { right: formatBytes(valueBytes) }, label]);
     });
     await table.end();
@@ -49,7 +49,7 @@ export async function listChildren(
   });
 }
 
-async function* childrenFrom(
+async function* readChildPages(
   index: ContentsIndex,
   prefix: string,
   firstPage: KvChildrenPage,
@@ -70,19 +70,19 @@ export async function listMatches(
   io: CommandIo,
 ): Promise<ExitCode> {
   return await withIndex(archive, io, async (index) => {
-    const pages = matchesOf(index, pattern);
+    const pages = readMatchPages(index, pattern);
     if (format === "json") {
       const list = createJsonList(io.out.write, { pattern }, "keys");
-      await forEach(pages, (entry) => list.add(toJsonEntry(entry)));
+      await writeEachItem(pages, (entry) => list.add(toJsonEntry(entry)));
       await list.end({});
       return;
     }
     let count = 0;
     const table = createTable(io.out.write, [{ right: "SIZE" }, { right: "INDEX" }, "KEY"]);
-    await forEach(pages, (entry) => {
+    await writeEachItem(pages, (entry) => {
       count += 1;
       const { valueBytes, modifyIndex, text } = entry;
-      const name = `${visible(text)}${namespaceText(entry)}`;
+      const name = `${escapeForTerminal(text)}${formatNamespaceSuffix(entry)}`;
       return table.add([{ right: formatBytes(valueBytes) }, { right: String(modifyIndex) }, name]);
     });
     await table.end();
@@ -91,12 +91,12 @@ export async function listMatches(
 }
 
 /** The partition and namespace of a key in Enterprise, unless they are the default. */
-function namespaceText(entry: KvEntry | undefined): string {
+function formatNamespaceSuffix(entry: KvEntry | undefined): string {
   if (entry === undefined || !(isElsewhere(entry) || isOneOfSeveral(entry.keyId))) return "";
-  return `  (${visible(formatNamespace(entry))})`;
+  return `  (${escapeForTerminal(formatNamespace(entry))})`;
 }
 
-async function* matchesOf(index: ContentsIndex, pattern: string): AsyncGenerator<readonly KvEntry[]> {
+async function* readMatchPages(index: ContentsIndex, pattern: string): AsyncGenerator<readonly KvEntry[]> {
   let after: string | undefined;
   do {
     const page = await index.kv.search({ pattern, limit: pageItems, budgetMs: 60_000, after });
@@ -106,7 +106,7 @@ async function* matchesOf(index: ContentsIndex, pattern: string): AsyncGenerator
 }
 
 /** Only waits if necessary: a turn of the event loop for each of a million keys would take longer than writing them. */
-async function forEach<Item>(
+async function writeEachItem<Item>(
   pages: AsyncIterable<readonly Item[]>,
   write: (item: Item) => Promise<void> | undefined,
 ): Promise<void> {
@@ -126,7 +126,7 @@ async function withIndex(
   const contents = await openContents(archive);
   io.progress.hide();
   if (contents.index === null) {
-    await complainOfFindings(io, archive.name, contents.report);
+    await printArchiveFindings(io, archive.name, contents.report);
     return exitCodes.found;
   }
   try {

@@ -5,12 +5,12 @@ import { pluralize } from "#core/kernel/words.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { openStoredIndex } from "./contents.ts";
 import { type ExitCode, exitCodes } from "./exit.ts";
-import { complainOfFindings } from "./findings-text.ts";
+import { printArchiveFindings } from "./findings-text.ts";
 import { createRunFingerprinter } from "./fingerprinter.ts";
 import { createHeldOutput } from "./held-output.ts";
 import type { CommandIo } from "./io.ts";
 import { createJsonList } from "./json-list.ts";
-import { headingsOf, type ShownRecord, toRecordRow } from "./record-columns.ts";
+import { type ShownRecord, toColumnHeadings, toRecordRow } from "./record-columns.ts";
 import { createTable } from "./table.ts";
 
 export type RecordsQuestion = {
@@ -56,7 +56,7 @@ async function listFromArchive(
   io.progress.hide();
   if (!report.ok) {
     heldOutput.drop();
-    await complainOfFindings(io, archive.name, report);
+    await printArchiveFindings(io, archive.name, report);
     return exitCodes.found;
   }
   await form.end();
@@ -111,7 +111,7 @@ function createForm(
       end: async () => void (await list.end({})),
     };
   }
-  const table = createTable(write, headingsOf(kind));
+  const table = createTable(write, toColumnHeadings(kind));
   let count = 0;
   return {
     add: (record) => {

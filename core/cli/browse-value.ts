@@ -7,10 +7,10 @@ import { verifyArchive } from "#core/engine/archive/index.ts";
 import { formatNamespace } from "#core/inspect/contents/names.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { type ExitCode, exitCodes, UsageError } from "./exit.ts";
-import { complainOfFindings } from "./findings-text.ts";
+import { printArchiveFindings } from "./findings-text.ts";
 import type { CommandIo } from "./io.ts";
 import { formatBytes } from "./numbers.ts";
-import { visible } from "./visible-text.ts";
+import { escapeForTerminal } from "./visible-text.ts";
 
 type KeyMatch = {
   readonly partition: string;
@@ -43,7 +43,7 @@ export async function writeValue(
   });
   io.progress.hide();
   if (!report.ok) {
-    await complainOfFindings(io, archive.name, report);
+    await printArchiveFindings(io, archive.name, report);
     return exitCodes.found;
   }
   const { value, valueBytes } = requireSingleMatch([...namespaces.values()], wantedKey.key);
@@ -55,12 +55,12 @@ export async function writeValue(
 }
 
 function requireSingleMatch([firstMatch, ...otherMatches]: readonly KeyMatch[], key: Buffer): KeyMatch {
-  const name = visible(key.toString("utf8"));
+  const name = escapeForTerminal(key.toString("utf8"));
   if (firstMatch === undefined) throw new UsageError(`Key ${name} isn't in this snapshot.`);
   if (otherMatches.length === 0) return firstMatch;
   const id = key.toString("base64url");
   const choices = [firstMatch, ...otherMatches].map(
-    (match) => `  --get-id ${toNamespacedKeyId(id, match)}  ${visible(formatNamespace(match))}`,
+    (match) => `  --get-id ${toNamespacedKeyId(id, match)}  ${escapeForTerminal(formatNamespace(match))}`,
   );
   throw new UsageError(`Key ${name} exists ${choices.length} times. Choose one:\n${choices.join("\n")}`);
 }

@@ -1,6 +1,6 @@
 import { parseKeyId, type WantedKey } from "#core/engine/archive/contents-index/index.ts";
-import { unreadable } from "./archive-file.ts";
-import { formatOf, names, parseArguments } from "./arguments.ts";
+import { toUnreadableFileError } from "./archive-file.ts";
+import { parseArguments, parseFormatFlag, requirePositionals } from "./arguments.ts";
 import { browse } from "./commands/files.ts";
 import { type ExitCode, UsageError } from "./exit.ts";
 import type { CommandIo } from "./io.ts";
@@ -10,7 +10,7 @@ import { assertLatestIsNamed, findArchive } from "./sources/find-archive.ts";
 /** `snapkeep browse FILE`: the keys below a prefix or their export, a single value, keys by pattern, or records of a kind. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, browse.flags);
-  const [name = "", prefix] = names(positionals, 1, 2, "FILE and optionally a key PREFIX");
+  const [name = "", prefix] = requirePositionals(positionals, 1, 2, "FILE and optionally a key PREFIX");
   const { get, "get-id": getId, search, records, reveal } = values;
   const selectors = [prefix, get, getId, search, records].filter((selector) => selector !== undefined);
   if (selectors.length > 1)
@@ -24,7 +24,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   if (key !== undefined && (values.format ?? values.json) !== undefined) {
     throw new UsageError("--get prints the raw value and can't be combined with --format or --json.");
   }
-  const format = formatOf(values, browse.flags);
+  const format = parseFormatFlag(values, browse.flags);
   const kind = records === undefined ? null : parseKind("records", records);
   assertLatestIsNamed([name], values);
   const archive = await findArchive(name, values, io);
@@ -42,7 +42,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
       ? listChildren(archive, prefix ?? "", format, io)
       : listMatches(archive, search, format, io));
   } catch (error) {
-    throw unreadable(name, error);
+    throw toUnreadableFileError(name, error);
   }
 }
 

@@ -1,4 +1,4 @@
-import { names, parseArguments } from "./arguments.ts";
+import { parseArguments, requirePositionals } from "./arguments.ts";
 import type { Action, Flag } from "./commands/definition.ts";
 import { allActions, commandTable } from "./commands/index.ts";
 import { type ExitCode, exitCodes, UsageError } from "./exit.ts";
@@ -6,7 +6,7 @@ import type { CommandIo } from "./io.ts";
 
 /** `snapkeep completion bash|zsh|fish` */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const [shell] = names(parseArguments(args, {}).positionals, 1, 1, "bash, zsh or fish");
+  const [shell] = requirePositionals(parseArguments(args, {}).positionals, 1, 1, "bash, zsh or fish");
   const script = Object.entries({ bash, zsh, fish }).find(([name]) => name === shell)?.[1];
   if (script === undefined) throw new UsageError("Use completion bash, zsh or fish.");
   await io.out.write(script());
@@ -21,16 +21,16 @@ const parents = Object.entries(commandTable).flatMap(([name, command]): [string,
   "actions" in command ? [[name, Object.entries(command.actions)]] : [],
 );
 const help: Flag = { type: "boolean", text: "flags and examples" };
-const flagsOf = (action: Action): [string, Flag][] => Object.entries({ ...action.flags, help });
+const listFlagsWithHelp = (action: Action): [string, Flag][] => Object.entries({ ...action.flags, help });
 const isPath = (text = ""): boolean => /FILE|FOLDER/.test(text);
-const takesFiles = ({ usage }: Action): boolean => usage.some(isPath);
-const namesOf = (entries: readonly Named[]): string => entries.map(([name]) => name).join(" ");
-const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
+const canTakeFiles = ({ usage }: Action): boolean => usage.some(isPath);
+const joinNames = (entries: readonly Named[]): string => entries.map(([name]) => name).join(" ");
+const quoteForShell = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
 /** Also for bash 3.2 of macOS, and without the package bash-completion. Without a match, bash offers files. */
 function bash(): string {
   const values = allActions.flatMap(([call, action]) =>
-    flagsOf(action)
+    listFlagsWithHelp(action)
       .filter(([, flag]) => flag.type === "string")
       .map(([name, { choices = [], value }]) => {
         const reply = isPath(value) ? "return" : `words='${choices.join(" ")}'`;
@@ -38,8 +38,8 @@ function bash(): string {
       }),
   );
   const flags = allActions.map(([call, action]) => {
-    const words = flagsOf(action).map(([name]) => `--${name}`);
-    const orFile = takesFiles(action) ? "[[ $cur == -* ]] || return; " : "";
+    const words = listFlagsWithHelp(action).map(([name]) => `--${name}`);
+    const orFile = canTakeFiles(action) ? "[[ $cur == -* ]] || return; " : "";
     return `        '${call}') ${orFile}words='${words.join(" ")}' ;;`;
   });
   return `_snapkeep() {
@@ -53,8 +53,8 @@ function bash(): string {
 ${values.join("\n")}
     *)
       case $call in
-        '') words='${namesOf(commands)} --help --version' ;;
-${parents.map(([name, actions]) => `        ${name}) words='${namesOf(actions)}' ;;`).join("\n")}
+        '') words='${joinNames(commands)} --help --version' ;;
+${parents.map(([name, actions]) => `        ${name}) words='${joinNames(actions)}' ;;`).join("\n")}
 ${flags.join("\n")}
       esac ;;
   esac
@@ -67,22 +67,25 @@ complete -o default -F _snapkeep snapkeep
 
 /** Works with `source`, and as the file `_snapkeep` in a folder of `fpath`. */
 function zsh(): string {
-  const offer = (entries: readonly Named[]) =>
-    `all=(${entries.map(([name, { summary }]) => quoted(`${name}:${summary}`)).join(" ")}); _describe command all`;
+  const formatZshCommands = (entries: readonly Named[]) =>
+    `all=(${entries.map(([name, { summary }]) => quoteForShell(`${name}:${summary}`)).join(" ")}); _describe command all`;
   const calls = allActions.map(([call, action]) => {
-    const specs = [...flagsOf(action).map(zshFlag), takesFiles(action) ? "*:file:_files" : "*:name:()"];
-    return `    '${call}') _arguments ${specs.map(quoted).join(" ")} ;;`;
+    const specs = [
+      ...listFlagsWithHelp(action).map(formatZshFlag),
+      canTakeFiles(action) ? "*:file:_files" : "*:name:()",
+    ];
+    return `    '${call}') _arguments ${specs.map(quoteForShell).join(" ")} ;;`;
   });
   return `#compdef snapkeep
 _snapkeep() {
   local call=$words[2] all
-  if ((CURRENT == 2)); then ${offer(commands)}; return; fi
+  if ((CURRENT == 2)); then ${formatZshCommands(commands)}; return; fi
   shift words; ((CURRENT--))
   case $call in
     ${parents.map(([name]) => name).join("|")}) if ((CURRENT > 2)); then call+=" $words[2]"; shift words; ((CURRENT--)); fi ;;
   esac
   case $call in
-${parents.map(([name, actions]) => `    ${name}) ${offer(actions)} ;;`).join("\n")}
+${parents.map(([name, actions]) => `    ${name}) ${formatZshCommands(actions)} ;;`).join("\n")}
 ${calls.join("\n")}
   esac
 }
@@ -90,7 +93,7 @@ if [[ $funcstack[1] == _snapkeep ]]; then _snapkeep "$@"; else compdef _snapkeep
 `;
 }
 
-function zshFlag([name, { type, multiple, value, choices, text }]: [string, Flag]): string {
+function formatZshFlag([name, { type, multiple, value, choices, text }]: [string, Flag]): string {
   const about = `[${text.replaceAll(/[[\]:\\]/g, "\\$&")}]`;
   if (type === "boolean") return `--${name}${about}`;
   const offer = choices === undefined ? (isPath(value) ? "_files" : " ") : `(${choices.join(" ")})`;
@@ -98,14 +101,15 @@ function zshFlag([name, { type, multiple, value, choices, text }]: [string, Flag
 }
 
 function fish(): string {
-  const line = (condition: string, rest: string) => `complete -c snapkeep -n '${condition}' ${rest}`;
-  const offer = (after: string, entries: readonly Named[]) =>
+  const formatFishLine = (condition: string, rest: string) =>
+    `complete -c snapkeep -n '${condition}' ${rest}`;
+  const formatFishCommands = (after: string, entries: readonly Named[]) =>
     entries.map(([name, { summary }]) =>
-      line(`__snapkeep_after ""${after}`, `-a ${name} -d ${quoted(summary)}`),
+      formatFishLine(`__snapkeep_after ""${after}`, `-a ${name} -d ${quoteForShell(summary)}`),
     );
   const calls = allActions.flatMap(([call, action]) =>
-    [...flagsOf(action).map(fishFlag), ...(takesFiles(action) ? ["-F"] : [])].map((rest) =>
-      line(`__snapkeep_after "*" ${call}`, rest),
+    [...listFlagsWithHelp(action).map(formatFishFlag), ...(canTakeFiles(action) ? ["-F"] : [])].map((rest) =>
+      formatFishLine(`__snapkeep_after "*" ${call}`, rest),
     ),
   );
   return `# Whether the command line has these words, and then what the pattern matches.
@@ -115,11 +119,11 @@ function __snapkeep_after --argument-names pattern
     string match -q -- "$wanted $pattern" (string join ' ' -- snapkeep $typed[2..] '')
 end
 complete -c snapkeep -f
-${[...offer("", commands), ...parents.flatMap(([name, actions]) => offer(` ${name}`, actions)), ...calls].join("\n")}
+${[...formatFishCommands("", commands), ...parents.flatMap(([name, actions]) => formatFishCommands(` ${name}`, actions)), ...calls].join("\n")}
 `;
 }
 
-function fishFlag([name, { type, value, choices, text }]: [string, Flag]): string {
+function formatFishFlag([name, { type, value, choices, text }]: [string, Flag]): string {
   const offer = choices === undefined ? (isPath(value) ? " -r -F" : " -x") : ` -x -a '${choices.join(" ")}'`;
-  return `-l ${name}${type === "boolean" ? "" : offer} -d ${quoted(text)}`;
+  return `-l ${name}${type === "boolean" ? "" : offer} -d ${quoteForShell(text)}`;
 }

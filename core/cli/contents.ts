@@ -32,7 +32,7 @@ export async function openStoredIndex(
   if (handle === null) return null;
   try {
     const index = await openContentsIndex(await toSource(handle));
-    if (await belongsTo(index, archive)) return { index, report: null, close: () => handle.close() };
+    if (await isIndexForArchive(index, archive)) return { index, report: null, close: () => handle.close() };
   } catch (error) {
     await handle.close();
     if (error instanceof ContentsIndexError) return null;
@@ -66,7 +66,7 @@ const frontBytes = 256 * 1024;
  * Whether an index belongs to the archive, checked with the start of the archive: another snapshot with the same file
  * name has another raft index or length. This doesn't detect manipulation.
  */
-async function belongsTo(index: ContentsIndex, archive: ArchiveFile): Promise<boolean> {
+async function isIndexForArchive(index: ContentsIndex, archive: ArchiveFile): Promise<boolean> {
   const verifier = createArchiveVerifier();
   let remainingBytes = frontBytes;
   for await (const chunk of archive.open()) {

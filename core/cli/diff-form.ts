@@ -5,7 +5,7 @@ import { type FullDifference, toJsonDifference, toTextDifference } from "./diff-
 import type { DiffQuestion } from "./diff-question.ts";
 import { createJsonList } from "./json-list.ts";
 import { type Row, writeTable } from "./table.ts";
-import { visible } from "./visible-text.ts";
+import { escapeForTerminal } from "./visible-text.ts";
 
 type Write = (text: string) => Promise<void> | undefined;
 
@@ -38,24 +38,24 @@ function createPrettyForm(question: DiffQuestion, write: Write): DiffForm {
     end: async (result) => {
       if (result.outcome !== "compared") return;
       if (count > 0) await write("\n");
-      await write(`A ${visible(question.a)} → B ${visible(question.b)}: `);
+      await write(`A ${escapeForTerminal(question.a)} → B ${escapeForTerminal(question.b)}: `);
       await write(count === 0 ? "no differences\n" : `${formatCount(count)} listed\n`);
-      const kinds = countedKinds(question, result);
+      const kinds = selectKindCounts(question, result);
       if (kinds.length > 0) await writeCounts(write, kinds);
     },
   };
 }
 
 async function writeCounts(write: Write, kinds: readonly KindCounts[]): Promise<void> {
-  const right = (count: number) => ({ right: formatCount(count) });
+  const toCountCell = (count: number) => ({ right: formatCount(count) });
   const heading: Row = [
     "Kind",
     ...["Added", "Changed", "Removed", "Churn", "Same"].map((text) => ({ right: text })),
   ];
   const rows = kinds.map(
     (counts): Row => [
-      counts.kind === "unknown" ? visible(counts.typeName) : counts.kind,
-      ...[counts.added, counts.changed, counts.removed, counts.churn, counts.identical].map(right),
+      counts.kind === "unknown" ? escapeForTerminal(counts.typeName) : counts.kind,
+      ...[counts.added, counts.changed, counts.removed, counts.churn, counts.identical].map(toCountCell),
     ],
   );
   await writeTable(write, heading, rows);
@@ -84,13 +84,13 @@ function toTail(question: DiffQuestion, { outcome, summary, reports }: CompareRe
   const [a, b] = reports.map(({ ok, findings }: VerifyReport) => ({ ok, findings }));
   return {
     outcome,
-    summary: summary && { ...summary, kinds: countedKinds(question, { outcome, summary, reports }) },
+    summary: summary && { ...summary, kinds: selectKindCounts(question, { outcome, summary, reports }) },
     archives: { a, b },
   };
 }
 
 /** The counts of the selected kinds. With a prefix, the totals of all keys would be misleading. */
-function countedKinds({ kinds, prefix }: DiffQuestion, { summary }: CompareResult): KindCounts[] {
+function selectKindCounts({ kinds, prefix }: DiffQuestion, { summary }: CompareResult): KindCounts[] {
   if (summary === null || prefix !== null) return [];
   return summary.kinds.filter(({ kind }) => kinds.size === 0 || kinds.has(kind));
 }

@@ -2,7 +2,7 @@ import type { Difference, DifferenceChange, KvSide, RecordSide } from "#core/eng
 import type { DifferenceValues } from "./diff-values.ts";
 import { toJsonValues, toTextValues } from "./diff-values-text.ts";
 import { formatBytes } from "./numbers.ts";
-import { visible } from "./visible-text.ts";
+import { escapeForTerminal } from "./visible-text.ts";
 
 /** A difference, with its values if they were requested. */
 export type FullDifference = { readonly difference: Difference; readonly values: DifferenceValues | null };
@@ -22,23 +22,24 @@ export function toTextDifference({ difference, values }: FullDifference): string
 }
 
 function toName(difference: Difference): string {
-  if (difference.kind !== "kv") return visible(difference.identity);
+  if (difference.kind !== "kv") return escapeForTerminal(difference.identity);
   const { partition, namespace } = difference;
   const ns = [partition && `partition=${partition}`, namespace && `namespace=${namespace}`]
     .filter((part) => part !== "")
     .join(" ");
-  const key = visible(Buffer.from(difference.key).toString("utf8"));
-  return ns === "" ? key : `[${visible(ns)}] ${key}`;
+  const key = escapeForTerminal(Buffer.from(difference.key).toString("utf8"));
+  return ns === "" ? key : `[${escapeForTerminal(ns)}] ${key}`;
 }
 
 function toNote(difference: Difference): string {
   if (difference.change === "touched") return "rewritten unchanged";
   if (difference.kind !== "kv") return difference.byConsul?.text ?? (difference.churn ? "churn" : "");
   const { before, after, parts } = difference;
-  const size = (side: KvSide) => formatBytes(side.valueBytes);
-  if (before === null || after === null) return before ? size(before) : after ? size(after) : "";
+  const formatValueSize = (side: KvSide) => formatBytes(side.valueBytes);
+  if (before === null || after === null)
+    return before ? formatValueSize(before) : after ? formatValueSize(after) : "";
   const sizes = parts.map((part) => {
-    if (part === "value") return `value ${size(before)} → ${size(after)}`;
+    if (part === "value") return `value ${formatValueSize(before)} → ${formatValueSize(after)}`;
     if (part === "session") return `session ${toWord(before.session)} → ${toWord(after.session)}`;
     return `${part} ${before[part]} → ${after[part]}`;
   });
@@ -46,7 +47,7 @@ function toNote(difference: Difference): string {
 }
 
 function toWord(text: string): string {
-  return text === "" ? "none" : visible(text);
+  return text === "" ? "none" : escapeForTerminal(text);
 }
 
 /** For programs: the key as text and as `keyId`, its exact bytes in base64url. */

@@ -1,6 +1,6 @@
 import type { Difference } from "#core/engine/archive/compare/index.ts";
 import type { RecordKind } from "#core/engine/archive/contract.ts";
-import { formatOf, names, parseArguments } from "./arguments.ts";
+import { parseArguments, parseFormatFlag, requirePositionals } from "./arguments.ts";
 import { diff } from "./commands/files.ts";
 import { UsageError } from "./exit.ts";
 import { parseKind } from "./kinds.ts";
@@ -24,14 +24,14 @@ export type DiffQuestion = {
 /** @throws UsageError */
 export function parseDiffQuestion(args: readonly string[]): DiffQuestion {
   const { values, positionals } = parseArguments(args, diff.flags);
-  const [a = "", b = ""] = names(positionals, 2, 2, "two files, A and B");
+  const [a = "", b = ""] = requirePositionals(positionals, 2, 2, "two files, A and B");
   if (a === "-" && b === "-") throw new UsageError("Only one of A and B can be stdin.");
   assertLatestIsNamed([a, b], values);
   const question: DiffQuestion = {
     a,
     b,
     source: values,
-    format: formatOf(values, diff.flags),
+    format: parseFormatFlag(values, diff.flags),
     kinds: new Set((values.type ?? []).map((name) => parseKind("type", name))),
     prefix: values.prefix === undefined ? null : Buffer.from(values.prefix),
     includeChurn: values["include-churn"] === true,

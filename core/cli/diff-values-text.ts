@@ -10,7 +10,7 @@ import { decodeVirtualIp, toPlainJson } from "#core/engine/archive/index.ts";
 import { isRedactedValue } from "#core/engine/archive/redaction/index.ts";
 import type { DifferenceValues, ShownValue } from "./diff-values.ts";
 import { formatBytes } from "./numbers.ts";
-import { visible, visibleLine } from "./visible-text.ts";
+import { escapeForTerminal, escapeKeepingTabs } from "./visible-text.ts";
 
 const indent = "    ";
 const fieldCharsMax = 400;
@@ -38,7 +38,9 @@ function toFieldLine({ path, before, after }: FieldDifference, { change }: Diffe
 
 /** `Service.Port`, `Policies[0].ID` */
 export function toPath(path: FieldDifference["path"]): string {
-  return visible(path.map((name) => (typeof name === "number" ? `[${name}]` : `.${name}`)).join("")).slice(1);
+  return escapeForTerminal(
+    path.map((name) => (typeof name === "number" ? `[${name}]` : `.${name}`)).join(""),
+  ).slice(1);
 }
 
 /**
@@ -65,7 +67,7 @@ function toFieldText(
   if (isRedactedValue(value))
     return `redacted (${formatBytes(value.bytes)}, fingerprint ${value.fingerprint})`;
   const address = value instanceof Uint8Array ? decodeVirtualIp(value) : null;
-  const text = address ?? visible(JSON.stringify(filterJson(toPlainJson(value))));
+  const text = address ?? escapeForTerminal(JSON.stringify(filterJson(toPlainJson(value))));
   return text.length <= fieldCharsMax ? text : `${text.slice(0, fieldCharsMax)}… (${text.length} characters)`;
 }
 
@@ -77,8 +79,9 @@ function toValueLines(before: ShownValue | null, after: ShownValue | null): stri
     .map(toValueWord)
     .join(" → ");
   if (!isText(before) || !isText(after)) return [`value: ${inWords}`];
-  const text = (side: ShownValue | null) => (side?.state === "open" ? side.bytes.toString("utf8") : "");
-  const diff = diffTexts(text(before), text(after), { pretty: true });
+  const decodeOpenValue = (side: ShownValue | null) =>
+    side?.state === "open" ? side.bytes.toString("utf8") : "";
+  const diff = diffTexts(decodeOpenValue(before), decodeOpenValue(after), { pretty: true });
   if (diff.kind === "lines" && diff.hunks.length > 0) return toDiffLines(diff);
   if (diff.kind !== "lines") return [`value: ${inWords}, too large for a line-by-line diff`];
   return before !== null && after !== null && diff.pretty
@@ -93,7 +96,7 @@ function toDiffLines({ hunks }: Extract<TextDiff, { kind: "lines" }>): string[] 
     `@@ -${hunk.beforeStart},${hunk.beforeLines} +${hunk.afterStart},${hunk.afterLines} @@`,
     ...hunk.lines.map(({ kind, parts }) => {
       const text = parts.map((part) => part.text).join("");
-      return `${marks[kind]}${visibleLine(text.replace(/\n$/, ""))}`;
+      return `${marks[kind]}${escapeKeepingTabs(text.replace(/\n$/, ""))}`;
     }),
   ]);
 }
@@ -101,7 +104,7 @@ function toDiffLines({ hunks }: Extract<TextDiff, { kind: "lines" }>): string[] 
 function toValueWord(value: ShownValue): string {
   if (value.state === "too-large") return `${formatBytes(value.bytes)}, too large to show`;
   if (value.state === "closed") {
-    return `redacted by rule ${visible(value.rule)} (${formatBytes(value.bytes)}, fingerprint ${value.fingerprint})`;
+    return `redacted by rule ${escapeForTerminal(value.rule)} (${formatBytes(value.bytes)}, fingerprint ${value.fingerprint})`;
   }
   const { bytes } = value;
   const digest = createHash("sha256").update(bytes).digest("hex");

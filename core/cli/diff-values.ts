@@ -29,12 +29,12 @@ export async function* withValues(
   question: DiffQuestion,
   fingerprintOf: Fingerprinter,
 ): AsyncGenerator<{ difference: Difference; values: DifferenceValues | null }> {
-  const offsets = (side: "before" | "after") =>
+  const collectOffsets = (side: "before" | "after") =>
     new Set(
       differences.flatMap((difference) => (hasValues(difference) ? (difference[side]?.offset ?? []) : [])),
     );
-  const a = createSideReader(archives[0], offsets("before"));
-  const b = createSideReader(archives[1], offsets("after"));
+  const a = createSideReader(archives[0], collectOffsets("before"));
+  const b = createSideReader(archives[1], collectOffsets("after"));
   try {
     for (const difference of differences) {
       const pair = hasValues(difference) ? await readPair(difference, a, b) : null;
@@ -69,15 +69,15 @@ function toValues(
 ): DifferenceValues {
   if (difference.kind === "kv") {
     const rule = reveal ? null : findCredentialRule(Buffer.from(difference.key).toString("utf8"));
-    const shown = (record: FoundRecord | null) => record && toShownValue(record, rule, fingerprintOf);
-    return { of: "key", before: shown(before), after: shown(after) };
+    const toShownSide = (record: FoundRecord | null) => record && toShownValue(record, rule, fingerprintOf);
+    return { of: "key", before: toShownSide(before), after: toShownSide(after) };
   }
   const { kind, identity } = difference;
-  const fields = (record: FoundRecord | null) => {
+  const toShownFields = (record: FoundRecord | null) => {
     const recordFields = record?.of === "record" ? record.fields : {};
     return reveal ? recordFields : redactFields(kind, recordFields, fingerprintOf);
   };
-  const differingFields = diffFields(fields(before), fields(after), { kind, identity });
+  const differingFields = diffFields(toShownFields(before), toShownFields(after), { kind, identity });
   return { of: "record", fields: differingFields.filter(({ churn }) => includeChurn || !churn) };
 }
 

@@ -4,15 +4,15 @@ import {
   compareArchives,
   type Difference,
 } from "#core/engine/archive/compare/index.ts";
-import { type ArchiveFile, unreadable } from "./archive-file.ts";
+import { type ArchiveFile, toUnreadableFileError } from "./archive-file.ts";
 import { createDiffForm, type DiffForm } from "./diff-form.ts";
 import { type DiffQuestion, isWanted, parseDiffQuestion } from "./diff-question.ts";
 import { type ExitCode, exitCodes, UsageError } from "./exit.ts";
-import { complainOfFindings } from "./findings-text.ts";
+import { printArchiveFindings } from "./findings-text.ts";
 import { createHeldOutput } from "./held-output.ts";
-import { type CommandIo, complain } from "./io.ts";
+import { type CommandIo, printToStderr } from "./io.ts";
 import { findArchive } from "./sources/find-archive.ts";
-import { visible } from "./visible-text.ts";
+import { escapeForTerminal } from "./visible-text.ts";
 
 type Archives = readonly [ArchiveFile, ArchiveFile];
 
@@ -25,17 +25,19 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   ];
   const pipe = archives.find(({ canReopen }) => !canReopen);
   if (question.values && pipe !== undefined) {
-    throw new UsageError(`--values reads each archive twice, so ${visible(pipe.name)} can't be a pipe.`);
+    throw new UsageError(
+      `--values reads each archive twice, so ${escapeForTerminal(pipe.name)} can't be a pipe.`,
+    );
   }
   try {
     const { result, count } = await (question.values ? printWithValues : print)(archives, question, io);
     if (result.outcome === "compared") return count > 0 ? exitCodes.found : exitCodes.fine;
-    await complainOfFindings(io, question.a, result.reports[0]);
-    await complainOfFindings(io, question.b, result.reports[1]);
-    if (result.outcome === "keys-unsorted") await complain(io, unsortedSentence);
+    await printArchiveFindings(io, question.a, result.reports[0]);
+    await printArchiveFindings(io, question.b, result.reports[1]);
+    if (result.outcome === "keys-unsorted") await printToStderr(io, unsortedSentence);
     return exitCodes.found;
   } catch (error) {
-    throw unreadable(`${question.a} or ${question.b}`, error);
+    throw toUnreadableFileError(`${question.a} or ${question.b}`, error);
   }
 }
 
@@ -108,8 +110,9 @@ function compare(
   { includeChurn }: DiffQuestion,
   { onDifference, onRestart }: Listeners,
 ): Promise<CompareResult> {
-  const source = (archive: ArchiveFile): ArchiveSource => (archive.canReopen ? archive.open : archive.open());
-  return compareArchives(source(a), source(b), {
+  const toArchiveSource = (archive: ArchiveFile): ArchiveSource =>
+    archive.canReopen ? archive.open : archive.open();
+  return compareArchives(toArchiveSource(a), toArchiveSource(b), {
     includeChurn,
     onDifference: (difference) => onDifference(difference) ?? undefined,
     onRestart,

@@ -1,7 +1,7 @@
 import { formatCount } from "#core/kernel/words.ts";
 import type { TempConsulReport, TempConsulResult } from "#core/restore/temp-consul/index.ts";
 import { writeTable } from "./table.ts";
-import { visible } from "./visible-text.ts";
+import { escapeForTerminal } from "./visible-text.ts";
 
 /** The result of `snapkeep drill`, also its JSON. */
 export type DrillResult = TempConsulResult & {
@@ -22,14 +22,15 @@ const verdicts = {
 export async function writeDrill(write: Write, drillResult: DrillResult): Promise<void> {
   const { report } = drillResult;
   await write(
-    `${visible(drillResult.file)}: ${verdicts[drillResult.outcome]}\n  ${visible(drillResult.text)}\n`,
+    `${escapeForTerminal(drillResult.file)}: ${verdicts[drillResult.outcome]}\n  ${escapeForTerminal(drillResult.text)}\n`,
   );
-  await write(`  ${versionsText(drillResult)}\n`);
-  await write(`  ${durationsText(drillResult, report)}\n`);
+  await write(`  ${describeVersions(drillResult)}\n`);
+  await write(`  ${describeDurations(drillResult, report)}\n`);
   if (report === null) return;
   await write(`  ${report.sampledEqual} of ${report.sampledKeys} sampled keys match\n`);
-  for (const { act, text } of report.byConsul) if (act === "migrated") await write(`  ${visible(text)}\n`);
-  for (const example of report.examples) await write(`  ${visible(example)}\n`);
+  for (const { act, text } of report.byConsul)
+    if (act === "migrated") await write(`  ${escapeForTerminal(text)}\n`);
+  for (const example of report.examples) await write(`  ${escapeForTerminal(example)}\n`);
   await write("\n");
   const rows = report.kinds.map((kind) => [
     `  ${kind.typeName}`,
@@ -58,15 +59,16 @@ export async function writeDrill(write: Write, drillResult: DrillResult): Promis
   await writeTable(write, ["  TYPE", "KIND", ...headings], rows);
 }
 
-function versionsText({ consulVersion, archiveVersions, sameVersion }: DrillResult): string {
-  const takenBy = archiveVersions.length === 0 ? "an unknown version" : visible(archiveVersions.join(", "));
+function describeVersions({ consulVersion, archiveVersions, sameVersion }: DrillResult): string {
+  const takenBy =
+    archiveVersions.length === 0 ? "an unknown version" : escapeForTerminal(archiveVersions.join(", "));
   const words = `Tested with Consul ${consulVersion}; snapshot taken by ${takenBy}`;
   return sameVersion === false ? `${words} (different version)` : words;
 }
 
-function durationsText({ durationMs }: DrillResult, report: TempConsulReport | null): string {
-  const seconds = (ms: number) => `${(ms / 1_000).toFixed(1)} s`;
-  if (report === null) return `${seconds(durationMs)} in total`;
+function describeDurations({ durationMs }: DrillResult, report: TempConsulReport | null): string {
+  const formatSeconds = (ms: number) => `${(ms / 1_000).toFixed(1)} s`;
+  if (report === null) return `${formatSeconds(durationMs)} in total`;
   const { startMs, restoreMs, compareMs } = report;
-  return `${seconds(durationMs)} in total: start ${seconds(startMs)}, restore ${seconds(restoreMs)}, compare ${seconds(compareMs)}`;
+  return `${formatSeconds(durationMs)} in total: start ${formatSeconds(startMs)}, restore ${formatSeconds(restoreMs)}, compare ${formatSeconds(compareMs)}`;
 }

@@ -13,8 +13,14 @@ import {
   stripVersionSuffix,
   type TempConsulPhase,
 } from "#core/restore/temp-consul/index.ts";
-import { type ArchiveFile, asBuffers, readBytes, readEnvOf, unreadable } from "./archive-file.ts";
-import { formatOf, names, parseArguments } from "./arguments.ts";
+import {
+  type ArchiveFile,
+  asBuffers,
+  readBytes,
+  readEnvOrThrowUsage,
+  toUnreadableFileError,
+} from "./archive-file.ts";
+import { parseArguments, parseFormatFlag, requirePositionals } from "./arguments.ts";
 import { drill as command } from "./commands/files.ts";
 import { type DrillResult, writeDrill } from "./drill-text.ts";
 import { type ExitCode, exitCodes, UsageError } from "./exit.ts";
@@ -27,18 +33,18 @@ const terminated = 143;
 /** `snapkeep drill FILE`. Needs a consul program and some disk space, but no server or database. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, command.flags);
-  const format = formatOf(values, command.flags);
-  const [name = ""] = names(positionals, 1, 1, "one FILE");
+  const format = parseFormatFlag(values, command.flags);
+  const [name = ""] = requirePositionals(positionals, 1, 1, "one FILE");
   assertLatestIsNamed([name], values);
   const archive = await findArchive(name, values, io);
   const { readEnv } = await import("#core/kernel/env.ts");
-  const env = readEnvOf(readEnv);
+  const env = readEnvOrThrowUsage(readEnv);
   // By default, SIGTERM ends the process without its exit listeners, which end Consul.
   process.once("SIGTERM", () => process.exit(terminated));
   const spool = await toReopenable(archive);
   try {
     const binary = await findConsulBinary(env);
-    const drillResult = await drill(
+    const drillResult = await runDrillOnArchive(
       { file: archive.name, open: spool.open, binary, timeLimitMs: env.SNAPKEEP_DRILL_TIMEOUT_MS },
       io,
     );
@@ -48,7 +54,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     return drillResult.outcome === "passed" ? exitCodes.fine : exitCodes.found;
   } catch (error) {
     // Missing disk space or a missing consul program says nothing about the archive.
-    throw isAppError(error) ? new UsageError(error.userMessage) : unreadable(name, error);
+    throw isAppError(error) ? new UsageError(error.userMessage) : toUnreadableFileError(name, error);
   } finally {
     await spool.remove();
   }
@@ -56,7 +62,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 
 type DrillQuestion = { file: string; open: ArchiveFile["open"]; binary: ConsulBinary; timeLimitMs: number };
 
-async function drill(
+async function runDrillOnArchive(
   { file, open, binary, timeLimitMs }: DrillQuestion,
   io: CommandIo,
 ): Promise<DrillResult> {

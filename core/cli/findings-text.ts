@@ -1,9 +1,9 @@
 import type { ArchiveFinding, ArchiveFindingCode } from "#core/engine/archive/contract.ts";
 import { describeFindingAdvice } from "#core/engine/archive/index.ts";
 import { formatCount } from "#core/kernel/words.ts";
-import { type CommandIo, complain } from "./io.ts";
+import { type CommandIo, printToStderr } from "./io.ts";
 import { type Row, writeTable } from "./table.ts";
-import { visible } from "./visible-text.ts";
+import { escapeForTerminal } from "./visible-text.ts";
 
 /** A report, of an archive or of a bare state.bin. */
 type Report = { readonly ok: boolean; readonly findings: readonly ArchiveFinding[] };
@@ -19,24 +19,24 @@ export async function writeFindings(
 }
 
 /** Prints on stderr why an archive is invalid. */
-export async function complainOfFindings(io: CommandIo, name: string, report: Report): Promise<void> {
+export async function printArchiveFindings(io: CommandIo, name: string, report: Report): Promise<void> {
   if (report.ok) return;
-  await complain(io, `${visible(name)} is invalid:`);
+  await printToStderr(io, `${escapeForTerminal(name)} is invalid:`);
   await writeFindings(io.errors.write, report.findings);
   await io.errors.flush();
 }
 
 function toRow(finding: ArchiveFinding): Row {
-  return [`  ${finding.code}`, locationText(finding), visible(finding.text)];
+  return [`  ${finding.code}`, describeFindingLocation(finding), escapeForTerminal(finding.text)];
 }
 
 /** Offsets count in the layer that the code belongs to, see `ArchiveFinding`. */
-function locationText({ code, offset, member }: ArchiveFinding): string {
-  if (offset === undefined) return member === undefined ? "-" : visible(member).slice(0, 40);
-  return `byte ${formatCount(offset)} of ${layerOf(code, member)}`;
+function describeFindingLocation({ code, offset, member }: ArchiveFinding): string {
+  if (offset === undefined) return member === undefined ? "-" : escapeForTerminal(member).slice(0, 40);
+  return `byte ${formatCount(offset)} of ${describeLayer(code, member)}`;
 }
 
-function layerOf(code: ArchiveFindingCode, member: string | undefined): string {
+function describeLayer(code: ArchiveFindingCode, member: string | undefined): string {
   if (
     /^(EMPTY|APPENDED_TEXT|NOT_A_SNAPSHOT|REWRITTEN)$/.test(code) ||
     (code.startsWith("GZIP_") && member === undefined)
@@ -44,5 +44,5 @@ function layerOf(code: ArchiveFindingCode, member: string | undefined): string {
     return "the file";
   }
   if (/^(TAR|MEMBER)_|^DOUBLE_GZIP$|^EXPANSION_LIMIT$/.test(code)) return "the tar";
-  return member === undefined ? "its member" : visible(member).slice(0, 40);
+  return member === undefined ? "its member" : escapeForTerminal(member).slice(0, 40);
 }

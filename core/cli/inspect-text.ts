@@ -9,7 +9,7 @@ import { pluralize } from "#core/kernel/words.ts";
 import { writeLoadProblem } from "./load-text.ts";
 import { formatBytes } from "./numbers.ts";
 import { type Row, writeTable } from "./table.ts";
-import { visible } from "./visible-text.ts";
+import { escapeForTerminal } from "./visible-text.ts";
 
 /** The common parts of the reports for an archive and a bare state.bin. */
 export type Inspected = {
@@ -25,8 +25,8 @@ type Write = (text: string) => Promise<void> | undefined;
 /** Prints Consul's own table, followed by more facts. The report must have a meta.json. */
 export async function writeInspection(write: Write, inspected: Inspected, kvDetails: boolean): Promise<void> {
   const { report, inspection } = inspected;
-  const meta = report.meta === null ? null : { ...report.meta, id: visible(report.meta.id) };
-  await write(toConsulInspectTable({ ...report, meta }, visibleNames(inspection), { kvDetails }));
+  const meta = report.meta === null ? null : { ...report.meta, id: escapeForTerminal(report.meta.id) };
+  await write(toConsulInspectTable({ ...report, meta }, escapePrefixNames(inspection), { kvDetails }));
   await write("\n");
   const { unlisted } = inspection.kv;
   if (kvDetails && unlisted.count > 0) {
@@ -37,21 +37,24 @@ export async function writeInspection(write: Write, inspected: Inspected, kvDeta
   if (inspection.servers.length === 0) return;
   await write("\n");
   const servers = inspection.servers.map(({ node, address, suffrage, version, id }) =>
-    [` ${node ?? "-"}`, address, suffrage, version ?? "-", id].map(visible),
+    [` ${node ?? "-"}`, address, suffrage, version ?? "-", id].map(escapeForTerminal),
   );
   await writeTable(write, [" Server", "Address", "Suffrage", "Version", "ID"], servers);
 }
 
 /** Consul prints prefixes unchanged. Here, a line break in a name could forge a line. */
-function visibleNames(inspection: Inspection): Inspection {
-  const prefixes = inspection.kv.prefixes.map((entry) => ({ ...entry, prefix: visible(entry.prefix) }));
+function escapePrefixNames(inspection: Inspection): Inspection {
+  const prefixes = inspection.kv.prefixes.map((entry) => ({
+    ...entry,
+    prefix: escapeForTerminal(entry.prefix),
+  }));
   return { ...inspection, kv: { ...inspection.kv, prefixes } };
 }
 
 function toFacts(inspection: Inspection): Row[] {
   const { kv, counts } = inspection;
   const list = ({ names, hasMore }: Inspection["datacenters"]) =>
-    names.length === 0 ? "-" : visible(names.join(", ")) + (hasMore ? ", …" : "");
+    names.length === 0 ? "-" : escapeForTerminal(names.join(", ")) + (hasMore ? ", …" : "");
   const largest = kv.count === 0 ? "" : `, the largest ${formatBytes(kv.largestValueBytes)}`;
   return [
     [" Created", inspection.createdAt ?? "-"],
@@ -59,7 +62,7 @@ function toFacts(inspection: Inspection): Row[] {
     [" Datacenters", list(inspection.datacenters)],
     [" Server versions", list(inspection.serverVersions)],
     [" Consul versions", list(inspection.consulVersions)],
-    [" Cluster ID", visible(inspection.clusterId ?? "-")],
+    [" Cluster ID", escapeForTerminal(inspection.clusterId ?? "-")],
     [" Keys", `${pluralize(kv.count, "key")}, ${formatBytes(kv.valueBytes)} of values${largest}`],
     [
       " Catalog",

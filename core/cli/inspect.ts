@@ -6,11 +6,11 @@ import {
   inspectState,
   toConsulInspectJson,
 } from "#core/engine/archive/index.ts";
-import { type ArchiveFile, unreadable } from "./archive-file.ts";
-import { formatOf, names, parseArguments, wholeNumber } from "./arguments.ts";
+import { type ArchiveFile, toUnreadableFileError } from "./archive-file.ts";
+import { parseArguments, parseFormatFlag, parseWholeNumberFlag, requirePositionals } from "./arguments.ts";
 import { inspect } from "./commands/files.ts";
 import { type ExitCode, exitCodes } from "./exit.ts";
-import { complainOfFindings } from "./findings-text.ts";
+import { printArchiveFindings } from "./findings-text.ts";
 import { type Inspected, writeInspection } from "./inspect-text.ts";
 import type { CommandIo } from "./io.ts";
 import { assertLatestIsNamed, findArchive } from "./sources/find-archive.ts";
@@ -18,13 +18,16 @@ import { assertLatestIsNamed, findArchive } from "./sources/find-archive.ts";
 /** `snapkeep inspect FILE`. For a damaged archive, it shows the data before the fault and a warning. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, inspect.flags);
-  const format = formatOf(values, inspect.flags);
-  const [name = ""] = names(positionals, 1, 1, "one FILE");
-  const options = { kvDepth: wholeNumber("kv-depth", values["kv-depth"]), kvFilter: values["kv-filter"] };
+  const format = parseFormatFlag(values, inspect.flags);
+  const [name = ""] = requirePositionals(positionals, 1, 1, "one FILE");
+  const options = {
+    kvDepth: parseWholeNumberFlag("kv-depth", values["kv-depth"]),
+    kvFilter: values["kv-filter"],
+  };
   assertLatestIsNamed([name], values);
   const archive = await findArchive(name, values, io);
   const { report, inspection } = await inspectFile(archive, options).catch((error: unknown) =>
-    Promise.reject(unreadable(name, error)),
+    Promise.reject(toUnreadableFileError(name, error)),
   );
   io.progress.hide();
   const kvDetails = values["kv-details"] === true;
@@ -40,7 +43,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     const shownInspection = kvDetails ? inspection : withoutKeys(inspection);
     await io.out.write(`${toConsulInspectJson(report, shownInspection)}\n`);
   }
-  await complainOfFindings(io, archive.name, report);
+  await printArchiveFindings(io, archive.name, report);
   return report.ok ? exitCodes.fine : exitCodes.found;
 }
 

@@ -9,7 +9,7 @@ export type CommandIo = {
 };
 
 /** Prints a sentence on stderr, after all earlier output. */
-export async function complain(io: CommandIo, sentence: string): Promise<void> {
+export async function printToStderr(io: CommandIo, sentence: string): Promise<void> {
   // Even if the output failed, this message is still needed.
   await io.out.flush().catch(() => undefined);
   await io.errors.write(`snapkeep: ${sentence}\n`);

@@ -1,9 +1,9 @@
 import type { Inspection } from "#core/engine/archive/index.ts";
 import { describeOwnLoad } from "#core/engine/archive/loadable/index.ts";
-import { visible } from "./visible-text.ts";
+import { escapeForTerminal } from "./visible-text.ts";
 
 /** Why the Consul that wrote a snapshot can't load it, or null. */
-export const loadProblemOf = ({ loadFaults, serverVersions }: Inspection) =>
+export const describeLoadProblem = ({ loadFaults, serverVersions }: Inspection) =>
   describeOwnLoad(loadFaults, serverVersions.names[0] ?? null);
 
 /** Only a warning without an exit code, because the archive verifies. */
@@ -11,8 +11,10 @@ export async function writeLoadProblem(
   write: (text: string) => Promise<void> | undefined,
   inspection: Inspection,
 ): Promise<void> {
-  const problem = loadProblemOf(inspection);
+  const problem = describeLoadProblem(inspection);
   if (problem === null) return;
   const { title, detail, todo } = problem;
-  await write(`\n  Warning: ${visible(title)}.\n  ${visible(detail)}\n  ${visible(todo)}\n`);
+  await write(
+    `\n  Warning: ${escapeForTerminal(title)}.\n  ${escapeForTerminal(detail)}\n  ${escapeForTerminal(todo)}\n`,
+  );
 }

@@ -3,7 +3,7 @@ import path from "node:path";
 import { expect, it } from "vitest";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { renameToFree } from "./new-file.ts";
+import { renameWithoutOverwrite } from "./new-file.ts";
 
 const nothing = () => null;
 const emptyFolder = (to: string) => mkdirSync(to);
@@ -22,7 +22,7 @@ it.each<[string, string, boolean, (to: string) => unknown]>([
   const top = folderWith({ file: "", "folder/inside": "" });
   const to = path.join(top, "name");
   take(to);
-  expect(await refusal(renameToFree(path.join(top, from), to))).toMatch(
+  expect(await refusal(renameWithoutOverwrite(path.join(top, from), to))).toMatch(
     isRenamed ? /^ok$/ : "already exists",
   );
   expect(readdirSync(top)).toContain("name");

@@ -3,13 +3,13 @@ import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
 import { isOutOfSpace } from "#core/kernel/out-of-space.ts";
 import { UsageError } from "./exit.ts";
-import { visible } from "./visible-text.ts";
+import { escapeForTerminal } from "./visible-text.ts";
 
 export const isWriteError = (error: unknown): boolean =>
   error instanceof Error && "syscall" in error && error.syscall === "write";
 
 /** Says why a file can't be written. It names the folder, because the user doesn't know a temporary name. */
-export function unwritableText(file: string, error: unknown): string {
+export function describeUnwritableFile(file: string, error: unknown): string {
   const folder = path.dirname(path.resolve(file));
   const texts: Record<string, string> = {
     ENOENT: `The folder ${folder} doesn't exist. Create it first.`,
@@ -30,7 +30,7 @@ export function unwritableText(file: string, error: unknown): string {
  */
 export const openNewFile = (file: string): Promise<FileHandle> =>
   open(file, "wx+", 0o600).catch((error: unknown) => {
-    throw new UsageError(visible(unwritableText(file, error)));
+    throw new UsageError(escapeForTerminal(describeUnwritableFile(file, error)));
   });
 
 /**
@@ -38,7 +38,7 @@ export const openNewFile = (file: string): Promise<FileHandle> =>
  * shares, the name is checked right before the rename.
  * @throws AppError
  */
-export async function renameToFree(from: string, to: string): Promise<void> {
+export async function renameWithoutOverwrite(from: string, to: string): Promise<void> {
   const isTaken = () =>
     lstat(to).then(
       () => true,
@@ -53,6 +53,6 @@ export async function renameToFree(from: string, to: string): Promise<void> {
       },
     )
     .catch((cause: unknown) => {
-      throw new AppError({ code: "storage_failed", userMessage: unwritableText(to, cause), cause });
+      throw new AppError({ code: "storage_failed", userMessage: describeUnwritableFile(to, cause), cause });
     });
 }

@@ -1,5 +1,5 @@
 import { formatBytes } from "./numbers.ts";
-import { visible } from "./visible-text.ts";
+import { escapeForTerminal } from "./visible-text.ts";
 
 // A small progress bar on stderr. Existing libraries support several bars and would have to be loaded at every start.
 
@@ -49,7 +49,7 @@ export function createProgress(
 }
 
 function toLine(name: string, bytes: number, totalBytes: number | null): string {
-  const label = visible(name).slice(-40);
+  const label = escapeForTerminal(name).slice(-40);
   if (totalBytes === null || totalBytes === 0) return `${label}  ${formatBytes(bytes)}`;
   // If an archive is read twice, the bar starts again.
   const fraction = bytes > totalBytes ? (bytes % totalBytes) / totalBytes : bytes / totalBytes;

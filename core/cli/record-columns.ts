@@ -4,7 +4,7 @@ import { type FieldValue, type RecordFields, toPlainJson } from "#core/engine/ar
 import { isRedactedValue } from "#core/engine/archive/redaction/index.ts";
 import { formatBytes } from "./numbers.ts";
 import type { Row } from "./table.ts";
-import { visible } from "./visible-text.ts";
+import { escapeForTerminal } from "./visible-text.ts";
 
 /** A record with redacted secrets, unless they were revealed. */
 export type ShownRecord = {
@@ -37,7 +37,7 @@ const columns: { readonly [kind in RecordKind]?: readonly string[] } = {
 
 const cellCharsMax = 60;
 
-export function headingsOf(kind: RecordKind): Row {
+export function toColumnHeadings(kind: RecordKind): Row {
   const headings = columns[kind]?.map((path) => (path.split(".").at(-1) ?? "").toUpperCase());
   return ["IDENTITY", ...(headings ?? ["FIELDS"])];
 }
@@ -45,18 +45,18 @@ export function headingsOf(kind: RecordKind): Row {
 /** A record as cells: the columns of its kind, or otherwise all fields in one cell. */
 export function toRecordRow(kind: RecordKind, { identity, fields }: ShownRecord): Row {
   const paths = columns[kind];
-  const cells = paths?.map((path) => toCell(shownAt(fields, path))) ?? [toCell(fields, 200)];
-  return [visible(identity), ...cells];
+  const cells = paths?.map((path) => toCell(getColumnValue(fields, path))) ?? [toCell(fields, 200)];
+  return [escapeForTerminal(identity), ...cells];
 }
 
-function shownAt(fields: FieldValue, path: string): FieldValue | undefined {
-  const service = fieldAt(fields, ["Service"]);
+function getColumnValue(fields: FieldValue, path: string): FieldValue | undefined {
+  const service = getNestedField(fields, ["Service"]);
   // For a service with several ports, the original field is 0.
   if (path === "Service.Port" && isMap(service)) return formatServicePorts(service);
-  return fieldAt(fields, path.split("."));
+  return getNestedField(fields, path.split("."));
 }
 
-function fieldAt(fields: FieldValue, path: readonly string[]): FieldValue | undefined {
+function getNestedField(fields: FieldValue, path: readonly string[]): FieldValue | undefined {
   let value: FieldValue | undefined = fields;
   for (const name of path) value = isMap(value) ? value[name] : undefined;
   return value;
@@ -66,7 +66,7 @@ function toCell(value: FieldValue | undefined, charsMax = cellCharsMax): string 
   if (value === undefined || value === null || value === "") return "-";
   if (isRedactedValue(value)) return `redacted ${value.fingerprint}`;
   if (isCutValue(value)) return `(${formatBytes(value.bytes)})`;
-  const text = visible(toText(value));
+  const text = escapeForTerminal(toText(value));
   return text.length <= charsMax ? text : `${text.slice(0, charsMax - 1)}…`;
 }
 

@@ -2,8 +2,8 @@ import { formatFullMessage, isAppError } from "#core/kernel/errors.ts";
 import { fullVersion } from "#core/kernel/release.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { type ExitCode, exitCodes, OutputFailed, PipeClosed, RequestFailed, UsageError } from "./exit.ts";
-import { type CommandIo, complain } from "./io.ts";
-import { visible } from "./visible-text.ts";
+import { type CommandIo, printToStderr } from "./io.ts";
+import { escapeForTerminal } from "./visible-text.ts";
 
 type Command = (args: readonly string[], io: CommandIo) => Promise<ExitCode>;
 /** Each command is loaded on demand, so that `--version` doesn't load the archive engine. */
@@ -23,7 +23,7 @@ const fileCommands: Commands = {
 };
 
 /** All commands, also those of core/cli/admin. They need the database and are therefore a separate program. */
-const allCommands = async (): Promise<string[]> =>
+const loadCommandNames = async (): Promise<string[]> =>
   Object.keys((await import("./commands/index.ts")).commandTable);
 
 /** Runs a command line. Never rejects: errors are printed on stderr and determine the exit code. */
@@ -46,7 +46,7 @@ async function dispatch(args: readonly string[], io: CommandIo, commands: Comman
   const [name, ...rest] = args;
   const beforeNames = args.slice(0, args.includes("--") ? args.indexOf("--") : args.length);
   if (name === undefined || beforeNames.includes("--help") || beforeNames.includes("-h") || name === "help") {
-    return await help(name === "help" ? rest[0] : name, io);
+    return await printHelp(name === "help" ? rest[0] : name, io);
   }
   if (name === "--version" || name === "-v") {
     await io.out.write(`${fullVersion}\n`);
@@ -54,24 +54,24 @@ async function dispatch(args: readonly string[], io: CommandIo, commands: Comman
   }
   const load = Object.hasOwn(commands, name) ? commands[name] : undefined;
   if (load === undefined) {
-    const commandNames = await allCommands();
+    const commandNames = await loadCommandNames();
     if (commandNames.includes(name))
       throw new UsageError(`snapkeep ${name} needs Snapkeep's database. Run it on the Snapkeep host.`);
     const suggestion = (await import("./suggestion.ts")).suggestCommand(name, commandNames);
     const advice =
       suggestion === null ? `Use ${commandNames.join(", ")}.` : `Did you mean snapkeep ${suggestion}?`;
-    throw new UsageError(`Unknown command ${visible(name)}. ${advice}`);
+    throw new UsageError(`Unknown command ${escapeForTerminal(name)}. ${advice}`);
   }
   return await (await load()).run(rest, io);
 }
 
 /** Requested help goes to stdout. If the command is missing, it goes to stderr. */
-async function help(name: string | undefined, io: CommandIo): Promise<ExitCode> {
-  const { commandHelp, generalHelp } = await import("./help.ts");
+async function printHelp(name: string | undefined, io: CommandIo): Promise<ExitCode> {
+  const { formatCommandHelp, formatGeneralHelp } = await import("./help.ts");
   const { commandTable } = await import("./commands/index.ts");
   const entry = Object.entries(commandTable).find(([command]) => command === name);
   await (name === undefined ? io.errors : io.out).write(
-    entry === undefined ? generalHelp() : commandHelp(...entry),
+    entry === undefined ? formatGeneralHelp() : formatCommandHelp(...entry),
   );
   await io.errors.flush();
   return name === undefined ? exitCodes.wrongUse : exitCodes.fine;
@@ -81,16 +81,19 @@ async function reportError(error: unknown, command: string, io: CommandIo): Prom
   io.progress.hide();
   if (error instanceof PipeClosed) return exitCodes.pipeClosed;
   if (error instanceof UsageError) {
-    const isCommand = (await allCommands()).includes(command);
-    await complain(io, error.message);
+    const isCommand = (await loadCommandNames()).includes(command);
+    await printToStderr(io, error.message);
     await io.errors.write(`Run snapkeep ${isCommand ? `${command} ` : ""}--help for usage.\n`);
   } else if (error instanceof OutputFailed || error instanceof RequestFailed) {
-    await complain(io, error.message);
+    await printToStderr(io, error.message);
   } else if (isAppError(error) || (error instanceof Error && "syscall" in error)) {
-    await complain(io, visible(isAppError(error) ? formatFullMessage(error) : ensureFullStop(error.message)));
+    await printToStderr(
+      io,
+      escapeForTerminal(isAppError(error) ? formatFullMessage(error) : ensureFullStop(error.message)),
+    );
   } else {
     // For bugs, the stack trace helps with a report.
-    await complain(io, visible(error instanceof Error ? error.message : String(error)));
+    await printToStderr(io, escapeForTerminal(error instanceof Error ? error.message : String(error)));
     if (error instanceof Error && error.stack !== undefined) await io.errors.write(`${error.stack}\n`);
   }
   await io.errors.flush();

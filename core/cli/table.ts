@@ -20,7 +20,7 @@ export function createTable(write: Write, headings: Row) {
     const rows = heldRows;
     heldRows = null;
     widths = headings.map((_, at) =>
-      Math.min(cellCharsMax, Math.max(...rows.map((row) => charsOf(row[at] ?? "")))),
+      Math.min(cellCharsMax, Math.max(...rows.map((row) => countCellCharacters(row[at] ?? "")))),
     );
     for (const row of rows) await write(formatRow(row, widths));
   };
@@ -45,13 +45,13 @@ export async function writeTable(write: Write, headings: Row, rows: readonly Row
 function formatRow(row: Row, widths: readonly number[]): string {
   const cells = row.map((cell, at) => {
     const text = typeof cell === "string" ? cell : cell.right;
-    const padding = " ".repeat(Math.max(0, (widths[at] ?? 0) - charsOf(cell)));
+    const padding = " ".repeat(Math.max(0, (widths[at] ?? 0) - countCellCharacters(cell)));
     if (typeof cell !== "string") return padding + text;
     return at === row.length - 1 ? text : text + padding;
   });
   return `${cells.join(gap).trimEnd()}\n`;
 }
 
-function charsOf(cell: Row[number]): number {
+function countCellCharacters(cell: Row[number]): number {
   return [...(typeof cell === "string" ? cell : cell.right)].length;
 }

@@ -9,7 +9,7 @@ import { formatBytes } from "./numbers.ts";
 import { createOutput } from "./output.ts";
 import { createProgress } from "./progress.ts";
 import { createTable, writeTable } from "./table.ts";
-import { visible, visibleLine } from "./visible-text.ts";
+import { escapeForTerminal, escapeKeepingTabs } from "./visible-text.ts";
 
 function collector() {
   const texts: string[] = [];
@@ -26,11 +26,11 @@ describe("names on a terminal", () => {
     ["zero\u200bwidth\u2028", "zero\\u{200b}width\\u{2028}"],
     ["größe/日本/🙂", "größe/日本/🙂"],
   ])("%j is shown as %j", (text, shown) => {
-    expect(visible(text)).toBe(shown);
+    expect(escapeForTerminal(text)).toBe(shown);
   });
 
   it("keep the tab in a line of a value, and nothing else", () => {
-    expect(visibleLine("\ta\u001bb\u202ec")).toBe("\ta\\eb\\u{202e}c");
+    expect(escapeKeepingTabs("\ta\u001bb\u202ec")).toBe("\ta\\eb\\u{202e}c");
   });
 });
 

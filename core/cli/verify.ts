@@ -1,21 +1,21 @@
 import { type Inspection, inspectArchive, type VerifyReport } from "#core/engine/archive/index.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import { unreadable } from "./archive-file.ts";
-import { formatOf, names, parseArguments } from "./arguments.ts";
+import { toUnreadableFileError } from "./archive-file.ts";
+import { parseArguments, parseFormatFlag, requirePositionals } from "./arguments.ts";
 import { verify } from "./commands/files.ts";
 import { type ExitCode, exitCodes, RequestFailed, UsageError } from "./exit.ts";
 import { writeFindings } from "./findings-text.ts";
-import { type CommandIo, complain } from "./io.ts";
-import { loadProblemOf, writeLoadProblem } from "./load-text.ts";
+import { type CommandIo, printToStderr } from "./io.ts";
+import { describeLoadProblem, writeLoadProblem } from "./load-text.ts";
 import { formatBytes } from "./numbers.ts";
 import { assertLatestIsNamed, findArchive } from "./sources/find-archive.ts";
-import { visible } from "./visible-text.ts";
+import { escapeForTerminal } from "./visible-text.ts";
 
 /** `snapkeep verify FILE…`. An unreadable file doesn't stop the others. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, verify.flags);
-  const format = formatOf(values, verify.flags);
-  const files = names(positionals, 1, Number.POSITIVE_INFINITY, "FILE…");
+  const format = parseFormatFlag(values, verify.flags);
+  const files = requirePositionals(positionals, 1, Number.POSITIVE_INFINITY, "FILE…");
   if (files.filter((name) => name === "-").length > 1) throw new UsageError("Only one FILE can be stdin.");
   assertLatestIsNamed(files, values);
   let exitCode: ExitCode = exitCodes.fine;
@@ -32,10 +32,10 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
       await io.out.flush();
       if (!report.ok && exitCode === exitCodes.fine) exitCode = exitCodes.found;
     } catch (error) {
-      const problem = unreadable(name, error);
+      const problem = toUnreadableFileError(name, error);
       if (!(problem instanceof UsageError || problem instanceof RequestFailed) || files.length === 1)
         throw problem;
-      await complain(io, problem.message);
+      await printToStderr(io, problem.message);
       exitCode = exitCodes.wrongUse;
     }
   }
@@ -46,7 +46,7 @@ type InspectedArchive = { readonly report: VerifyReport; readonly inspection: In
 
 /** One object per line, so that the format is the same for one file and for many. */
 function toJsonLine(file: string, { report, inspection }: InspectedArchive): string {
-  return `${JSON.stringify({ file, ...report, loadProblem: loadProblemOf(inspection) })}\n`;
+  return `${JSON.stringify({ file, ...report, loadProblem: describeLoadProblem(inspection) })}\n`;
 }
 
 async function writeReport(
@@ -55,10 +55,10 @@ async function writeReport(
   { report, inspection }: InspectedArchive,
 ): Promise<void> {
   const { meta, records, digests } = report;
-  await out.write(`${visible(name)}: ${report.ok ? "verified" : "invalid"}\n`);
+  await out.write(`${escapeForTerminal(name)}: ${report.ok ? "verified" : "invalid"}\n`);
   if (!report.ok) await writeFindings(out.write, report.findings);
   if (meta !== null) {
-    await out.write(`  ${visible(meta.id)}: raft index ${meta.index}, term ${meta.term}\n`);
+    await out.write(`  ${escapeForTerminal(meta.id)}: raft index ${meta.index}, term ${meta.term}\n`);
   }
   const extent = report.ok ? "" : " before the first error";
   await out.write(

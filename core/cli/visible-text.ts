@@ -6,12 +6,12 @@ const unsafeCharacters = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/gu;
 const unsafeExceptTab = /[^\P{Cc}\t]|[\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/gu;
 
 /** Returns a text on one line, with an escape for each character that a terminal could interpret. */
-export function visible(text: string): string {
+export function escapeForTerminal(text: string): string {
   return text.replace(unsafeCharacters, toEscape);
 }
 
-/** Like `visible`, but keeps tabs. For the lines of a value. */
-export function visibleLine(line: string): string {
+/** Like `escapeForTerminal`, but keeps tabs. For the lines of a value. */
+export function escapeKeepingTabs(line: string): string {
   return line.replace(unsafeExceptTab, toEscape);
 }
 

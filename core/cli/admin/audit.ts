@@ -1,26 +1,28 @@
 import type { ChainReport } from "#core/platform/audit/contract.ts";
-import { formatOf, names, parseArguments, wholeNumber } from "../arguments.ts";
+import { parseArguments, parseFormatFlag, parseWholeNumberFlag, requirePositionals } from "../arguments.ts";
 import { audit } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
-import { visible } from "../visible-text.ts";
+import { escapeForTerminal } from "../visible-text.ts";
 import { withRecords } from "./with-records.ts";
 
 /** snapkeep audit verify|archive */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const [action, ...rest] = args;
   if (action === "verify") return verify(rest, io);
-  if (action === "archive") return archive(rest, io);
+  if (action === "archive") return archiveAuditLog(rest, io);
   throw new UsageError("Use audit verify or audit archive.");
 }
 
 async function verify(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, audit.actions.verify.flags);
-  const format = formatOf(values, audit.actions.verify.flags);
+  const format = parseFormatFlag(values, audit.actions.verify.flags);
   return withRecords(async (local) => {
     if (positionals.length > 0) return verifyFiles(local, positionals, format, io);
     const report = await local.execute("audit.verify", {});
-    await io.out.write(format === "json" ? `${JSON.stringify(report)}\n` : `${chainText(report)}\n`);
+    await io.out.write(
+      format === "json" ? `${JSON.stringify(report)}\n` : `${describeChainReport(report)}\n`,
+    );
     return report.state === "broken" || report.state === "unchecked" ? exitCodes.found : exitCodes.fine;
   });
 }
@@ -45,13 +47,13 @@ async function verifyFiles(
     const line =
       format === "json"
         ? JSON.stringify({ file, header, broken, isUnread })
-        : `${visible(file)}: ${range}${status}`;
+        : `${escapeForTerminal(file)}: ${range}${status}`;
     await io.out.write(`${line}\n`);
   }
   return exitCode;
 }
 
-function chainText(report: ChainReport): string {
+function describeChainReport(report: ChainReport): string {
   if (report.broken !== null)
     return `The hash chain is broken at entry ${report.broken.entry} (${report.broken.kind}): ${report.broken.words}`;
   if (report.state === "unchecked") return `The hash chain couldn't be checked. ${report.readError}`;
@@ -66,11 +68,11 @@ function chainText(report: ChainReport): string {
   return `The hash chain is intact: ${report.entries} entries up to ${report.lastEntry}${archived}${onOtherHosts}${anchors}. Head ${report.head}`;
 }
 
-async function archive(args: readonly string[], io: CommandIo): Promise<ExitCode> {
+async function archiveAuditLog(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, audit.actions.archive.flags);
-  formatOf(values, audit.actions.archive.flags);
-  names(positionals, 0, 0, "only --keep-days N");
-  const keepDays = wholeNumber("keep-days", values["keep-days"]);
+  parseFormatFlag(values, audit.actions.archive.flags);
+  requirePositionals(positionals, 0, 0, "only --keep-days N");
+  const keepDays = parseWholeNumberFlag("keep-days", values["keep-days"]);
   if (keepDays === undefined)
     throw new UsageError("--keep-days is required: the number of days to keep in the log.");
   return withRecords(async (local) => {

@@ -17,14 +17,14 @@ import {
   restoreFromDestination,
   writeBackup,
 } from "#core/runtime/index.ts";
-import { readEnvOf } from "../archive-file.ts";
-import { formatOf, names, oneOf, parseArguments } from "../arguments.ts";
+import { readEnvOrThrowUsage } from "../archive-file.ts";
+import { parseArguments, parseChoiceFlag, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { backup } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, writeResult } from "../io.ts";
 import { formatTime } from "../numbers.ts";
 import { readRecoveryKeys } from "../sources/recovery-key.ts";
-import { visible } from "../visible-text.ts";
+import { escapeForTerminal } from "../visible-text.ts";
 import { parseChoice } from "./backup-choice.ts";
 import { withRecords } from "./with-records.ts";
 
@@ -34,15 +34,15 @@ const rehearsalText =
 /** snapkeep backup FILE, snapkeep backup --restore FILE, snapkeep backup --restore DESTINATION */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, backup.flags);
-  const format = formatOf(values, backup.flags);
-  const [file = ""] = names(positionals, 1, 1, "one FILE");
+  const format = parseFormatFlag(values, backup.flags);
+  const [file = ""] = requirePositionals(positionals, 1, 1, "one FILE");
   if (file === "-") throw new UsageError("backup can't use a pipe. Enter a file name.");
   const isRehearsal = values.rehearsal === true;
   if (isRehearsal && values.restore !== true) throw new UsageError("--rehearsal only works with --restore.");
   // Only --rehearsal makes a restore a rehearsal, whatever an earlier attempt has left in the data folder.
   const readRestoreEnv = () =>
     isRehearsal ? readEnv(undefined, true) : withNotedArchives(readEnv(undefined, false));
-  const env = readEnvOf(values.restore === true ? readRestoreEnv : readCommandEnv);
+  const env = readEnvOrThrowUsage(values.restore === true ? readRestoreEnv : readCommandEnv);
   const onBytes = (bytes: number) => io.progress.add(file, bytes, null);
   const withArchives = values["without-archives"] !== true;
   const options = { env, file, withArchives, onBytes };
@@ -52,9 +52,9 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     const choice = parseChoice(values);
     const style = values["addressing-style"];
     const addressingStyle =
-      style === undefined ? undefined : oneOf("addressing-style", style, addressingStyles, "auto");
+      style === undefined ? undefined : parseChoiceFlag("addressing-style", style, addressingStyles, "auto");
     const addressOptions = { prefix: values.prefix, addressingStyle };
-    const configs = values.restore === true ? await destinationsNamed(file, addressOptions) : [];
+    const configs = values.restore === true ? await resolveDestinationConfigs(file, addressOptions) : [];
     assertFit(addressOptions, configs[0]?.kind);
     if (configs.length === 0 && (choice.installation ?? choice.until) !== undefined)
       throw new UsageError("--installation and --at only work with --restore and a destination.");
@@ -63,15 +63,18 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
       configs.length === 0
         ? await restoreBackup(options)
         : await restoreFromDestination({ env, configs, identities, onBytes, ...choice });
-    const lines = "laterCopies" in restored ? destinationLines(restored) : restoredLines(restored, options);
+    const lines =
+      "laterCopies" in restored
+        ? describeDestinationRestore(restored)
+        : describeRestoredBackup(restored, options);
     for (const { folder, names: movedNames } of restored.replaced)
       lines.push(
-        visible(
+        escapeForTerminal(
           `Moved ${pluralize(movedNames.length, "replaced file")} to ${folder}: ${formatShortList(movedNames, 10)}.`,
         ),
       );
-    lines.push(...(await unlistedArchiveLines(env)));
-    if (!restored.hasKey && !hasSecret) lines.push(missingKeyText(restored.dataFolder));
+    lines.push(...(await checkUnlistedArchives(env)));
+    if (!restored.hasKey && !hasSecret) lines.push(describeMissingKey(restored.dataFolder));
     lines.push(isRehearsal ? rehearsalText : "Make sure that the old host is off. Then start Snapkeep.");
     io.progress.hide();
     await writeResult(io, format, restored, lines);
@@ -83,19 +86,19 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   }
 }
 
-async function unlistedArchiveLines(env: Env): Promise<string[]> {
+async function checkUnlistedArchives(env: Env): Promise<string[]> {
   // The restore has succeeded, even if the archive folder can't be read.
   const count = await countUnlistedArchives(env).catch(() => null);
   if (count === 0) return [];
   const finding = count === null ? "may lack archives" : `lacks ${pluralize(count, "archive")}`;
-  const command = `snapkeep import ${visible(quoteForShell(resolveArchivesFolder(env)))}`;
+  const command = `snapkeep import ${escapeForTerminal(quoteForShell(resolveArchivesFolder(env)))}`;
   return [
     `The restored history ${finding} from the archive folder. Once Snapkeep has started, run: ${command}`,
   ];
 }
 
 /** The destinations that a URL or the path of a folder can mean. Empty for a backup file. */
-async function destinationsNamed(name: string, options: AddressOptions): Promise<DriverConfig[]> {
+async function resolveDestinationConfigs(name: string, options: AddressOptions): Promise<DriverConfig[]> {
   const configs = parseDestinationAddress(name, process.env, options);
   if (configs.length > 0 || !(await stat(name).catch(nullIfMissing))?.isDirectory()) return configs;
   return [{ kind: "folder", path: path.resolve(name) }];
@@ -111,10 +114,10 @@ function assertFit(
     throw new UsageError("--addressing-style only works with --restore and a bucket.");
 }
 
-function destinationLines(restored: DestinationRestore): string[] {
+function describeDestinationRestore(restored: DestinationRestore): string[] {
   return [
-    ...restored.lines.map((line) => visible(line)),
-    `${visible(restored.dataFolder)}: restored the database as of ${formatTime(restored.at)}. Changes made later are lost.`,
+    ...restored.lines.map((line) => escapeForTerminal(line)),
+    `${escapeForTerminal(restored.dataFolder)}: restored the database as of ${formatTime(restored.at)}. Changes made later are lost.`,
     ...(restored.laterCopies === 0
       ? []
       : [
@@ -126,9 +129,11 @@ function destinationLines(restored: DestinationRestore): string[] {
 
 async function backUp(options: BackupOptions, format: "text" | "json", io: CommandIo): Promise<ExitCode> {
   const written = await writeBackup(options);
-  const lines = writtenLines(visible(written.file), written, options.withArchives);
+  const lines = describeWrittenBackup(escapeForTerminal(written.file), written, options.withArchives);
   if (written.file !== options.file)
-    lines.push(`${visible(options.file)} was not replaced, because it may have the missing archives.`);
+    lines.push(
+      `${escapeForTerminal(options.file)} was not replaced, because it may have the missing archives.`,
+    );
   try {
     const contents = `database and ${pluralize(written.archives, "archive")}`;
     await withRecords((local) => local.noteBackup(contents), { mayMigrate: false });
@@ -145,7 +150,7 @@ async function backUp(options: BackupOptions, format: "text" | "json", io: Comma
 type Written = Awaited<ReturnType<typeof writeBackup>>;
 type Restored = Awaited<ReturnType<typeof restoreBackup>>;
 
-function writtenLines(file: string, written: Written, withArchives: boolean): string[] {
+function describeWrittenBackup(file: string, written: Written, withArchives: boolean): string[] {
   const contents = withArchives
     ? `database and ${pluralize(written.archives, "archive")}`
     : "database without archives";
@@ -165,18 +170,18 @@ function writtenLines(file: string, written: Written, withArchives: boolean): st
   ];
 }
 
-function restoredLines(restored: Restored, { env, withArchives }: BackupOptions): string[] {
+function describeRestoredBackup(restored: Restored, { env, withArchives }: BackupOptions): string[] {
   return [
-    `${visible(restored.dataFolder)}: restored database and ${pluralize(restored.archives, "archive")}.`,
+    `${escapeForTerminal(restored.dataFolder)}: restored database and ${pluralize(restored.archives, "archive")}.`,
     ...((withArchives && restored.archives > 0) || env.isRehearsal
       ? []
       : [
-          `Before the first start, make sure that the archives are in ${visible(resolveArchivesFolder(env))}.`,
+          `Before the first start, make sure that the archives are in ${escapeForTerminal(resolveArchivesFolder(env))}.`,
         ]),
   ];
 }
 
-function missingKeyText(dataFolder: string): string {
+function describeMissingKey(dataFolder: string): string {
   const advice = existsSync(toKeyFilePath(dataFolder))
     ? "Snapkeep tries the secret.key in the data folder. If the backup was made with another key, set SNAPKEEP_SECRET to that key."
     : "Set SNAPKEEP_SECRET to its previous value.";

@@ -3,19 +3,19 @@ import { formatLossCounts, formatRecordNames } from "#core/inspect/changes/names
 import { createLabelerForClusters } from "#core/kernel/datacenter-label.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import { formatOf, names, parseArguments } from "../arguments.ts";
+import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { changes } from "../commands/records.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { writeTable } from "../table.ts";
-import { visible } from "../visible-text.ts";
+import { escapeForTerminal } from "../visible-text.ts";
 import { withRecords } from "./with-records.ts";
 
 /** `snapkeep changes`: the changes from snapshot to snapshot. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, changes.flags);
-  names(positionals, 0, 0, "only flags, such as --datacenter NAME");
-  const format = formatOf(values, changes.flags);
+  requirePositionals(positionals, 0, 0, "only flags, such as --datacenter NAME");
+  const format = parseFormatFlag(values, changes.flags);
   const { since = "24h", datacenter } = values;
   return withRecords(async (local) => {
     await local.assertDatacenter(datacenter);
@@ -41,7 +41,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
       const page = await local.execute("changes.list", { ...dc, since, limit: 1 });
       for (const path of page.missing?.places ?? []) {
         missing.push({ datacenter: dc.datacenter, ...path });
-        missingRows.push(missingCellsOf(path, labelOf(dc)));
+        missingRows.push(toMissingCells(path, labelOf(dc)));
       }
     }
     const { datacenters } = await local.execute("losses.list", { datacenter });
@@ -58,14 +58,14 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
       await writeTable(
         write,
         columns,
-        rows.map((row) => cellsOf(row, labelOf(row))),
+        rows.map((row) => toChangeCells(row, labelOf(row))),
       );
       if (losses.length > 0) {
         await write("\nLosses\n");
         await writeTable(
           write,
           lossColumns,
-          losses.flatMap((loss) => lossCellsOf(loss, labelOf(loss))),
+          losses.flatMap((loss) => toLossRows(loss, labelOf(loss))),
         );
       }
       if (missing.length > 0) {
@@ -77,7 +77,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
       await io.errors.write(
         `${pluralize(waiting, "snapshot hasn't", "snapshots haven't")} been compared yet.\n`,
       );
-    for (const line of datacenters.flatMap((dc) => uncheckedWords(dc, labelOf(dc))))
+    for (const line of datacenters.flatMap((dc) => describeIncompleteCheck(dc, labelOf(dc))))
       await io.errors.write(`${line}\n`);
     const isQuiet =
       waiting === 0 && rows.every(({ added, changed, removed }) => added + changed + removed === 0);
@@ -87,43 +87,48 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 
 const columns = ["Taken, UTC", "Since", "Datacenter", "Added", "Changed", "Removed", "Keys removed from"];
 const missingColumns = ["Datacenter", "Keys", "Last in", "Taken, UTC", "Folder or key"];
-const timeOf = (iso: string): string => iso.slice(0, 16).replace("T", " ");
+const formatMinute = (iso: string): string => iso.slice(0, 16).replace("T", " ");
 
-function cellsOf({ takenAt, before, added, changed, removed, removedFrom }: SnapshotChange, label: string) {
+function toChangeCells(
+  { takenAt, before, added, changed, removed, removedFrom }: SnapshotChange,
+  label: string,
+) {
   const counts = [added, changed, removed].map(String);
-  const keyPaths = removedFrom.map(({ text }) => (text === "" ? "all keys" : visible(text)));
+  const keyPaths = removedFrom.map(({ text }) => (text === "" ? "all keys" : escapeForTerminal(text)));
   return [
-    timeOf(takenAt),
-    before === null ? "first" : timeOf(before.takenAt),
-    visible(label),
+    formatMinute(takenAt),
+    before === null ? "first" : formatMinute(before.takenAt),
+    escapeForTerminal(label),
     ...counts,
     keyPaths.join(", "),
   ];
 }
 
-function missingCellsOf({ keys, of, last, text }: MissingPath, label: string) {
-  const keyPath = text === "" ? "all keys" : visible(text);
-  return [visible(label), `${keys} of ${of}`, last.snapshotId, timeOf(last.takenAt), keyPath];
+function toMissingCells({ keys, of, last, text }: MissingPath, label: string) {
+  const keyPath = text === "" ? "all keys" : escapeForTerminal(text);
+  return [escapeForTerminal(label), `${keys} of ${of}`, last.snapshotId, formatMinute(last.takenAt), keyPath];
 }
 
 const lossColumns = ["Datacenter", "Missing", "First seen, UTC", "Last in", "Folder, key or names"];
 
-function lossCellsOf({ parts, firstSeenAt, snapshot }: Loss, label: string): string[][] {
+function toLossRows({ parts, firstSeenAt, snapshot }: Loss, label: string): string[][] {
   return parts.map((part) => {
     const location =
       part.place === null ? formatRecordNames(part).slice(0, 3).join(", ") : part.place.text || "all keys";
     return [
-      visible(label),
+      escapeForTerminal(label),
       formatLossCounts([part]),
-      timeOf(firstSeenAt),
+      formatMinute(firstSeenAt),
       snapshot.snapshotId,
-      visible(location),
+      escapeForTerminal(location),
     ];
   });
 }
 
-function uncheckedWords({ check }: LiveState, label: string): string[] {
+function describeIncompleteCheck({ check }: LiveState, label: string): string[] {
   return check.problem === null
     ? []
-    : [`The check for deleted keys in ${visible(label)} is incomplete. ${visible(check.problem)}`];
+    : [
+        `The check for deleted keys in ${escapeForTerminal(label)} is incomplete. ${escapeForTerminal(check.problem)}`,
+      ];
 }

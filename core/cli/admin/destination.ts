@@ -1,6 +1,6 @@
 import { describeHoldReason } from "#core/backup/destinations/names.ts";
 import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
-import { formatOf, names, parseArguments } from "../arguments.ts";
+import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { destination } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
@@ -16,7 +16,7 @@ export async function run([action, ...rest]: readonly string[], io: CommandIo): 
 
 async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values } = parseArguments(args, destination.actions.list.flags);
-  const format = formatOf(values, destination.actions.list.flags);
+  const format = parseFormatFlag(values, destination.actions.list.flags);
   return withRecords(async (local) => {
     const { destinations } = await local.plan("copies.destinations", {});
     if (format === "json") await io.out.write(`${JSON.stringify(destinations)}\n`);
@@ -39,7 +39,7 @@ async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
 
 async function confirm(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { positionals } = parseArguments(args, {});
-  const [nameOrId = ""] = names(positionals, 1, 1, "the destination");
+  const [nameOrId = ""] = requirePositionals(positionals, 1, 1, "the destination");
   return withRecords(async (local) => {
     const { destinations } = await local.plan("copies.destinations", {});
     const match = findByIdOrName(destinations, nameOrId);

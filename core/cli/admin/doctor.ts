@@ -1,28 +1,28 @@
 import { readCommandEnv } from "#core/kernel/archives-folder.ts";
 import { checkUp } from "#core/runtime/index.ts";
-import { readEnvOf } from "../archive-file.ts";
-import { formatOf, names, parseArguments } from "../arguments.ts";
+import { readEnvOrThrowUsage } from "../archive-file.ts";
+import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { doctor } from "../commands/host.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
-import { visible } from "../visible-text.ts";
-import { migrationsFolder } from "./with-records.ts";
+import { escapeForTerminal } from "../visible-text.ts";
+import { findMigrationsFolder } from "./with-records.ts";
 
 const marks = { pass: "✓", warning: "!", block: "✗" };
 
 /** snapkeep doctor */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, doctor.flags);
-  const format = formatOf(values, doctor.flags);
-  names(positionals, 0, 0, "no names");
+  const format = parseFormatFlag(values, doctor.flags);
+  requirePositionals(positionals, 0, 0, "no names");
   let exitCode: ExitCode = exitCodes.fine;
   for await (const finding of checkUp({
-    env: readEnvOf(readCommandEnv),
-    migrationsFolder: migrationsFolder(),
+    env: readEnvOrThrowUsage(readCommandEnv),
+    migrationsFolder: findMigrationsFolder(),
   })) {
     if (finding.result === "block") exitCode = exitCodes.found;
     const { name, result, text } = finding;
-    const line = `${marks[result]} ${visible(name).padEnd(12)} ${visible(text)}`;
+    const line = `${marks[result]} ${escapeForTerminal(name).padEnd(12)} ${escapeForTerminal(text)}`;
     await io.out.write(`${format === "json" ? JSON.stringify(finding) : line}\n`);
     await io.out.flush();
   }

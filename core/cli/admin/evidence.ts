@@ -1,7 +1,7 @@
 import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
 import { readInput } from "#core/kernel/input-words.ts";
 import { evidenceInput } from "#core/monitoring/evidence/contract.ts";
-import { formatOf, names, parseArguments } from "../arguments.ts";
+import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { evidence } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
@@ -10,8 +10,8 @@ import { withRecords } from "./with-records.ts";
 /** snapkeep evidence --from 2026-10-01 --to 2026-12-31 > report.html */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, evidence.flags);
-  names(positionals, 0, 0, "only flags, such as --cluster NAME");
-  const format = formatOf(values, evidence.flags);
+  requirePositionals(positionals, 0, 0, "only flags, such as --cluster NAME");
+  const format = parseFormatFlag(values, evidence.flags);
   const { cluster: nameOrId, json: _, ...rest } = values;
   return withRecords(async (local) => {
     const cluster = findByIdOrName(await local.clusters.list(), nameOrId);

@@ -1,8 +1,8 @@
 import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
 import { readAgentFile } from "#core/runtime/index.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
-import { type CommandIo, complain } from "../io.ts";
-import { visible } from "../visible-text.ts";
+import { type CommandIo, printToStderr } from "../io.ts";
+import { escapeForTerminal } from "../visible-text.ts";
 import { withRecords } from "./with-records.ts";
 
 type Options = { cluster: string; isDry: boolean; mayReduce: boolean; format: "text" | "json" };
@@ -11,7 +11,7 @@ type Options = { cluster: string; isDry: boolean; mayReduce: boolean; format: "t
 export async function importAgent(file: string, options: Options, io: CommandIo): Promise<ExitCode> {
   const { isDry, mayReduce, format } = options;
   const writeLine = (json: object, text: string) =>
-    io.out.write(`${format === "json" ? JSON.stringify(json) : visible(text)}\n`);
+    io.out.write(`${format === "json" ? JSON.stringify(json) : escapeForTerminal(text)}\n`);
   return withRecords(async (local) => {
     const existingCluster = findByIdOrName(await local.clusters.list(), options.cluster);
     const cluster = existingCluster?.name ?? options.cluster;
@@ -30,7 +30,10 @@ export async function importAgent(file: string, options: Options, io: CommandIo)
     }
     if (!isAllowed(reductions)) {
       const effect = `The import would ${reductions.join("; ")}.`;
-      await complain(io, visible(`Nothing was changed. ${effect} To do that, add --reduce-backups.`));
+      await printToStderr(
+        io,
+        escapeForTerminal(`Nothing was changed. ${effect} To do that, add --reduce-backups.`),
+      );
       return exitCodes.found;
     }
     for (const reduction of existingCluster === undefined ? [] : reductions) {
@@ -40,11 +43,12 @@ export async function importAgent(file: string, options: Options, io: CommandIo)
     const { addresses = [] } = settings.clusters[0] ?? {};
     const cron = settings.schedules[0]?.cron;
     const summary = `cluster ${cluster} at ${addresses.join(", ")}, ${cron === undefined ? "no schedule" : `schedule ${cron}`}`;
-    if (format === "text") await io.out.write(`${isDry ? "Would set" : "Set"}: ${visible(summary)}.\n`);
+    if (format === "text")
+      await io.out.write(`${isDry ? "Would set" : "Set"}: ${escapeForTerminal(summary)}.\n`);
     if (leftOut.length === 0) return exitCodes.fine;
-    await complain(
+    await printToStderr(
       io,
-      `Not imported: ${visible(leftOut.join(", "))}. Set that up before you stop the agent.`,
+      `Not imported: ${escapeForTerminal(leftOut.join(", "))}. Set that up before you stop the agent.`,
     );
     return exitCodes.found;
   });

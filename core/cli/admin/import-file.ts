@@ -44,9 +44,9 @@ export async function* importFile({ name, file }: FolderFile, store: Store): Asy
     if (mayWrap(fileKind)) yield* importWrapped(name, file, store);
     else if (!name.endsWith(".snap") && (await isUnrelatedZip(file)))
       yield { file: name, outcome: "other", text: "This zip file contains no Consul snapshot." };
-    else yield skippedResultOf(name, fileKind) ?? resultOf(name, await store(name));
+    else yield toSkippedResult(name, fileKind) ?? toFileImport(name, await store(name));
   } catch (error) {
-    yield { file: name, outcome: "unreadable", text: faultOf(error) };
+    yield { file: name, outcome: "unreadable", text: describeFileError(error) };
   }
 }
 
@@ -56,7 +56,7 @@ async function* importWrapped(outer: string, file: string, store: Store): AsyncG
   try {
     for await (const { name: inner, found: fileKind, content } of unwrap(source)) {
       const name = inner === "" ? outer : `${outer}/${inner}`;
-      const result = skippedResultOf(name, fileKind) ?? resultOf(name, await store(name, content));
+      const result = toSkippedResult(name, fileKind) ?? toFileImport(name, await store(name, content));
       if (result.outcome === "other") continue;
       isEmpty = false;
       yield result;
@@ -72,12 +72,12 @@ async function* importWrapped(outer: string, file: string, store: Store): AsyncG
  * The result for a file that is skipped, or null if the file must be verified. A file named *.snap is always
  * verified, except for the `._*` metadata files of macOS.
  */
-function skippedResultOf(file: string, fileKind: FileKind): FileImport | null {
+function toSkippedResult(file: string, fileKind: FileKind): FileImport | null {
   if (fileKind.kind !== "other" || /(?:^|\/)(?!\._)[^/]*\.snap$/.test(file)) return null;
   return { file, outcome: fileKind.inside === "nothing" ? "other" : "unreadable", text: fileKind.text };
 }
 
-function resultOf(file: string, stored: Imported): FileImport {
+function toFileImport(file: string, stored: Imported): FileImport {
   switch (stored.kind) {
     case "imported":
       return { file, outcome: "imported", id: stored.id, how: stored.how };
@@ -95,7 +95,7 @@ function resultOf(file: string, stored: Imported): FileImport {
 }
 
 /** @throws an error that isn't about this file. */
-function faultOf(error: unknown): string {
+function describeFileError(error: unknown): string {
   if (isAppError(error) && error.code === "conflict") return error.userMessage;
   if (!(error instanceof Error)) throw error;
   if ("syscall" in error) return `Can't read the file: ${error.message}.`;

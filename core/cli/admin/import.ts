@@ -5,13 +5,13 @@ import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
 import { decodeText } from "#core/kernel/text-file.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { LocalRuntime } from "#core/runtime/index.ts";
-import { readStart, unreadable as toUsageError } from "../archive-file.ts";
-import { formatOf, names, parseArguments } from "../arguments.ts";
+import { readStart, toUnreadableFileError as toUsageError } from "../archive-file.ts";
+import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { importCommand } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
-import { type CommandIo, complain } from "../io.ts";
-import { filesInFolder } from "../sources/files-in-folder.ts";
-import { visible } from "../visible-text.ts";
+import { type CommandIo, printToStderr } from "../io.ts";
+import { listFilesOldestFirst } from "../sources/files-in-folder.ts";
+import { escapeForTerminal } from "../visible-text.ts";
 import { importAgent } from "./import-agent.ts";
 import { type FileImport, importFile } from "./import-file.ts";
 import { withRecords } from "./with-records.ts";
@@ -19,8 +19,13 @@ import { withRecords } from "./with-records.ts";
 /** snapkeep import FOLDER, snapkeep import FILE, or snapkeep import agent.json */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, importCommand.flags);
-  const format = formatOf(values, importCommand.flags);
-  const [source = ""] = names(positionals, 1, 1, "one FOLDER or FILE, or the agent's configuration");
+  const format = parseFormatFlag(values, importCommand.flags);
+  const [source = ""] = requirePositionals(
+    positionals,
+    1,
+    1,
+    "one FOLDER or FILE, or the agent's configuration",
+  );
   const { cluster, "dry-run": isDry = false, "reduce-backups": mayReduce = false } = values;
   if (cluster?.trim() === "") throw new UsageError("--cluster needs a name.");
   if (await isConfiguration(source).catch((error: unknown) => Promise.reject(toUsageError(source, error))))
@@ -43,8 +48,8 @@ async function isConfiguration(source: string): Promise<boolean> {
 type ImportOptions = { source: string; cluster: string | undefined; format: "text" | "json" };
 
 async function importArchives(local: LocalRuntime, options: ImportOptions, io: CommandIo): Promise<ExitCode> {
-  const files = await filesInFolder(options.source);
-  const cluster = await clusterOf(local, options.cluster);
+  const files = await listFilesOldestFirst(options.source);
+  const cluster = await resolveCluster(local, options.cluster);
   const counts = { imported: 0, known: 0, bad: 0, unreadable: 0, other: 0 };
   const unassigned: string[] = [];
   await local.importing(async (store) => {
@@ -68,25 +73,25 @@ async function importArchives(local: LocalRuntime, options: ImportOptions, io: C
       }
     }
   });
-  if (options.format === "text") await io.out.write(`${summaryText(counts)}\n`);
+  if (options.format === "text") await io.out.write(`${formatImportSummary(counts)}\n`);
   if (counts.imported + unassigned.length > 0 && cluster?.clusterId === null)
-    await complain(
+    await printToStderr(
       io,
-      `No cluster named ${visible(cluster.clusterName)}. ${counts.imported > 0 ? "The snapshots get this name, but no cluster's retention or destinations apply to them." : "Connect it, and import again."}`,
+      `No cluster named ${escapeForTerminal(cluster.clusterName)}. ${counts.imported > 0 ? "The snapshots get this name, but no cluster's retention or destinations apply to them." : "Connect it, and import again."}`,
     );
-  if (unassigned.length > 0 && cluster === null) await complain(io, unassignedText(unassigned));
+  if (unassigned.length > 0 && cluster === null) await printToStderr(io, describeUnassignedFiles(unassigned));
   if (counts.bad + counts.unreadable > 0) return exitCodes.found;
   if (counts.imported + counts.known > 0) return exitCodes.fine;
-  await complain(io, `No Consul snapshot found in ${visible(options.source)}.`);
+  await printToStderr(io, `No Consul snapshot found in ${escapeForTerminal(options.source)}.`);
   // A nightly job can find its folder empty. A file that the user has named was meant to be an archive.
   return (await stat(options.source)).isDirectory() ? exitCodes.fine : exitCodes.found;
 }
 
 /** Names the files, because `--cluster` for the whole folder would also assign those of other clusters. */
-const unassignedText = (files: readonly string[]): string =>
+const describeUnassignedFiles = (files: readonly string[]): string =>
   [
     `The datacenter of ${pluralize(files.length, "archive")} is unknown, so no datacenter offers ${files.length === 1 ? "it" : "them"} for a restore. Connect each cluster, take a snapshot, and import again. If a cluster has new servers, import each of its files with --cluster, not the whole folder. To see a file's servers, run tar -xzOf FILE meta.json. Without a datacenter:`,
-    ...files.map((file) => `  ${visible(file)}`),
+    ...files.map((file) => `  ${escapeForTerminal(file)}`),
   ].join("\n");
 
 /** Compares inodes, so that links and mounts don't matter. */
@@ -96,14 +101,14 @@ async function isSameFolder(folder: string, otherFolder: string): Promise<boolea
 }
 
 /** Finds a cluster by name or ID. Otherwise uses the name alone, because the cluster may no longer exist. */
-async function clusterOf(local: LocalRuntime, nameOrId: string | undefined) {
+async function resolveCluster(local: LocalRuntime, nameOrId: string | undefined) {
   if (nameOrId === undefined) return null;
   const cluster = findByIdOrName(await local.clusters.list(), nameOrId);
   return { clusterId: cluster?.id ?? null, clusterName: cluster?.name ?? nameOrId };
 }
 
 async function writeFileResult({ out }: CommandIo, result: FileImport): Promise<void> {
-  const name = visible(result.file);
+  const name = escapeForTerminal(result.file);
   switch (result.outcome) {
     case "imported":
       await out.write(`${name}: imported as ${result.id}, ${result.how}\n`);
@@ -112,26 +117,26 @@ async function writeFileResult({ out }: CommandIo, result: FileImport): Promise<
       await out.write(
         result.assignedTo === undefined
           ? `${name}: skipped, already in the history as ${result.id}\n`
-          : `${name}: already in the history as ${result.id}, now assigned to ${visible(result.assignedTo)}\n`,
+          : `${name}: already in the history as ${result.id}, now assigned to ${escapeForTerminal(result.assignedTo)}\n`,
       );
       return;
     case "bad":
       await out.write(
-        `${name}: skipped, invalid archive. ${result.codes.join(", ")}: ${visible(result.text)}\n`,
+        `${name}: skipped, invalid archive. ${result.codes.join(", ")}: ${escapeForTerminal(result.text)}\n`,
       );
       return;
     case "unreadable":
-      await out.write(`${name}: skipped. ${visible(result.text)}\n`);
+      await out.write(`${name}: skipped. ${escapeForTerminal(result.text)}\n`);
       return;
     case "other":
-      await out.write(`${name}: ignored. ${visible(result.text)}\n`);
+      await out.write(`${name}: ignored. ${escapeForTerminal(result.text)}\n`);
       return;
     default:
       result satisfies never;
   }
 }
 
-function summaryText({
+function formatImportSummary({
   imported,
   known,
   bad,

@@ -1,37 +1,43 @@
 import { pluralize } from "#core/kernel/words.ts";
 import type { Rotation } from "#core/runtime/index.ts";
 
-const utc = (at: string): string => `${at.slice(0, 19).replace("T", " ")} UTC`;
-const onlyIf = (isTrue: boolean, line: string): string[] => (isTrue ? [line] : []);
-const section = (title: string, lines: string[]): string[] =>
+const formatUtcTime = (at: string): string => `${at.slice(0, 19).replace("T", " ")} UTC`;
+const includeLineIf = (isTrue: boolean, line: string): string[] => (isTrue ? [line] : []);
+const formatSection = (title: string, lines: string[]): string[] =>
   lines.length === 0 ? [] : ["", title, ...lines.map((line) => `  - ${line}`)];
 
 /** Extracts the database's own message, which Prisma surrounds with lines about the statement. */
-export const shortReason = (message: string): string =>
+export const extractDatabaseMessage = (message: string): string =>
   /Message: `(.*)`/.exec(message)?.[1] ?? message.trim().split("\n").at(-1) ?? "";
 
 /** What `snapkeep key rotate` has done, and what is left to do. */
-export const rotationLines = (rotation: Rotation): string[] => [
-  ...resultLines(rotation),
-  ...section("Backups from before a rotation need the key that was in use then:", backupLines(rotation)),
-  ...section("Store the old keys off-host for as long as you keep these backups:", oldKeyLines(rotation)),
-  ...section(
-    "The old key still decrypts these secrets in old backups. Replace them now:",
-    secretLines(rotation),
+export const describeKeyRotation = (rotation: Rotation): string[] => [
+  ...describeRotationResult(rotation),
+  ...formatSection(
+    "Backups from before a rotation need the key that was in use then:",
+    describeAffectedBackups(rotation),
   ),
-  ...section("Also check:", checkLines(rotation)),
+  ...formatSection(
+    "Store the old keys off-host for as long as you keep these backups:",
+    describeOldKeys(rotation),
+  ),
+  ...formatSection(
+    "The old key still decrypts these secrets in old backups. Replace them now:",
+    describeSecretsToReplace(rotation),
+  ),
+  ...formatSection("Also check:", checkLines(rotation)),
 ];
 
-function resultLines({ counts, compactFault, keyFile, database }: Rotation): string[] {
+function describeRotationResult({ counts, compactFault, keyFile, database }: Rotation): string[] {
   const lost = counts?.lost ?? 0;
   return [
     counts === null
       ? "The instance key was already rotated to SNAPKEEP_NEW_SECRET."
       : `Rotated the instance key. Encrypted ${pluralize(counts.secrets, "secret")} again, and ended ${pluralize(counts.sessions, "session")}.`,
-    ...onlyIf(lost > 0, `Skipped ${pluralize(lost, "secret")} encrypted with a lost key.`),
-    ...onlyIf(
+    ...includeLineIf(lost > 0, `Skipped ${pluralize(lost, "secret")} encrypted with a lost key.`),
+    ...includeLineIf(
       compactFault !== null,
-      `Could not compact the database (${shortReason(compactFault ?? "")}). Its free space can still contain secrets under the old key. Fix that, and rotate again.`,
+      `Could not compact the database (${extractDatabaseMessage(compactFault ?? "")}). Its free space can still contain secrets under the old key. Fix that, and rotate again.`,
     ),
     keyFile === null
       ? "On every host, set SNAPKEEP_SECRET to the value of SNAPKEEP_NEW_SECRET, and remove SNAPKEEP_NEW_SECRET."
@@ -42,48 +48,54 @@ function resultLines({ counts, compactFault, keyFile, database }: Rotation): str
   ];
 }
 
-function backupLines(rotation: Rotation): string[] {
+function describeAffectedBackups(rotation: Rotation): string[] {
   const { backupFileTimes: times, destinations } = rotation;
-  const until = utc(rotation.oldKeys.at(-1)?.until ?? "");
+  const until = formatUtcTime(rotation.oldKeys.at(-1)?.until ?? "");
   const wasInFile = (rotation.oldKeys.at(-1)?.file ?? null) !== null;
-  const included = (isTrue: boolean) => (isTrue && wasInFile ? " They contain that key." : "");
+  const describeIncludedKey = (isTrue: boolean) => (isTrue && wasInFile ? " They contain that key." : "");
   const inDestinations = destinations
     .filter(({ hasBackups }) => hasBackups)
     .map(
       ({ name, isEncrypted }) =>
-        `Destination ${name}: all backups of the database until ${until}.${included(isEncrypted)}`,
+        `Destination ${name}: all backups of the database until ${until}.${describeIncludedKey(isEncrypted)}`,
     );
   const latest =
     times.length === 0
       ? ""
-      : ` The audit log has ${times.length}, the latest from ${utc(times.at(-1) ?? "")}.`;
+      : ` The audit log has ${times.length}, the latest from ${formatUtcTime(times.at(-1) ?? "")}.`;
   return [
     ...(rotation.database === "sqlite"
-      ? [...inDestinations, `All files of snapkeep backup until ${until}.${latest}${included(true)}`]
+      ? [
+          ...inDestinations,
+          `All files of snapkeep backup until ${until}.${latest}${describeIncludedKey(true)}`,
+        ]
       : [`All dumps of PostgreSQL until ${until}, and all backups from before a move to PostgreSQL.`]),
     ...rotation.upgradeCopies.map((file) => `${file}, the copy from before an upgrade.`),
   ];
 }
 
-const oldKeyLines = ({ oldKeys }: Rotation): string[] =>
+const describeOldKeys = ({ oldKeys }: Rotation): string[] =>
   oldKeys.map(
     ({ until, file }) =>
-      `Until ${utc(until)}: ${file ?? "the key that you used then. Snapkeep has no copy of it"}.`,
+      `Until ${formatUtcTime(until)}: ${file ?? "the key that you used then. Snapkeep has no copy of it"}.`,
   );
 
-function secretLines({ clusters, destinations, channels, usersWithApps }: Rotation): string[] {
+function describeSecretsToReplace({ clusters, destinations, channels, usersWithApps }: Rotation): string[] {
   return [
     ...clusters.flatMap(({ name, hasToken, hasHttpAuth, hasClientKey }) => [
-      ...onlyIf(hasToken, `Cluster ${name}: its Consul token. Delete the old one in Consul.`),
-      ...onlyIf(hasHttpAuth, `Cluster ${name}: the password of its gateway.`),
-      ...onlyIf(hasClientKey, `Cluster ${name}: its client certificate and key.`),
+      ...includeLineIf(hasToken, `Cluster ${name}: its Consul token. Delete the old one in Consul.`),
+      ...includeLineIf(hasHttpAuth, `Cluster ${name}: the password of its gateway.`),
+      ...includeLineIf(hasClientKey, `Cluster ${name}: its client certificate and key.`),
     ]),
     ...destinations.flatMap(({ name, location, hasAccessKey, isEncrypted }) => [
-      ...onlyIf(hasAccessKey, `Destination ${name}: the access key for ${location}.`),
-      ...onlyIf(isEncrypted, `Destination ${name}: its encryption keys. Existing copies keep the old ones.`),
+      ...includeLineIf(hasAccessKey, `Destination ${name}: the access key for ${location}.`),
+      ...includeLineIf(
+        isEncrypted,
+        `Destination ${name}: its encryption keys. Existing copies keep the old ones.`,
+      ),
     ]),
     ...channels.map((name) => `Notification channel ${name}: its URL, password or token.`),
-    ...onlyIf(
+    ...includeLineIf(
       usersWithApps.length > 0,
       `The authenticator apps and recovery codes of ${usersWithApps.join(", ")}.`,
     ),
@@ -94,18 +106,18 @@ function checkLines({ clusters, destinations, commandLineTokens, keyFile, databa
   const isKeySent = keyFile !== null && database === "sqlite";
   return [
     ...destinations.flatMap(({ name, isEncrypted, hasBackups }) =>
-      onlyIf(
+      includeLineIf(
         isKeySent && isEncrypted && hasBackups,
         `Destination ${name}: its backups will contain the new key. If someone who has left may have its recovery kit, change its encryption keys, then rotate again.`,
       ),
     ),
     ...clusters.flatMap(({ name, isFromEnvironment }) =>
-      onlyIf(
+      includeLineIf(
         isFromEnvironment,
         `Cluster ${name}: every user who could read Snapkeep's environment knows its Consul token, if it has one.`,
       ),
     ),
-    ...onlyIf(
+    ...includeLineIf(
       commandLineTokens > 0,
       `API tokens still work, ${commandLineTokens} of them from the command line. See snapkeep token list.`,
     ),

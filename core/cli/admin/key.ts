@@ -2,14 +2,14 @@ import { readCommandEnv } from "#core/kernel/archives-folder.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { rotateKey } from "#core/runtime/index.ts";
-import { readEnvOf } from "../archive-file.ts";
-import { formatOf, names, parseArguments } from "../arguments.ts";
+import { readEnvOrThrowUsage } from "../archive-file.ts";
+import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { key } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, writeResult } from "../io.ts";
-import { visible } from "../visible-text.ts";
-import { rotationLines, shortReason } from "./key-text.ts";
-import { migrationsFolder } from "./with-records.ts";
+import { escapeForTerminal } from "../visible-text.ts";
+import { describeKeyRotation, extractDatabaseMessage } from "./key-text.ts";
+import { findMigrationsFolder } from "./with-records.ts";
 
 const rehearsalText =
   "This is a rehearsal, so production keeps its key. Don't follow the steps below there: they only show what a rotation needs.";
@@ -18,8 +18,8 @@ const rehearsalText =
 function parseFormat(args: readonly string[]): "text" | "json" {
   try {
     const { values, positionals } = parseArguments(args, key.actions.rotate.flags);
-    names(positionals, 0, 0, "only flags");
-    return formatOf(values, key.actions.rotate.flags);
+    requirePositionals(positionals, 0, 0, "only flags");
+    return parseFormatFlag(values, key.actions.rotate.flags);
   } catch {
     throw new UsageError("key rotate takes no arguments. To supply the key, set SNAPKEEP_NEW_SECRET.");
   }
@@ -31,19 +31,19 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   if (action !== "rotate") throw new UsageError("Use key rotate.");
   const format = parseFormat(rest);
   try {
-    const options = { env: readEnvOf(readCommandEnv), log: createLogger("silent") };
-    const rotation = await rotateKey({ ...options, migrationsFolder: migrationsFolder() });
-    const lines = [...(options.env.isRehearsal ? [rehearsalText] : []), ...rotationLines(rotation)];
+    const options = { env: readEnvOrThrowUsage(readCommandEnv), log: createLogger("silent") };
+    const rotation = await rotateKey({ ...options, migrationsFolder: findMigrationsFolder() });
+    const lines = [...(options.env.isRehearsal ? [rehearsalText] : []), ...describeKeyRotation(rotation)];
     await writeResult(
       io,
       format,
       { counts: rotation.counts, keyFile: rotation.keyFile },
-      lines.map((line) => visible(line)),
+      lines.map((line) => escapeForTerminal(line)),
     );
     return exitCodes.fine;
   } catch (error) {
     if (isAppError(error)) throw new UsageError(error.userMessage);
-    const reason = shortReason(error instanceof Error ? error.message : String(error));
+    const reason = extractDatabaseMessage(error instanceof Error ? error.message : String(error));
     throw new UsageError(`The rotation was interrupted: ${reason}. Fix that, then run this command again.`);
   }
 }

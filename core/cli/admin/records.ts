@@ -3,33 +3,33 @@ import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { moveRecords } from "#core/runtime/index.ts";
-import { readEnvOf } from "../archive-file.ts";
-import { formatOf, names, parseArguments } from "../arguments.ts";
+import { readEnvOrThrowUsage } from "../archive-file.ts";
+import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { records } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, writeResult } from "../io.ts";
-import { visible } from "../visible-text.ts";
-import { migrationsFolder } from "./with-records.ts";
+import { escapeForTerminal } from "../visible-text.ts";
+import { findMigrationsFolder } from "./with-records.ts";
 
 /** snapkeep records --to postgresql://… */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, records.flags);
-  const format = formatOf(values, records.flags);
-  names(positionals, 0, 0, "no names");
+  const format = parseFormatFlag(values, records.flags);
+  requirePositionals(positionals, 0, 0, "no names");
   const { to } = values;
   if (to === undefined || !/^postgres(ql)?:\/\//.test(to))
     throw new UsageError("Enter the database: --to postgresql://user:password@host/database");
   try {
-    const options = { env: readEnvOf(readEnv), to, log: createLogger("silent") };
+    const options = { env: readEnvOrThrowUsage(readEnv), to, log: createLogger("silent") };
     const { counts, file, addressFile } = await moveRecords({
       ...options,
-      migrationsFolder: migrationsFolder(),
+      migrationsFolder: findMigrationsFolder(),
     });
     const rows = Object.values(counts).reduce((sum, count) => sum + count, 0);
     const lines = [
       `Moved ${pluralize(rows, "row")} to PostgreSQL, including ${pluralize(counts.AuditEntry ?? 0, "audit entry", "audit entries")}. No row is missing, and the hash chain verifies as before.`,
-      `The next start uses PostgreSQL: its address is in ${visible(addressFile)}. For another instance, set SNAPKEEP_DATABASE_URL.`,
-      `${visible(file)} is unchanged. To go back, delete ${visible(addressFile)}. Changes made since are then lost.`,
+      `The next start uses PostgreSQL: its address is in ${escapeForTerminal(addressFile)}. For another instance, set SNAPKEEP_DATABASE_URL.`,
+      `${escapeForTerminal(file)} is unchanged. To go back, delete ${escapeForTerminal(addressFile)}. Changes made since are then lost.`,
       "Snapkeep no longer backs up its database, neither to destinations nor before an upgrade. Schedule pg_dump now: see docs/postgresql.md.",
     ];
     await writeResult(io, format, { counts, file, addressFile }, lines);

@@ -1,6 +1,6 @@
 import type { KeptList } from "#core/backup/retention/contract.ts";
 import { formatByteSize, pluralize } from "#core/kernel/words.ts";
-import { formatOf, names, parseArguments } from "../arguments.ts";
+import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { release } from "../commands/records.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
@@ -10,8 +10,8 @@ import { withRecords } from "./with-records.ts";
 /** snapkeep release */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, release.flags);
-  names(positionals, 0, 0, "none");
-  const format = formatOf(values, release.flags);
+  requirePositionals(positionals, 0, 0, "none");
+  const format = parseFormatFlag(values, release.flags);
   return withRecords(async (local) => {
     const keptSnapshots = await local.plan("retention.kept", {});
     const isReleased = values.yes === true && keptSnapshots.count > 0;

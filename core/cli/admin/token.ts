@@ -1,6 +1,6 @@
 import { createLabelerForClusters } from "#core/kernel/datacenter-label.ts";
 import { lifeDaysMax, type TokenView } from "#core/platform/tokens/contract.ts";
-import { formatOf, names, parseArguments, wholeNumber } from "../arguments.ts";
+import { parseArguments, parseFormatFlag, parseWholeNumberFlag, requirePositionals } from "../arguments.ts";
 import { token as command } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
@@ -15,20 +15,22 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const [action, ...rest] = args;
   if (action === "create") return create(rest, io);
   if (action === "list") return list(rest, io);
-  if (action === "revoke") return revoke(rest, io);
+  if (action === "revoke") return revokeToken(rest, io);
   throw new UsageError("Use token create, token list or token revoke.");
 }
 
 async function create(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, command.actions.create.flags);
-  names(positionals, 0, 0, "only flags, such as --cluster NAME");
+  requirePositionals(positionals, 0, 0, "only flags, such as --cluster NAME");
   const { name } = values;
   if (name === undefined) throw new UsageError("--name is required: what the token is for.");
-  const format = formatOf(values, command.actions.create.flags);
+  const format = parseFormatFlag(values, command.actions.create.flags);
   if (values.never === true && values.days !== undefined)
     throw new UsageError("Use either --days or --never, not both.");
   const lifeDays =
-    values.never === true ? null : (wholeNumber("days", values.days, [1, lifeDaysMax]) ?? lifeDaysDefault);
+    values.never === true
+      ? null
+      : (parseWholeNumberFlag("days", values.days, [1, lifeDaysMax]) ?? lifeDaysDefault);
   return withRecords(async (local) => {
     const grants = [await readGrant(local, values)];
     const created = await local.execute("tokens.create", { name, grants, lifeDays });
@@ -36,7 +38,7 @@ async function create(args: readonly string[], io: CommandIo): Promise<ExitCode>
     else {
       // Only the token goes to stdout, so that a script can capture it.
       await io.errors.write(
-        `${tokenText(created.token, await local.clusters.list())}\nCopy it now. It won't be shown again:\n`,
+        `${describeToken(created.token, await local.clusters.list())}\nCopy it now. It won't be shown again:\n`,
       );
       await io.errors.flush();
       await io.out.write(`${created.text}\n`);
@@ -47,12 +49,12 @@ async function create(args: readonly string[], io: CommandIo): Promise<ExitCode>
 
 type Clusters = readonly { id: string; name: string }[];
 
-function tokenText(token: TokenView, clusters: Clusters): string {
+function describeToken(token: TokenView, clusters: Clusters): string {
   const until = token.expiresAt === null ? "never expires" : `expires ${token.expiresAt.slice(0, 10)}`;
-  return `Token ${token.id}, ${token.name}: ${grantWords(token, clusters)}, ${until}.`;
+  return `Token ${token.id}, ${token.name}: ${describeGrants(token, clusters)}, ${until}.`;
 }
 
-function grantWords({ grants }: TokenView, clusters: Clusters): string {
+function describeGrants({ grants }: TokenView, clusters: Clusters): string {
   const labelOf = createLabelerForClusters(clusters);
   return grants
     .map(({ role, clusterId, datacenter }) => {
@@ -65,7 +67,7 @@ function grantWords({ grants }: TokenView, clusters: Clusters): string {
 
 async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values } = parseArguments(args, command.actions.list.flags);
-  const format = formatOf(values, command.actions.list.flags);
+  const format = parseFormatFlag(values, command.actions.list.flags);
   return withRecords(async (local) => {
     const { tokens } = await local.execute("tokens.list", {});
     if (format === "json") await io.out.write(`${JSON.stringify(tokens)}\n`);
@@ -75,7 +77,7 @@ async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
         token.id,
         token.name,
         token.prefix,
-        grantWords(token, clusters),
+        describeGrants(token, clusters),
         token.state,
         token.expiresAt?.slice(0, 10) ?? "never",
         token.lastUsedAt?.slice(0, 16) ?? "never",
@@ -95,9 +97,9 @@ async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   });
 }
 
-async function revoke(args: readonly string[], io: CommandIo): Promise<ExitCode> {
+async function revokeToken(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { positionals } = parseArguments(args, {});
-  const [nameOrId = ""] = names(positionals, 1, 1, "the token's ID or name");
+  const [nameOrId = ""] = requirePositionals(positionals, 1, 1, "the token's ID or name");
   return withRecords(async (local) => {
     const { tokens } = await local.execute("tokens.list", {});
     const matches = tokens.filter((token) => token.id === nameOrId || token.name === nameOrId);

@@ -12,8 +12,8 @@ const endBytesMax = 22 + 0xffff;
 export async function isUnrelatedZip(file: string): Promise<boolean> {
   const handle = await open(file);
   try {
-    if ((await readAt(handle, 0, 2)).toString("latin1") !== "PK") return false;
-    for await (const { name, start } of membersOf(handle)) {
+    if ((await readRange(handle, 0, 2)).toString("latin1") !== "PK") return false;
+    for await (const { name, start } of readZipMembers(handle)) {
       const fileKind = detectFileKind(start);
       if (name.endsWith(".snap") || fileKind.kind !== "other" || fileKind.inside !== "nothing") return false;
     }
@@ -26,15 +26,15 @@ export async function isUnrelatedZip(file: string): Promise<boolean> {
 }
 
 /** @throws if the file is damaged or encrypted, or needs more than the basic format. */
-async function* membersOf(handle: FileHandle): AsyncGenerator<{ name: string; start: Buffer }> {
+async function* readZipMembers(handle: FileHandle): AsyncGenerator<{ name: string; start: Buffer }> {
   const { size } = await handle.stat();
-  const tail = await readAt(handle, Math.max(0, size - endBytesMax), endBytesMax);
+  const tail = await readRange(handle, Math.max(0, size - endBytesMax), endBytesMax);
   const end = requireSignature(tail.subarray(tail.lastIndexOf(signatures.end)), signatures.end);
   const count = end.readUInt16LE(10);
   let at = end.readUInt32LE(16);
   for (let remaining = count; remaining > 0; remaining -= 1) {
-    const entry = requireSignature(await readAt(handle, at, 46), signatures.entry);
-    const name = await readAt(handle, at + entry.length, entry.readUInt16LE(28));
+    const entry = requireSignature(await readRange(handle, at, 46), signatures.entry);
+    const name = await readRange(handle, at + entry.length, entry.readUInt16LE(28));
     yield { name: name.toString("latin1"), start: await startOfMember(handle, entry) };
     at += entry.length + name.length + entry.readUInt16LE(30) + entry.readUInt16LE(32);
   }
@@ -44,9 +44,9 @@ async function* membersOf(handle: FileHandle): AsyncGenerator<{ name: string; st
 async function startOfMember(handle: FileHandle, entry: Buffer): Promise<Buffer> {
   if ((entry.readUInt16LE(8) & 1) === 1) throw new Error("The member is encrypted.");
   const localAt = entry.readUInt32LE(42);
-  const local = requireSignature(await readAt(handle, localAt, 30), signatures.local);
+  const local = requireSignature(await readRange(handle, localAt, 30), signatures.local);
   const dataAt = localAt + local.length + local.readUInt16LE(26) + local.readUInt16LE(28);
-  const data = await readAt(handle, dataAt, Math.min(entry.readUInt32LE(20), startBytes));
+  const data = await readRange(handle, dataAt, Math.min(entry.readUInt32LE(20), startBytes));
   const method = entry.readUInt16LE(10);
   if (method === methods.stored) return data;
   if (method === methods.deflated) return inflateRawSync(data, { finishFlush: constants.Z_SYNC_FLUSH });
@@ -58,7 +58,7 @@ function requireSignature(record: Buffer, signature: string): Buffer {
   return record;
 }
 
-async function readAt(handle: FileHandle, at: number, bytes: number): Promise<Buffer> {
+async function readRange(handle: FileHandle, at: number, bytes: number): Promise<Buffer> {
   const { buffer, bytesRead } = await handle.read(Buffer.alloc(bytes), 0, bytes, at);
   return buffer.subarray(0, bytesRead);
 }

@@ -1,5 +1,11 @@
 import { policyMinutesMax, policyMinutesMin, twoFactorScopes } from "#core/platform/access/names.ts";
-import { formatOf, names, oneOf, parseArguments, wholeNumber } from "../arguments.ts";
+import {
+  parseArguments,
+  parseChoiceFlag,
+  parseFormatFlag,
+  parseWholeNumberFlag,
+  requirePositionals,
+} from "../arguments.ts";
 import { user } from "../commands/records.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
@@ -8,15 +14,15 @@ import { withRecords } from "./with-records.ts";
 /** snapkeep user policy: shows the sign-in policy, after changing the parts that are given. */
 export function runPolicy(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, user.actions.policy.flags);
-  names(positionals, 0, 0, "only flags");
-  const format = formatOf(values, user.actions.policy.flags);
+  requirePositionals(positionals, 0, 0, "only flags");
+  const format = parseFormatFlag(values, user.actions.policy.flags);
   return withRecords(async (local) => {
     const before = await local.execute("people.signInPolicy", {});
     const providerEnforces = values["provider-enforces"];
     const policy = {
-      twoFactor: oneOf("two-factor", values["two-factor"], twoFactorScopes, before.twoFactor),
+      twoFactor: parseChoiceFlag("two-factor", values["two-factor"], twoFactorScopes, before.twoFactor),
       providerEnforcesTwoFactor:
-        oneOf(
+        parseChoiceFlag(
           "provider-enforces",
           providerEnforces,
           ["yes", "no"],
@@ -32,7 +38,7 @@ export function runPolicy(args: readonly string[], io: CommandIo): Promise<ExitC
     const statement = policy.providerEnforcesTwoFactor
       ? "\nThe identity provider enforces two-factor authentication."
       : "";
-    const text = `Two-factor authentication: ${policy.twoFactor}\nRecent sign-in: ${minutesText(policy.recentMinutes)}\nIdle timeout: ${minutesText(policy.idleMinutes)}${statement}`;
+    const text = `Two-factor authentication: ${policy.twoFactor}\nRecent sign-in: ${formatMinutesOrOff(policy.recentMinutes)}\nIdle timeout: ${formatMinutesOrOff(policy.idleMinutes)}${statement}`;
     await io.out.write(`${format === "json" ? JSON.stringify(policy) : text}\n`);
     return exitCodes.fine;
   });
@@ -40,7 +46,7 @@ export function runPolicy(args: readonly string[], io: CommandIo): Promise<ExitC
 
 function parseMinutes(flag: string, value: string | undefined, fallback: number | null): number | null {
   if (value === "off") return null;
-  return wholeNumber(flag, value, [policyMinutesMin, policyMinutesMax]) ?? fallback;
+  return parseWholeNumberFlag(flag, value, [policyMinutesMin, policyMinutesMax]) ?? fallback;
 }
 
-const minutesText = (minutes: number | null): string => (minutes === null ? "off" : `${minutes} min`);
+const formatMinutesOrOff = (minutes: number | null): string => (minutes === null ? "off" : `${minutes} min`);

@@ -1,5 +1,5 @@
 import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
-import { formatOf, names, parseArguments } from "../arguments.ts";
+import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { user } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
@@ -43,7 +43,7 @@ async function runForUser(
   work: (local: Local, user: { id: string; name: string }) => Promise<string>,
 ): Promise<ExitCode> {
   const { positionals } = parseArguments(args, {});
-  const [nameOrId = ""] = names(positionals, 1, 1, "the username");
+  const [nameOrId = ""] = requirePositionals(positionals, 1, 1, "the username");
   return withRecords(async (local) => {
     await io.out.write(`${await work(local, await findUser(local, nameOrId))}\n`);
     return exitCodes.fine;
@@ -59,8 +59,8 @@ async function findUser(local: Local, nameOrId: string): Promise<{ id: string; n
 
 async function reset(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, user.actions.reset.flags);
-  const format = formatOf(values, user.actions.reset.flags);
-  const [nameOrId = ""] = names(positionals, 1, 1, "the username");
+  const format = parseFormatFlag(values, user.actions.reset.flags);
+  const [nameOrId = ""] = requirePositionals(positionals, 1, 1, "the username");
   return withRecords(async (local) => {
     const { id, name } = await findUser(local, nameOrId);
     const { password } = await local.execute("people.resetPassword", { id });
@@ -72,8 +72,8 @@ async function reset(args: readonly string[], io: CommandIo): Promise<ExitCode> 
 
 async function create(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, user.actions.create.flags);
-  const format = formatOf(values, user.actions.create.flags);
-  const [name = ""] = names(positionals, 1, 1, "the username");
+  const format = parseFormatFlag(values, user.actions.create.flags);
+  const [name = ""] = requirePositionals(positionals, 1, 1, "the username");
   return withRecords(async (local) => {
     const grants = [await readGrant(local, values)];
     const breakGlass = values["break-glass"] === true;
@@ -91,7 +91,7 @@ async function create(args: readonly string[], io: CommandIo): Promise<ExitCode>
 
 async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values } = parseArguments(args, user.actions.list.flags);
-  const format = formatOf(values, user.actions.list.flags);
+  const format = parseFormatFlag(values, user.actions.list.flags);
   return withRecords(async (local) => {
     const { people: users } = await local.execute("people.list", {});
     if (format === "json") await io.out.write(`${JSON.stringify(users)}\n`);

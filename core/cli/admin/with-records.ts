@@ -10,7 +10,7 @@ import { type LocalRuntime, openLocal } from "#core/runtime/index.ts";
 import { UsageError } from "../exit.ts";
 
 /** A build has the migrations next to the program. In a checkout, it runs from dist/ or core/cli/admin/. */
-export function migrationsFolder(): string {
+export function findMigrationsFolder(): string {
   const programFolder = path.dirname(fileURLToPath(import.meta.url));
   const bundledFolder = path.join(programFolder, "migrations");
   if (existsSync(bundledFolder)) return bundledFolder;
@@ -33,7 +33,7 @@ export async function withRecords<T>(
     const local = await openLocal({
       env: env ?? readCommandEnv(),
       log: createLogger("silent"),
-      migrationsFolder: migrationsFolder(),
+      migrationsFolder: findMigrationsFolder(),
       mayMigrate,
     });
     try {

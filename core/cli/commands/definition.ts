@@ -29,22 +29,22 @@ export type Command = (
 
 export const toggle = (text: string) => ({ type: "boolean", text }) as const;
 
-export const valued = (value: string, text: string) => ({ type: "string", value, text }) as const;
+export const defineValueFlag = (value: string, text: string) => ({ type: "string", value, text }) as const;
 
-export const choice = <const Choices extends readonly string[]>(choices: Choices, text: string) =>
+export const defineChoiceFlag = <const Choices extends readonly string[]>(choices: Choices, text: string) =>
   ({ type: "string", value: choices.join("|"), choices, text }) as const;
 
 /**
  * The flags of everything that prints data.
  * @param formats the first one is the default
  */
-export const dataFlags = <const Formats extends readonly [string, ...string[]]>(
+export const defineFormatFlags = <const Formats extends readonly [string, ...string[]]>(
   formats: Formats,
   json: string,
   others = "json is the same as --json",
-) => ({ json: toggle(json), format: choice(formats, others) });
+) => ({ json: toggle(json), format: defineChoiceFlag(formats, others) });
 
-export const textOrJson = (json: string) => dataFlags(["text", "json"], json);
+export const defineTextOrJsonFlags = (json: string) => defineFormatFlags(["text", "json"], json);
 
 export const exitCodesText = `Exit codes: 0 success, 1 invalid archive or differences found, 2 usage error or unreadable input,
 130 interrupted (Ctrl-C), 141 output closed.`;

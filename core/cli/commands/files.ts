@@ -1,4 +1,11 @@
-import { type Command, dataFlags, exitCodesText, fileText, toggle, valued } from "./definition.ts";
+import {
+  type Command,
+  defineFormatFlags,
+  defineValueFlag,
+  exitCodesText,
+  fileText,
+  toggle,
+} from "./definition.ts";
 import { folderFlags, latestFlags, sourceFlags } from "./sources.ts";
 
 // The commands for archives. With a file, they need no Snapkeep server.
@@ -12,7 +19,7 @@ export const verify = {
     "Checks gzip, tar, both checksums and every record. Reports each problem with a code, a position and a description.",
   flags: {
     ...sourceFlags,
-    ...dataFlags(["pretty", "json"], "one JSON object per file and line"),
+    ...defineFormatFlags(["pretty", "json"], "one JSON object per file and line"),
   },
   examples: [
     "snapkeep verify backups/*.snap",
@@ -29,10 +36,10 @@ export const inspect = {
   about: "A state.bin from Consul's raft folder is read together with the meta.json next to it.",
   flags: {
     "kv-details": toggle("sizes per key prefix"),
-    "kv-depth": valued("N", "number of path segments in a prefix (default 2)"),
-    "kv-filter": valued("PREFIX", "only keys that start with PREFIX"),
+    "kv-depth": defineValueFlag("N", "number of path segments in a prefix (default 2)"),
+    "kv-filter": defineValueFlag("PREFIX", "only keys that start with PREFIX"),
     ...sourceFlags,
-    ...dataFlags(
+    ...defineFormatFlags(
       ["pretty", "json", "full"],
       "exactly what consul snapshot inspect -format=json prints",
       "full has all details as JSON",
@@ -53,15 +60,15 @@ export const diff = {
 Exits with 1 if there are differences.`,
   flags: {
     type: {
-      ...valued("KIND", "only records of this type: kv, services, tokens, …; can be repeated"),
+      ...defineValueFlag("KIND", "only records of this type: kv, services, tokens, …; can be repeated"),
       multiple: true,
     },
-    prefix: valued("PREFIX", "only keys that start with PREFIX"),
+    prefix: defineValueFlag("PREFIX", "only keys that start with PREFIX"),
     "include-churn": toggle("also list automatic changes by Consul and records rewritten unchanged (=)"),
     values: toggle("show what changed in each record; secrets appear as fingerprints"),
     reveal: toggle("with --values: show secrets in plain text"),
     ...sourceFlags,
-    ...dataFlags(
+    ...defineFormatFlags(
       ["pretty", "json", "jsonl"],
       "one JSON object",
       "jsonl has one line per difference, and a last line with the overall result",
@@ -87,16 +94,22 @@ export const browse = {
   about: "Lists the direct children of PREFIX with key counts and value sizes.",
   flags: {
     export: toggle("write all keys that start with PREFIX, with their values, for consul kv import"),
-    search: valued(
+    search: defineValueFlag(
       "PATTERN",
       "search all keys: * matches anything including /, ? one character; else a prefix",
     ),
-    get: valued("KEY", "print the exact bytes of a value"),
-    "get-id": valued("KEYID", "like --get, for keys that can't be typed; takes the keyId from --json"),
-    records: valued("KIND", "services, tokens, policies, config-entries, …; secrets appear as fingerprints"),
+    get: defineValueFlag("KEY", "print the exact bytes of a value"),
+    "get-id": defineValueFlag(
+      "KEYID",
+      "like --get, for keys that can't be typed; takes the keyId from --json",
+    ),
+    records: defineValueFlag(
+      "KIND",
+      "services, tokens, policies, config-entries, …; secrets appear as fingerprints",
+    ),
     reveal: toggle("with --records: show secrets in plain text"),
     ...sourceFlags,
-    ...dataFlags(["pretty", "json"], "one JSON object"),
+    ...defineFormatFlags(["pretty", "json"], "one JSON object"),
   },
   examples: [
     "snapkeep browse backup.snap checkout/",
@@ -116,7 +129,10 @@ and removes the server with its data. It listens on loopback only and joins no c
 on the PATH; use the same version as your cluster.`,
   flags: {
     ...sourceFlags,
-    ...dataFlags(["pretty", "json"], "one JSON object with result, counts per type, versions and durations"),
+    ...defineFormatFlags(
+      ["pretty", "json"],
+      "one JSON object with result, counts per type, versions and durations",
+    ),
   },
   examples: [
     "snapkeep drill backup.snap",
@@ -136,14 +152,20 @@ export const restore = {
 Consul and compares the result. Works without a Snapkeep server. Reads Consul's variables: CONSUL_HTTP_ADDR (default
 http://127.0.0.1:8500), CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE, CONSUL_HTTP_SSL, CONSUL_CACERT, …`,
   flags: {
-    datacenter: valued("NAME", "default: the agent's datacenter; it also chooses the snapshot for latest"),
-    dc: valued("NAME", "same as --datacenter; -dc works too"),
-    confirm: valued("NAME", "confirm with the datacenter name instead of typing it"),
+    datacenter: defineValueFlag(
+      "NAME",
+      "default: the agent's datacenter; it also chooses the snapshot for latest",
+    ),
+    dc: defineValueFlag("NAME", "same as --datacenter; -dc works too"),
+    confirm: defineValueFlag("NAME", "confirm with the datacenter name instead of typing it"),
     strict: toggle("send nothing if there is a warning that --accept doesn't name"),
-    accept: valued("NAMES", "with --strict: the accepted warnings, such as age,sessions"),
-    "safety-out": valued("FILE", "where to save the safety snapshot; default ./before-restore-DC-TIME.snap"),
-    "without-safety": valued("REASON", "skip the safety snapshot, if no snapshot can be taken"),
-    "token-after": valued(
+    accept: defineValueFlag("NAMES", "with --strict: the accepted warnings, such as age,sessions"),
+    "safety-out": defineValueFlag(
+      "FILE",
+      "where to save the safety snapshot; default ./before-restore-DC-TIME.snap",
+    ),
+    "without-safety": defineValueFlag("REASON", "skip the safety snapshot, if no snapshot can be taken"),
+    "token-after": defineValueFlag(
       "FILE",
       "management token from the snapshot, to verify the result if the current one stops working",
     ),
@@ -157,7 +179,10 @@ http://127.0.0.1:8500), CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE, CONSUL_HTTP
     // --address and --token-file are left out, because users would take them for those of Consul.
     ...folderFlags,
     cluster: latestFlags.cluster,
-    ...dataFlags(["pretty", "json"], "one JSON object with outcome, text, verdict and counts per type"),
+    ...defineFormatFlags(
+      ["pretty", "json"],
+      "one JSON object with outcome, text, verdict and counts per type",
+    ),
   },
   examples: [
     "snapkeep restore backup.snap",

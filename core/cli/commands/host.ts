@@ -1,11 +1,21 @@
 import { addressingStyles } from "#core/engine/storage/names.ts";
-import { type Command, choice, exitCodesText, textOrJson, toggle, valued } from "./definition.ts";
+import {
+  type Command,
+  defineChoiceFlag,
+  defineTextOrJsonFlags,
+  defineValueFlag,
+  exitCodesText,
+  toggle,
+} from "./definition.ts";
 
 // The commands that run and maintain an installation.
 
 const addressFlags = {
-  port: valued("N", "port to listen on (default SNAPKEEP_PORT, else 8680)"),
-  host: valued("ADDRESS", "address to listen on (default SNAPKEEP_HOST, else 127.0.0.1); 0.0.0.0 for all"),
+  port: defineValueFlag("N", "port to listen on (default SNAPKEEP_PORT, else 8680)"),
+  host: defineValueFlag(
+    "ADDRESS",
+    "address to listen on (default SNAPKEEP_HOST, else 127.0.0.1); 0.0.0.0 for all",
+  ),
 } as const;
 
 /** scripts/snapkeep.mjs runs it. */
@@ -61,7 +71,7 @@ export const doctor = {
   usage: [""],
   about: `Checks the installation in SNAPKEEP_DATA, whether or not the server runs: data folder, server, database, key, disk
 space, and the leader, token and clock of each cluster. Doesn't change anything.`,
-  flags: textOrJson("one JSON object per check and line"),
+  flags: defineTextOrJsonFlags("one JSON object per check and line"),
   examples: ["SNAPKEEP_DATA=/var/lib/snapkeep snapkeep doctor"],
   notes: `Exits with 1 if a check fails (✗).\n${exitCodesText}`,
 } as const satisfies Command;
@@ -82,15 +92,21 @@ prefix is used as typed.`,
       "for a test beside production: it runs no schedules, sends nothing, and only reads destinations and Consul",
     ),
     "without-archives": toggle("skip the archives, which make up most of the size"),
-    "recovery-key": valued("FILE", "the recovery kit's key file, if the destination is encrypted"),
-    prefix: valued("TEXT", "the destination's exact prefix, instead of the one in DESTINATION; can be empty"),
-    "addressing-style": choice(addressingStyles, "the bucket's addressing style (default auto)"),
-    installation: valued(
+    "recovery-key": defineValueFlag("FILE", "the recovery kit's key file, if the destination is encrypted"),
+    prefix: defineValueFlag(
+      "TEXT",
+      "the destination's exact prefix, instead of the one in DESTINATION; can be empty",
+    ),
+    "addressing-style": defineChoiceFlag(addressingStyles, "the bucket's addressing style (default auto)"),
+    installation: defineValueFlag(
       "NAME",
       "the installation to restore, as listed by this command (default: the last to use the destination)",
     ),
-    at: valued("TIME", 'restore the latest backup up to this time in UTC, such as "2026-12-24 03:10"'),
-    ...textOrJson("one JSON object with the result, and the text in lines"),
+    at: defineValueFlag(
+      "TIME",
+      'restore the latest backup up to this time in UTC, such as "2026-12-24 03:10"',
+    ),
+    ...defineTextOrJsonFlags("one JSON object with the result, and the text in lines"),
   },
   examples: [
     "snapkeep backup /mnt/backup/snapkeep.tar",
@@ -111,8 +127,8 @@ export const records = {
 exist and to be empty. The next start uses it, but only if every row arrived and the audit log verifies as before. The file
 stays unchanged. Snapkeep doesn't back up a PostgreSQL database: schedule pg_dump.`,
   flags: {
-    to: valued("URL", "postgresql://USER:PASSWORD@HOST/DATABASE"),
-    ...textOrJson("one JSON object with the rows per table, and the text in lines"),
+    to: defineValueFlag("URL", "postgresql://USER:PASSWORD@HOST/DATABASE"),
+    ...defineTextOrJsonFlags("one JSON object with the rows per table, and the text in lines"),
   },
   examples: [
     "SNAPKEEP_DATA=/var/lib/snapkeep snapkeep records --to postgresql://snapkeep:secret@db.example.com/snapkeep",
@@ -131,7 +147,7 @@ SNAPKEEP_NEW_SECRET_FILE, and then start the server with that value as SNAPKEEP_
     rotate: {
       summary: "replace the instance key",
       usage: [""],
-      flags: textOrJson("one JSON object with the counts, and the text in lines"),
+      flags: defineTextOrJsonFlags("one JSON object with the counts, and the text in lines"),
     },
   },
   examples: [

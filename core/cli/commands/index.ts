@@ -17,9 +17,11 @@ export const commandGroups: readonly Commands[] = [
 export const commandTable: Commands = Object.assign({}, ...commandGroups);
 
 /** The ways to call a command, each with its words after `snapkeep`: `verify`, or `token list`. */
-export function actionsOf(name: string, command: Command): [words: string, action: Action][] {
+export function listCommandActions(name: string, command: Command): [words: string, action: Action][] {
   if (!("actions" in command)) return [[name, command]];
   return Object.entries(command.actions).map(([word, action]) => [`${name} ${word}`, action]);
 }
 
-export const allActions = Object.entries(commandTable).flatMap(([name, command]) => actionsOf(name, command));
+export const allActions = Object.entries(commandTable).flatMap(([name, command]) =>
+  listCommandActions(name, command),
+);

@@ -1,5 +1,13 @@
 import { roles, twoFactorScopes } from "#core/platform/access/names.ts";
-import { type Command, choice, dataFlags, exitCodesText, textOrJson, toggle, valued } from "./definition.ts";
+import {
+  type Command,
+  defineChoiceFlag,
+  defineFormatFlags,
+  defineTextOrJsonFlags,
+  defineValueFlag,
+  exitCodesText,
+  toggle,
+} from "./definition.ts";
 
 // The commands that work on Snapkeep's database, also while the server runs.
 
@@ -8,9 +16,9 @@ Access to that folder is the only permission you need.
 ${exitCodesText}`;
 
 const grantFlags = {
-  role: { ...choice(roles, roles.join(", ")), value: "ROLE" },
-  cluster: valued("NAME", "only for this cluster (default: all)"),
-  datacenter: valued("NAME", "with --cluster: only for this datacenter"),
+  role: { ...defineChoiceFlag(roles, roles.join(", ")), value: "ROLE" },
+  cluster: defineValueFlag("NAME", "only for this cluster (default: all)"),
+  datacenter: defineValueFlag("NAME", "with --cluster: only for this datacenter"),
 } as const;
 
 export const changes = {
@@ -19,10 +27,13 @@ export const changes = {
   about: `Lists what changed from each snapshot to the next, newest first. Then lists the losses that the server last saw,
 including those after the latest snapshot, and all deleted keys that the latest snapshot lacks.`,
   flags: {
-    since: valued("SPAN", "30m, 24h, 7d, 1w or a time such as 2026-07-23T03:00:00Z or …+02:00 (default 24h)"),
-    datacenter: valued("NAME", "only this datacenter"),
+    since: defineValueFlag(
+      "SPAN",
+      "30m, 24h, 7d, 1w or a time such as 2026-07-23T03:00:00Z or …+02:00 (default 24h)",
+    ),
+    datacenter: defineValueFlag("NAME", "only this datacenter"),
     "exit-code": toggle("exit with 1 if a snapshot shows a change, or hasn't been compared yet"),
-    ...textOrJson("one JSON object, with all counts by record type"),
+    ...defineTextOrJsonFlags("one JSON object, with all counts by record type"),
   },
   examples: ["snapkeep changes --since 7d --datacenter dc1"],
   notes,
@@ -36,14 +47,14 @@ export const token = {
       summary: "create a token",
       usage: ["--role ROLE --name NAME"],
       flags: {
-        name: valued("NAME", "what the token is for"),
+        name: defineValueFlag("NAME", "what the token is for"),
         ...grantFlags,
-        days: valued("N", "days until the token expires (default 90)"),
+        days: defineValueFlag("N", "days until the token expires (default 90)"),
         never: toggle("the token never expires"),
-        ...textOrJson("one JSON object, with the token in text"),
+        ...defineTextOrJsonFlags("one JSON object, with the token in text"),
       },
     },
-    list: { summary: "list all tokens", usage: [""], flags: textOrJson("a JSON list") },
+    list: { summary: "list all tokens", usage: [""], flags: defineTextOrJsonFlags("a JSON list") },
     revoke: { summary: "revoke a token", usage: ["ID|NAME"], flags: {} },
   },
   examples: [
@@ -56,13 +67,13 @@ export const token = {
   notes,
 } as const satisfies Command;
 
-const passwordFlags = textOrJson("one JSON object with name and password");
+const passwordFlags = defineTextOrJsonFlags("one JSON object with name and password");
 
 export const user = {
   summary: "users: list, create, reset, the sign-in policy",
   about: "Manages users without signing in, for example if no administrator can.",
   actions: {
-    list: { summary: "list all users", usage: [""], flags: textOrJson("a JSON list") },
+    list: { summary: "list all users", usage: [""], flags: defineTextOrJsonFlags("a JSON list") },
     create: {
       summary: "create a user, and print a one-time password",
       usage: ["NAME --role ROLE"],
@@ -83,11 +94,14 @@ export const user = {
       summary: "show or change the sign-in policy",
       usage: [""],
       flags: {
-        "two-factor": choice(twoFactorScopes, "who needs two-factor authentication"),
-        "provider-enforces": choice(["yes", "no"], "whether the identity provider enforces two factors"),
-        recent: valued("MINUTES|off", "when sensitive actions ask for a sign-in again"),
-        idle: valued("MINUTES|off", "when idle sessions expire"),
-        ...textOrJson("the policy as a JSON object"),
+        "two-factor": defineChoiceFlag(twoFactorScopes, "who needs two-factor authentication"),
+        "provider-enforces": defineChoiceFlag(
+          ["yes", "no"],
+          "whether the identity provider enforces two factors",
+        ),
+        recent: defineValueFlag("MINUTES|off", "when sensitive actions ask for a sign-in again"),
+        idle: defineValueFlag("MINUTES|off", "when idle sessions expire"),
+        ...defineTextOrJsonFlags("the policy as a JSON object"),
       },
     },
   },
@@ -105,14 +119,14 @@ export const audit = {
     verify: {
       summary: "check the hash chain, the archive files and the anchors",
       usage: ["[FILE…]"],
-      flags: textOrJson("one JSON object, or one per FILE and line"),
+      flags: defineTextOrJsonFlags("one JSON object, or one per FILE and line"),
     },
     archive: {
       summary: "move old segments to archive files",
       usage: ["--keep-days N"],
       flags: {
-        "keep-days": valued("N", "the number of days to keep in the log"),
-        ...dataFlags(["json"], "one JSON object, which is also the default"),
+        "keep-days": defineValueFlag("N", "the number of days to keep in the log"),
+        ...defineFormatFlags(["json"], "one JSON object, which is also the default"),
       },
     },
   },
@@ -127,13 +141,13 @@ export const evidence = {
 losses, critical alerts, and who can restore, delete or download snapshots. Without --from and --to, it covers the
 previous quarter, but nothing before the installation. The audit log records the SHA-256 of the report.`,
   flags: {
-    from: valued("DAY", "first day, in UTC, such as 2026-10-01"),
-    to: valued("DAY", "last day"),
-    cluster: valued("NAME", "only this cluster"),
-    datacenter: valued("NAME", "only this datacenter"),
-    reviewer: valued("NAME", "name for the signature"),
-    note: valued("TEXT", "text for the end of the report"),
-    ...dataFlags(["html", "json"], "the report as a JSON object"),
+    from: defineValueFlag("DAY", "first day, in UTC, such as 2026-10-01"),
+    to: defineValueFlag("DAY", "last day"),
+    cluster: defineValueFlag("NAME", "only this cluster"),
+    datacenter: defineValueFlag("NAME", "only this datacenter"),
+    reviewer: defineValueFlag("NAME", "name for the signature"),
+    note: defineValueFlag("TEXT", "text for the end of the report"),
+    ...defineFormatFlags(["html", "json"], "the report as a JSON object"),
   },
   examples: ["snapkeep evidence --from 2026-10-01 --to 2026-12-31 > evidence.html"],
   notes,
@@ -145,7 +159,7 @@ export const destination = {
 were, another installation, or another running instance. Nothing is written or deleted there until that is resolved or you
 confirm the location.`,
   actions: {
-    list: { summary: "list all destinations", usage: [""], flags: textOrJson("a JSON list") },
+    list: { summary: "list all destinations", usage: [""], flags: defineTextOrJsonFlags("a JSON list") },
     confirm: { summary: "confirm that a location is the right one", usage: ["NAME"], flags: {} },
   },
   examples: ["snapkeep destination confirm offsite"],
@@ -157,7 +171,10 @@ export const release = {
   usage: [""],
   about: `Lists the snapshots from before Snapkeep's database was restored or copied, and unknown snapshots that it found in
 destinations. Once they are released, retention deletes those that no rule keeps. Pin what you need first.`,
-  flags: { yes: toggle("release the listed snapshots"), ...textOrJson("the list as a JSON object") },
+  flags: {
+    yes: toggle("release the listed snapshots"),
+    ...defineTextOrJsonFlags("the list as a JSON object"),
+  },
   examples: ["snapkeep release", "snapkeep release --yes"],
   notes,
 } as const satisfies Command;
@@ -173,7 +190,7 @@ a cluster if they have none.
 From a Consul Enterprise snapshot agent configuration, creates a cluster, a schedule and retention rules, and reports
 what was done with each setting.`,
   flags: {
-    cluster: valued(
+    cluster: defineValueFlag(
       "NAME",
       'cluster the archives belong to (default "imported", for a configuration "consul")',
     ),
@@ -183,7 +200,7 @@ what was done with each setting.`,
     "reduce-backups": toggle(
       "for an existing cluster: accept fewer snapshots, later alerts, other addresses or destination settings",
     ),
-    ...textOrJson("one JSON object per line, for each file or setting"),
+    ...defineTextOrJsonFlags("one JSON object per line, for each file or setting"),
   },
   examples: ["snapkeep import /mnt/backup/archives --cluster prod-eu"],
   notes: `Exits with 1 if an archive is invalid or unreadable, or if FILE has none. Valid archives are still imported. With a

@@ -1,5 +1,5 @@
 import { snapshotStates } from "#core/backup/snapshots/names.ts";
-import { type Command, textOrJson, toggle, valued } from "./definition.ts";
+import { type Command, defineTextOrJsonFlags, defineValueFlag, toggle } from "./definition.ts";
 import { latestFlags, serverFlags } from "./sources.ts";
 
 // The commands that ask the running server.
@@ -12,13 +12,13 @@ export const take = {
   usage: [""],
   about: "Asks the running server to take a snapshot, waits until it is verified, and prints its ID.",
   flags: {
-    note: valued("TEXT", "a note for the snapshot"),
+    note: defineValueFlag("TEXT", "a note for the snapshot"),
     pin: toggle("keep the snapshot until a user unpins it"),
     stale: toggle("let any server respond, also without a leader; recent writes may be missing"),
-    cluster: valued("NAME", "needed if several clusters have the datacenter"),
-    datacenter: valued("NAME", "needed if there are several datacenters"),
+    cluster: defineValueFlag("NAME", "needed if several clusters have the datacenter"),
+    datacenter: defineValueFlag("NAME", "needed if there are several datacenters"),
     ...serverFlags,
-    ...textOrJson("the snapshot as a JSON object, also if it has failed"),
+    ...defineTextOrJsonFlags("the snapshot as a JSON object, also if it has failed"),
   },
   examples: [
     'id=$(snapkeep take --note "before release 42") && ./deploy.sh',
@@ -35,15 +35,15 @@ export const list = {
   usage: [""],
   about: "Lists the snapshots of the running server, newest first.",
   flags: {
-    cluster: valued("NAME", "only snapshots of this cluster"),
-    datacenter: valued("NAME", "only snapshots of this datacenter"),
+    cluster: defineValueFlag("NAME", "only snapshots of this cluster"),
+    datacenter: defineValueFlag("NAME", "only snapshots of this datacenter"),
     state: {
-      ...valued("STATE", "only snapshots in this state: verified, stale, failed, corrupt, …"),
+      ...defineValueFlag("STATE", "only snapshots in this state: verified, stale, failed, corrupt, …"),
       choices: snapshotStates,
     },
-    limit: valued("N", "maximum number of snapshots (default 20)"),
+    limit: defineValueFlag("N", "maximum number of snapshots (default 20)"),
     ...serverFlags,
-    ...textOrJson("a JSON list"),
+    ...defineTextOrJsonFlags("a JSON list"),
   },
   examples: [
     "snapkeep list --datacenter dc1",
@@ -59,7 +59,11 @@ export const download = {
   usage: ["ID|latest [FILE]"],
   about: `Downloads an archive from the running server, checks its checksum, and prints the name of the file. FILE can be a folder,
 and its default is ID.snap. No file is overwritten.`,
-  flags: { ...latestFlags, ...serverFlags, ...textOrJson("the snapshot as a JSON object, with its file") },
+  flags: {
+    ...latestFlags,
+    ...serverFlags,
+    ...defineTextOrJsonFlags("the snapshot as a JSON object, with its file"),
+  },
   examples: ["snapkeep download s-7f3k2m9qa0b1", "snapkeep download latest backup.snap --datacenter dc1"],
   notes: `It needs an address and an API token with the restorer role.
 

@@ -31,9 +31,13 @@ export type CheckOptions = Omit<
 };
 
 /** Compares a new snapshot of the target with the sent file and with the previous data. */
-export const checkRestore = (options: CheckOptions) => withScratchFile((file) => examineIn(file, options));
+export const checkRestore = (options: CheckOptions) =>
+  withScratchFile((file) => examineWithScratchFile(file, options));
 
-function examineIn(file: string, options: CheckOptions): Promise<ExaminationResult | Unexamined> {
+function examineWithScratchFile(
+  file: string,
+  options: CheckOptions,
+): Promise<ExaminationResult | Unexamined> {
   const { target, open, safetyFile, serverIds, say, ...restoreDetails } = options;
   const fresh = {
     async take(token: string | undefined, signal: AbortSignal): Promise<void> {
@@ -44,18 +48,18 @@ function examineIn(file: string, options: CheckOptions): Promise<ExaminationResu
     open: async () => readFile(file),
     remove: () => rm(file, { force: true }),
   };
-  const primary = () => readPrimary(target.client, target.datacenter);
-  const sent = sideOf(open);
-  const before = safetyFile === null ? null : sideOf(() => readFile(safetyFile));
+  const fetchPrimary = () => readPrimary(target.client, target.datacenter);
+  const sent = createComparisonSide(open);
+  const before = safetyFile === null ? null : createComparisonSide(() => readFile(safetyFile));
   const { settleMs } = target.timeouts;
   const { signal } = new AbortController();
   return examine(
-    { ...restoreDetails, fresh, readPrimary: primary, sent, before, settleMs, inProcess: true },
+    { ...restoreDetails, fresh, readPrimary: fetchPrimary, sent, before, settleMs, inProcess: true },
     { clock: systemClock, signal, say },
   );
 }
 
-function sideOf(read: () => AsyncIterable<Buffer>): Side {
+function createComparisonSide(read: () => AsyncIterable<Buffer>): Side {
   const open = async () => explainReadErrors(read());
   return {
     open,

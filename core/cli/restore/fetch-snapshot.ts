@@ -4,7 +4,7 @@ import { createTransfer, explainSilence, fromFault } from "#core/engine/consul/i
 import { extractServers } from "#core/kernel/consul-servers.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { assertForwarded } from "#core/platform/clusters/index.ts";
-import { isWriteError, unwritableText } from "../new-file.ts";
+import { describeUnwritableFile, isWriteError } from "../new-file.ts";
 import type { RestoreTarget } from "./target.ts";
 
 /**
@@ -65,7 +65,7 @@ async function* writeThrough(
 }
 
 function toWriteError(file: string, cause: unknown): AppError {
-  return new AppError({ code: "storage_failed", userMessage: unwritableText(file, cause), cause });
+  return new AppError({ code: "storage_failed", userMessage: describeUnwritableFile(file, cause), cause });
 }
 
 function toDamageError(report: VerifyReport): AppError {

@@ -57,13 +57,13 @@ export async function checkNodes(
   if (remainingPlan === null)
     return {
       nodes,
-      steps: repairSteps(nodesBefore.replaced),
+      steps: toRepairSteps(nodesBefore.replaced),
     };
   nodes.stale = [...remainingPlan.stale.map(({ live }) => live.name), ...remainingPlan.unsynced];
-  return { nodes, steps: stepsOf(remainingPlan) };
+  return { nodes, steps: toPlanSteps(remainingPlan) };
 }
 
-function repairSteps(nodes: readonly Pick<ReplacedNode, "name" | "oldAddress" | "address">[]): NextStep[] {
+function toRepairSteps(nodes: readonly Pick<ReplacedNode, "name" | "oldAddress" | "address">[]): NextStep[] {
   const sameAddressNodes = nodes.filter(({ oldAddress, address }) => oldAddress === address).length;
   const trouble = findWorstNodeProblem({ staleNodes: nodes.length, sameAddressNodes, unsyncedNodes: 0 });
   if (trouble === null) return [];
@@ -76,7 +76,7 @@ function repairSteps(nodes: readonly Pick<ReplacedNode, "name" | "oldAddress" | 
   ];
 }
 
-function stepsOf({ stale, unsynced, sessions, members }: RepairPlan): NextStep[] {
+function toPlanSteps({ stale, unsynced, sessions, members }: RepairPlan): NextStep[] {
   const locks = sessions.flatMap((session) => session.locks);
   const waitStep: NextStep = {
     title: `Wait for the agents of ${formatShortList(unsynced)}`,
@@ -94,7 +94,7 @@ function stepsOf({ stale, unsynced, sessions, members }: RepairPlan): NextStep[]
     command: "snapkeep restore --repair-only FILE",
   };
   return [
-    ...repairSteps(stale.map(({ live, listed }) => ({ ...live, oldAddress: listed.Address }))),
+    ...toRepairSteps(stale.map(({ live, listed }) => ({ ...live, oldAddress: listed.Address }))),
     ...(unsynced.length > 0 ? [waitStep] : []),
     ...(sessions.length > 0 ? [endSessionsStep] : []),
     ...(members === null && stale.length === 0 ? [otherAgentStep] : []),
@@ -102,7 +102,7 @@ function stepsOf({ stale, unsynced, sessions, members }: RepairPlan): NextStep[]
 }
 
 /** What was repaired, or why that failed. */
-export function repairText({ repaired, endedSessions, problem }: NodesResult): string {
+export function describeNodeRepair({ repaired, endedSessions, problem }: NodesResult): string {
   if (problem !== null) return `Could not repair the nodes: ${problem}`;
   const ended = endedSessions === 0 ? "" : ` Ended ${pluralize(endedSessions, "session")}.`;
   return repaired.length === 0

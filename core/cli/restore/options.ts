@@ -1,12 +1,12 @@
 import { readSecretFile } from "#core/kernel/secret-file.ts";
 import { formatOrList } from "#core/kernel/words.ts";
 import { preflightNames } from "#core/restore/full/names.ts";
-import { formatOf, names, parseArguments } from "../arguments.ts";
+import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { hasTerminal } from "../ask.ts";
 import { restore } from "../commands/files.ts";
 import { UsageError } from "../exit.ts";
 import { assertLatestIsNamed, type SourceFlags } from "../sources/find-archive.ts";
-import { visible } from "../visible-text.ts";
+import { escapeForTerminal } from "../visible-text.ts";
 
 export type RestoreOptions = {
   readonly name: string;
@@ -33,8 +33,8 @@ export function readRestoreOptions(args: readonly string[]): RestoreOptions {
   // Accepts a single dash, like Consul's own command line.
   const normalizedArgs = args.map((arg) => arg.replace(/^-(dc|datacenter)(?==|$)/, "--$1"));
   const { values, positionals } = parseArguments(normalizedArgs, restore.flags);
-  const format = formatOf(values, restore.flags);
-  const [name = ""] = names(positionals, 1, 1, "one FILE");
+  const format = parseFormatFlag(values, restore.flags);
+  const [name = ""] = requirePositionals(positionals, 1, 1, "one FILE");
   if (name === "-") throw new UsageError("restore can't read FILE from a pipe. Save it to a file first.");
   if (values.dc !== undefined && values.dc !== (values.datacenter ?? values.dc))
     throw new UsageError("Use either --datacenter or --dc, not both.");
@@ -69,12 +69,12 @@ export function readRestoreOptions(args: readonly string[]): RestoreOptions {
     repair,
     endSessions,
     isStrict: values.strict === true,
-    accepted: acceptedIn(values),
+    accepted: parseAcceptedWarnings(values),
     format,
   };
 }
 
-function acceptedIn({
+function parseAcceptedWarnings({
   accept = "",
   strict,
 }: {
@@ -85,6 +85,8 @@ function acceptedIn({
   if (accepted.length > 0 && strict !== true) throw new UsageError("--accept requires --strict.");
   const unknownName = accepted.find((name) => !preflightNames.some((checkName) => checkName === name));
   if (unknownName !== undefined)
-    throw new UsageError(`Unknown warning '${visible(unknownName)}'. Use ${formatOrList(preflightNames)}.`);
+    throw new UsageError(
+      `Unknown warning '${escapeForTerminal(unknownName)}'. Use ${formatOrList(preflightNames)}.`,
+    );
   return accepted;
 }

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { identityReport } from "#testing/identity-report.ts";
-import { exitOf, fromCheck, fromRefusal, nextSteps } from "./outcome.ts";
+import { describeNextSteps, exitOf, fromCheck, fromRefusal } from "./outcome.ts";
 
 it("counts the additional records if their origin is unknown", () => {
   const sent = { state: "unknown", text: "No response.", consulStatus: null } as const;
@@ -19,7 +19,7 @@ it("names the next steps, starting with the most important one", () => {
     hasOtherCa: false,
     nodeSteps: [],
   };
-  const steps = nextSteps({ outcome: "unproven", safetyFile: "safety.snap" }, replaced);
+  const steps = describeNextSteps({ outcome: "unproven", safetyFile: "safety.snap" }, replaced);
   expect(steps[0]).toBe(
     "Compare manually. Take a new snapshot, and compare it with FILE. Run: consul snapshot save now.snap && snapkeep diff FILE now.snap",
   );
@@ -27,7 +27,7 @@ it("names the next steps, starting with the most important one", () => {
   expect(steps.join()).not.toContain("token from");
   expect(steps.join()).not.toContain("Vault");
   expect(steps.join()).toContain("consul watch");
-  expect(nextSteps({ outcome: "unchanged", safetyFile: null }, replaced)).toEqual([]);
+  expect(describeNextSteps({ outcome: "unchanged", safetyFile: null }, replaced)).toEqual([]);
 });
 
 it.each(["refused", "failed"] as const)("a restore ends with 1 if sending ends as %s", (state) => {

@@ -21,7 +21,7 @@ import {
 } from "#core/restore/verdict/index.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
-import { visible } from "../visible-text.ts";
+import { escapeForTerminal } from "../visible-text.ts";
 import type { NodesResult } from "./nodes.ts";
 import type { Warning } from "./warnings.ts";
 
@@ -89,7 +89,7 @@ export function fromCheck(
 }
 
 /** The user's next steps, in order. Empty if nothing was replaced. */
-export function nextSteps(
+export function describeNextSteps(
   { outcome, safetyFile }: Pick<RestoreResult, "outcome" | "safetyFile">,
   { hasAclTokens, hasSessions, isSecondary, hasOtherCa, nodeSteps, workloads, lines = [] }: Replaced,
 ): string[] {
@@ -122,15 +122,15 @@ export function nextSteps(
     ...buildWorkloadSteps(workloads),
     ...(safetyFile === null ? [] : [rollbackStep]),
   ];
-  return steps.map(stepText);
+  return steps.map(formatNextStep);
 }
 
-export const stepText = ({ title, text, command }: NextStep): string =>
+export const formatNextStep = ({ title, text, command }: NextStep): string =>
   `${title}. ${text}${command === null ? "" : ` Run: ${command}`}`;
 
 export async function writeNextSteps(out: CommandIo["out"], steps: readonly string[]): Promise<void> {
   if (steps.length > 0) await out.write("\nNext:\n");
-  for (const step of steps) await out.write(`- ${visible(step)}\n`);
+  for (const step of steps) await out.write(`- ${escapeForTerminal(step)}\n`);
 }
 
 /** What the restore has replaced, as far as the file and the target show. */

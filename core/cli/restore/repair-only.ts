@@ -1,25 +1,25 @@
 import type { ArchiveFile } from "../archive-file.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
-import { visible } from "../visible-text.ts";
-import { checkNodes, readNodesBefore, repairText } from "./nodes.ts";
+import { escapeForTerminal } from "../visible-text.ts";
+import { checkNodes, describeNodeRepair, readNodesBefore } from "./nodes.ts";
 import type { RestoreOptions } from "./options.ts";
-import { stepText, writeNextSteps } from "./outcome.ts";
+import { formatNextStep, writeNextSteps } from "./outcome.ts";
 import type { RestoreTarget } from "./target.ts";
 
 /** `snapkeep restore --repair-only FILE`: repairs the nodes after an earlier restore of FILE, and sends no archive. */
-export async function repairOnly(
+export async function runRepairOnly(
   { options, archive, target }: { options: RestoreOptions; archive: ArchiveFile; target: RestoreTarget },
   { out }: CommandIo,
 ): Promise<ExitCode> {
   const { client, datacenter } = target;
   const where = { client, datacenter, token: undefined };
   const { nodes, steps } = await checkNodes(where, await readNodesBefore(archive, where), options);
-  const nextSteps = steps.map(stepText);
+  const nextSteps = steps.map(formatNextStep);
   if (options.format === "json")
     await out.write(`${JSON.stringify({ file: archive.name, datacenter, nodes, nextSteps })}\n`);
   else {
-    await out.write(`${datacenter}: ${visible(repairText(nodes))}\n`);
+    await out.write(`${datacenter}: ${escapeForTerminal(describeNodeRepair(nodes))}\n`);
     await writeNextSteps(out, nextSteps);
   }
   return nodes.problem === null ? exitCodes.fine : exitCodes.found;

@@ -6,25 +6,25 @@ import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import { formatCount, pluralize } from "#core/kernel/words.ts";
 import { otherTrustDomain } from "#core/restore/full/preflight/index.ts";
 import { joinSteps } from "#core/restore/verdict/index.ts";
-import { type ArchiveFile, asBuffers, assertFree, unreadable } from "../archive-file.ts";
+import { type ArchiveFile, asBuffers, assertFree, toUnreadableFileError } from "../archive-file.ts";
 import { askOnTerminal } from "../ask.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
-import { complainOfFindings } from "../findings-text.ts";
-import { type CommandIo, complain } from "../io.ts";
+import { printArchiveFindings } from "../findings-text.ts";
+import { type CommandIo, printToStderr } from "../io.ts";
 import { formatBytes } from "../numbers.ts";
 import { findArchive } from "../sources/find-archive.ts";
-import { visible } from "../visible-text.ts";
+import { escapeForTerminal } from "../visible-text.ts";
 import { checkRestore } from "./check.ts";
 import { checkNodes, type NodesBefore, readNodesBefore } from "./nodes.ts";
 import { type RestoreOptions, readRestoreOptions } from "./options.ts";
-import { exitOf, fromCheck, fromRefusal, nextSteps, type RestoreResult } from "./outcome.ts";
+import { describeNextSteps, exitOf, fromCheck, fromRefusal, type RestoreResult } from "./outcome.ts";
 import { type Preflight, readLateImpactFromFile, runPreflight } from "./preflight.ts";
 import { countRemoved } from "./removed.ts";
-import { repairOnly } from "./repair-only.ts";
-import { type Safety, safetyFileOf, takeSafety } from "./safety.ts";
+import { runRepairOnly } from "./repair-only.ts";
+import { type Safety, takeSafety, toSafetySnapshotPath } from "./safety.ts";
 import { assertSameServers, readTargetIds } from "./same-servers.ts";
 import { openTarget, type RestoreTarget } from "./target.ts";
-import { assertAccepted, toText, warningsIn } from "./warnings.ts";
+import { assertAccepted, selectPreflightWarnings, toText } from "./warnings.ts";
 import { writeRestoreResult } from "./write-restore-result.ts";
 
 const terminated = 143;
@@ -43,36 +43,37 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     await io.errors.write(`${text}\n`);
     await io.errors.flush();
   };
-  await say(`Verifying ${visible(archive.name)}…`);
+  await say(`Verifying ${escapeForTerminal(archive.name)}…`);
   const facts = await readFacts(archive);
   if (!facts.report.ok) {
-    await complainOfFindings(io, archive.name, facts.report);
+    await printArchiveFindings(io, archive.name, facts.report);
     await say("Nothing was sent to Consul.");
     return exitCodes.found;
   }
-  await say(factsText(facts));
+  await say(describeVerifiedArchive(facts));
   let target: RestoreTarget;
   let safety: Safety | null;
   let before: Before;
   try {
     target = await openTarget(options.datacenter, { isRestoring: options.repair !== "only" });
-    if (options.repair === "only") return await repairOnly({ options, archive, target }, io);
+    if (options.repair === "only") return await runRepairOnly({ options, archive, target }, io);
     await say(
-      `${target.datacenter} at ${target.address}: leader ${target.leader}, Consul ${target.version}${indexText(target)}`,
+      `${target.datacenter} at ${target.address}: leader ${target.leader}, Consul ${target.version}${formatRaftIndexSuffix(target)}`,
     );
     const checkedIds = await readTargetIds(target);
     const preflight = await runPreflight({ archive, facts, target, options });
     before = { ...preflight, nodes: await readNodesBefore(archive, { ...target, token: undefined }) };
-    const warnings = warningsIn(preflight.lines);
-    for (const warning of warnings) await say(`Warning: ${visible(toText(warning))} [${warning.name}]`);
+    const warnings = selectPreflightWarnings(preflight.lines);
+    for (const warning of warnings)
+      await say(`Warning: ${escapeForTerminal(toText(warning))} [${warning.name}]`);
     assertAccepted(warnings, options);
     await confirm(options, target, io);
     safety = await saveSafetySnapshot(options, target, say);
-    await assertUnchanged(sourceOf(archive, facts), new AbortController().signal);
+    await assertUnchanged(toArchiveUpload(archive, facts), new AbortController().signal);
     await assertSameServers(target, checkedIds, safety?.serverIds);
   } catch (error) {
-    if (!isAppError(error)) throw unreadable(options.safetyFile ?? archive.name, error);
-    await complain(io, notSentText(error.userMessage));
+    if (!isAppError(error)) throw toUnreadableFileError(options.safetyFile ?? archive.name, error);
+    await printToStderr(io, appendNothingSent(error.userMessage));
     return exitCodes.found;
   }
   return await sendAndReport({ options, archive, facts, target, safety, before, say, io });
@@ -82,7 +83,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 type Before = Preflight & { nodes: NodesBefore };
 
 /** Consul's message can end with or without a full stop. */
-function notSentText(message: string): string {
+function appendNothingSent(message: string): string {
   const text = message.replace(/ ?Nothing was sent to Consul\.$/, "");
   return `${text}${/[.!?]$/.test(text) ? "" : "."} Nothing was sent to Consul.`;
 }
@@ -94,17 +95,17 @@ function readFacts(archive: ArchiveFile): Promise<RestoreFacts> {
     signal: new AbortController().signal,
     sampleKeys: 1,
     endsBeforeMs: Date.now(),
-  }).catch((error: unknown) => Promise.reject(unreadable(archive.name, error)));
+  }).catch((error: unknown) => Promise.reject(toUnreadableFileError(archive.name, error)));
 }
 
-function factsText({ report, datacenter, versions }: RestoreFacts): string {
+function describeVerifiedArchive({ report, datacenter, versions }: RestoreFacts): string {
   const { meta, records, archiveBytes } = report;
-  const from = datacenter === null ? "" : `, from ${visible(datacenter)}`;
-  const version = versions[0] === undefined ? "" : `, Consul ${visible(versions.join(", "))}`;
+  const from = datacenter === null ? "" : `, from ${escapeForTerminal(datacenter)}`;
+  const version = versions[0] === undefined ? "" : `, Consul ${escapeForTerminal(versions.join(", "))}`;
   return `Verified: ${formatBytes(archiveBytes)}, ${pluralize(records.total, "record")}, raft index ${formatCount(meta?.index ?? 0)}${from}${version}`;
 }
 
-function indexText({ appliedIndex }: RestoreTarget): string {
+function formatRaftIndexSuffix({ appliedIndex }: RestoreTarget): string {
   return appliedIndex === null ? "" : `, raft index ${formatCount(appliedIndex)}`;
 }
 
@@ -114,7 +115,7 @@ async function confirm(options: RestoreOptions, target: RestoreTarget, io: Comma
   const question = `This replaces all data in ${name}. Type ${name} to continue: `;
   const typed = options.confirm ?? (await askOnTerminal(io, question));
   if (typed !== name)
-    throw new UsageError(`'${visible(typed)}' doesn't match ${name}. Nothing was sent to Consul.`);
+    throw new UsageError(`'${escapeForTerminal(typed)}' doesn't match ${name}. Nothing was sent to Consul.`);
 }
 
 async function saveSafetySnapshot(
@@ -123,15 +124,15 @@ async function saveSafetySnapshot(
   say: Say,
 ): Promise<Safety | null> {
   if (withoutSafety !== null) {
-    await say(`No safety snapshot: ${visible(withoutSafety)}`);
+    await say(`No safety snapshot: ${escapeForTerminal(withoutSafety)}`);
     return null;
   }
-  const file = safetyFile ?? safetyFileOf(target.datacenter, Date.now());
+  const file = safetyFile ?? toSafetySnapshotPath(target.datacenter, Date.now());
   await assertFree(file);
   await say(`Taking a safety snapshot of ${target.datacenter}…`);
   const safety = await takeSafety(target, file);
   await say(
-    `Saved to ${visible(file)}: ${formatBytes(safety.bytes)}, raft index ${formatCount(safety.raftIndex)}, verified`,
+    `Saved to ${escapeForTerminal(file)}: ${formatBytes(safety.bytes)}, raft index ${formatCount(safety.raftIndex)}, verified`,
   );
   return safety;
 }
@@ -168,13 +169,13 @@ async function sendAndReport(run: Run): Promise<ExitCode> {
     consulStatus: sendOutcome.consulStatus,
     safetyFile,
     removed: outcome.outcome === "restored" ? await countRemoved(safetyFile, run.archive) : null,
-    warnings: warningsIn(before.lines),
+    warnings: selectPreflightWarnings(before.lines),
     nodes: nodeCheck?.nodes ?? null,
     // The command for a rollback would reach the other servers, too.
     nextSteps:
       reason === "other_servers"
         ? []
-        : nextSteps(
+        : describeNextSteps(
             { outcome: outcome.outcome, safetyFile },
             {
               hasAclTokens: facts.hasAclTokens,
@@ -199,7 +200,7 @@ async function send({ archive, facts, target, say }: Run): Promise<Outcome> {
     client: target.client,
     datacenter: target.datacenter,
     token: undefined,
-    archive: sourceOf(archive, facts),
+    archive: toArchiveUpload(archive, facts),
     idleTimeoutMs: target.timeouts.idleMs,
     // The same timeout as for a snapshot, because reading an archive can take as long as writing one.
     answerTimeoutMs: target.timeouts.firstByteMs,
@@ -227,7 +228,7 @@ function warnWhenKilled({ datacenter, address }: RestoreTarget): void {
 
 async function compareAfterRestore(run: Run, sendOutcome: Outcome) {
   const { options, archive, facts, target, safety, say } = run;
-  await say(`Comparing a new snapshot of ${target.datacenter} with ${visible(archive.name)}…`);
+  await say(`Comparing a new snapshot of ${target.datacenter} with ${escapeForTerminal(archive.name)}…`);
   const tokens = options.tokenAfter === null ? [undefined] : [options.tokenAfter, undefined];
   const examination = await checkRestore({
     target,
@@ -249,7 +250,7 @@ async function compareAfterRestore(run: Run, sendOutcome: Outcome) {
   return { ...fromCheck(target.datacenter, sendOutcome, examination, safety !== null), token, reason };
 }
 
-function sourceOf(archive: ArchiveFile, { report }: RestoreFacts) {
+function toArchiveUpload(archive: ArchiveFile, { report }: RestoreFacts) {
   return {
     bytes: report.archiveBytes,
     sha256: report.digests.archiveSha256,

@@ -6,7 +6,10 @@ import { determineSnapshotOrigin, type Route } from "#core/restore/origin/index.
 import type { RestoreTarget } from "./target.ts";
 
 /** Where a file is from. The command knows no labels, and no cluster but its target. */
-export async function routeOf(facts: RestoreFacts, { client, datacenter }: RestoreTarget): Promise<Route> {
+export async function fetchRestoreRoute(
+  facts: RestoreFacts,
+  { client, datacenter }: RestoreTarget,
+): Promise<Route> {
   const withoutCluster = { clusterId: null, clusterName: "" };
   const label = { ...withoutCluster, datacenter: facts.datacenter };
   const file = {

@@ -1,7 +1,7 @@
 import { rm } from "node:fs/promises";
 import path from "node:path";
 import { extractServerIds, type ServerIds } from "#core/kernel/consul-servers.ts";
-import { renameToFree } from "../new-file.ts";
+import { renameWithoutOverwrite } from "../new-file.ts";
 import { fetchSnapshot } from "./fetch-snapshot.ts";
 import type { RestoreTarget } from "./target.ts";
 
@@ -13,7 +13,7 @@ export type Safety = {
 };
 
 /** `before-restore-dc1-20260723T023204Z.snap` in the working directory. */
-export function safetyFileOf(datacenter: string, nowMs: number): string {
+export function toSafetySnapshotPath(datacenter: string, nowMs: number): string {
   const stamp = new Date(nowMs)
     .toISOString()
     .replace(/\.\d+Z$/, "Z")
@@ -31,7 +31,7 @@ export async function takeSafety(target: RestoreTarget, file: string): Promise<S
   // Only a killed process leaves this file.
   await rm(partial, { force: true });
   const report = await fetchSnapshot(target, partial, undefined, new AbortController().signal);
-  await renameToFree(partial, file).finally(() => rm(partial, { force: true }));
+  await renameWithoutOverwrite(partial, file).finally(() => rm(partial, { force: true }));
   return {
     file,
     bytes: report.archiveBytes,

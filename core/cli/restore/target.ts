@@ -16,7 +16,7 @@ import { AppError, isAppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { assertForwarded, readAnsweringServers } from "#core/platform/clusters/index.ts";
-import { readEnvOf } from "../archive-file.ts";
+import { readEnvOrThrowUsage } from "../archive-file.ts";
 import { UsageError } from "../exit.ts";
 
 /** The default of Consul's own command line. */
@@ -109,7 +109,7 @@ async function explainDenial(error: unknown, client: ConsulClient, hasToken: boo
 }
 
 function connect(): { env: Env; client: ConsulClient; hasToken: boolean } {
-  const env = readEnvOf(readEnv);
+  const env = readEnvOrThrowUsage(readEnv);
   try {
     const connection = followConnectionFromEnv({
       ...env,

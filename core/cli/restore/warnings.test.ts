@@ -1,9 +1,12 @@
 import { expect, it } from "vitest";
 import { checkReplicatedRecords, checkServerHealth } from "#core/restore/full/preflight/index.ts";
-import { assertAccepted, toText, warningsIn } from "./warnings.ts";
+import { assertAccepted, selectPreflightWarnings, toText } from "./warnings.ts";
 
 const primary = { datacenter: "dc1", acls: "tokens", isReplicating: true } as const;
-const warnings = warningsIn([checkServerHealth(3, 3), checkReplicatedRecords("dc2", primary, 2)]);
+const warnings = selectPreflightWarnings([
+  checkServerHealth(3, 3),
+  checkReplicatedRecords("dc2", primary, 2),
+]);
 
 it("names the datacenter that the ACLs belong to, and leaves out the checks that pass", () => {
   expect(warnings.map(toText)).toEqual([

@@ -2,7 +2,7 @@ import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import type { PreflightLine, PreflightName } from "#core/restore/full/contract.ts";
 import { type CheckResult, formatWarningWithName } from "#core/restore/full/preflight/index.ts";
-import { visible } from "../visible-text.ts";
+import { escapeForTerminal } from "../visible-text.ts";
 import type { RestoreOptions } from "./options.ts";
 
 export type Warning = Pick<PreflightLine, "name" | "title" | "detail" | "todo">;
@@ -18,7 +18,7 @@ const todos: Partial<Record<PreflightName, string>> = {
 };
 
 /** All checks that didn't pass. A blocker that the command can't be certain of counts as a warning. */
-export const warningsIn = (lines: readonly CheckResult[]): Warning[] =>
+export const selectPreflightWarnings = (lines: readonly CheckResult[]): Warning[] =>
   lines
     .filter(({ result }) => result !== "pass")
     .map(({ name, title, detail, todo }) => ({ name, title, detail, todo: todos[name] ?? todo }));
@@ -35,7 +35,10 @@ export const toText = ({ title, detail, todo }: Warning): string =>
 export function assertLoadable(lines: readonly CheckResult[]): void {
   const blockers = lines.filter(({ result }) => result === "block");
   if (blockers.length > 0)
-    throw new AppError({ code: "archive_invalid", userMessage: visible(blockers.map(toText).join(" ")) });
+    throw new AppError({
+      code: "archive_invalid",
+      userMessage: escapeForTerminal(blockers.map(toText).join(" ")),
+    });
 }
 
 /** Warnings only stop callers that have asked for it, because a script must not fail at a new one in an emergency. */

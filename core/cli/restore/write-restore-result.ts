@@ -1,7 +1,7 @@
 import { removedUnknownText } from "#core/restore/full/names.ts";
 import type { CommandIo } from "../io.ts";
-import { visible } from "../visible-text.ts";
-import { repairText } from "./nodes.ts";
+import { escapeForTerminal } from "../visible-text.ts";
+import { describeNodeRepair } from "./nodes.ts";
 import type { RestoreOptions } from "./options.ts";
 import { type RestoreResult, writeNextSteps } from "./outcome.ts";
 
@@ -12,10 +12,11 @@ export async function writeRestoreResult(
   { repair }: RestoreOptions,
 ): Promise<void> {
   await out.write(`${result.datacenter}: ${result.outcome === "not_sent" ? "not sent" : result.outcome}\n`);
-  await out.write(`  ${visible(result.text)}\n`);
+  await out.write(`  ${escapeForTerminal(result.text)}\n`);
   for (const example of result.verdict === "neither" ? (result.report?.examples ?? []) : [])
-    await out.write(`  ${visible(example)}\n`);
+    await out.write(`  ${escapeForTerminal(example)}\n`);
   if (result.outcome === "restored") await out.write(`  ${result.removed?.text ?? removedUnknownText}\n`);
-  if (repair !== "no" && result.nodes !== null) await out.write(`  ${visible(repairText(result.nodes))}\n`);
+  if (repair !== "no" && result.nodes !== null)
+    await out.write(`  ${escapeForTerminal(describeNodeRepair(result.nodes))}\n`);
   await writeNextSteps(out, result.nextSteps);
 }

@@ -1,6 +1,6 @@
 import type { DatacenterList } from "#core/platform/clusters/contract.ts";
 import { UsageError } from "../exit.ts";
-import { visible } from "../visible-text.ts";
+import { escapeForTerminal } from "../visible-text.ts";
 
 export type DatacenterFlags = { cluster?: string | undefined; datacenter?: string | undefined };
 
@@ -16,7 +16,9 @@ export function chooseDatacenter({ datacenters, unreached }: DatacenterList, fla
   if (candidates.length === 0)
     throw new UsageError("Snapkeep has no clusters yet, or this token can't see any.");
   const choices = (match === undefined ? candidates : matches).map((dc) =>
-    visible(`  --cluster ${dc.clusterName}${"datacenter" in dc ? ` --datacenter ${dc.datacenter}` : ""}`),
+    escapeForTerminal(
+      `  --cluster ${dc.clusterName}${"datacenter" in dc ? ` --datacenter ${dc.datacenter}` : ""}`,
+    ),
   );
   const fault = match === undefined ? "No such datacenter" : "There are several datacenters";
   throw new UsageError(`${fault}. Choose one:\n${choices.join("\n")}`);

@@ -7,7 +7,7 @@ import { formatProxyHint, readNonConsulProxies } from "#core/kernel/proxies.ts";
 import { isToken, readSecretFile } from "#core/kernel/secret-file.ts";
 import { stripQuotes } from "#core/kernel/typed-text.ts";
 import { RequestFailed, UsageError } from "../exit.ts";
-import { visible } from "../visible-text.ts";
+import { escapeForTerminal } from "../visible-text.ts";
 
 const answerMs = 60_000;
 
@@ -20,11 +20,11 @@ type Server = { address: string; token: string; isLocal: boolean };
 /** @throws UsageError or AppError for wrong flags or variables */
 export function connect(flags: ServerFlags): Api {
   const server = findServer(flags);
-  return async (path, body) => request(server(), path, body);
+  return async (path, body) => requestJson(server(), path, body);
 }
 
 /** Downloads a file, for as long as it takes. `fetch` gives up after five minutes without data. @throws RequestFailed */
-export async function* requestBytes(flags: ServerFlags, path: string): AsyncGenerator<Uint8Array> {
+export async function* downloadFromServer(flags: ServerFlags, path: string): AsyncGenerator<Uint8Array> {
   const server = findServer(flags)();
   if (server.isLocal)
     throw new UsageError(
@@ -32,12 +32,12 @@ export async function* requestBytes(flags: ServerFlags, path: string): AsyncGene
     );
   const response = await send(server, path, {});
   if (!response.ok || response.body === null)
-    throw refusalOf(server, response, await response.json().catch(() => null));
+    throw createRequestError(server, response, await response.json().catch(() => null));
   try {
     yield* response.body;
   } catch (error) {
     throw new RequestFailed(
-      `The download was interrupted: ${visible(describeNetworkFault(error))}. Try again.`,
+      `The download was interrupted: ${escapeForTerminal(describeNetworkFault(error))}. Try again.`,
       true,
     );
   }
@@ -78,7 +78,7 @@ function findLocalServer(dataFolder: string): Server {
   const access = readCommandAccess(dataFolder);
   if (access === null)
     throw new RequestFailed(
-      `No Snapkeep server is running with ${visible(path.resolve(dataFolder))}. ${noServerAdvice}`,
+      `No Snapkeep server is running with ${escapeForTerminal(path.resolve(dataFolder))}. ${noServerAdvice}`,
       true,
     );
   return {
@@ -88,7 +88,7 @@ function findLocalServer(dataFolder: string): Server {
   };
 }
 
-async function request<Answer>(server: Server, path: string, body?: object): Promise<Answer> {
+async function requestJson<Answer>(server: Server, path: string, body?: object): Promise<Answer> {
   const response = await send(server, path, {
     method: body === undefined ? "GET" : "POST",
     body: body === undefined ? null : JSON.stringify(body),
@@ -96,7 +96,7 @@ async function request<Answer>(server: Server, path: string, body?: object): Pro
   });
   const json: unknown = await response.json().catch(() => null);
   if (response.ok && typeof json === "object" && json !== null) return json as Answer;
-  throw refusalOf(server, response, json);
+  throw createRequestError(server, response, json);
 }
 
 async function send({ address, token, isLocal }: Server, path: string, init: RequestInit): Promise<Response> {
@@ -109,7 +109,7 @@ async function send({ address, token, isLocal }: Server, path: string, init: Req
     headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },
     redirect: "manual",
   }).catch((error: unknown) => {
-    const reason = visible(explainConnectionFault(error) ?? describeNetworkFault(error));
+    const reason = escapeForTerminal(explainConnectionFault(error) ?? describeNetworkFault(error));
     throw new RequestFailed(
       `Can't reach Snapkeep at ${address}: ${reason}.${isLocal ? ` ${noServerAdvice}` : formatProxyHint(proxies, address, error)}`,
       true,
@@ -117,7 +117,11 @@ async function send({ address, token, isLocal }: Server, path: string, init: Req
   });
 }
 
-function refusalOf({ address, isLocal }: Server, { ok, status }: Response, json: unknown): RequestFailed {
+function createRequestError(
+  { address, isLocal }: Server,
+  { ok, status }: Response,
+  json: unknown,
+): RequestFailed {
   if (isLocal && status === 401)
     return new RequestFailed(
       `The active server at ${address} has another data folder. Use --address and an API token.`,
@@ -127,7 +131,7 @@ function refusalOf({ address, isLocal }: Server, { ok, status }: Response, json:
   const problemText = [...new Set([title, detail])].filter((text) => typeof text === "string").join(" ");
   const notSnapkeepText = `${address} responded with ${status}, but doesn't look like Snapkeep. Check the address and the proxy.`;
   return new RequestFailed(
-    problemText === "" ? notSnapkeepText : visible(problemText),
+    problemText === "" ? notSnapkeepText : escapeForTerminal(problemText),
     ok || status === 429 || status >= 500,
   );
 }

@@ -5,13 +5,13 @@ import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
 import type { DatacenterList } from "#core/platform/clusters/contract.ts";
 import { OutputFailed, UsageError } from "../exit.ts";
-import { type CommandIo, complain } from "../io.ts";
-import { unwritableText } from "../new-file.ts";
+import { type CommandIo, printToStderr } from "../io.ts";
+import { describeUnwritableFile } from "../new-file.ts";
 import { formatTime } from "../numbers.ts";
-import { choiceText } from "../sources/choice-text.ts";
-import { visible } from "../visible-text.ts";
+import { formatSnapshotChoice } from "../sources/choice-text.ts";
+import { escapeForTerminal } from "../visible-text.ts";
 import { chooseDatacenter, type DatacenterFlags } from "./choose-datacenter.ts";
-import { connect, requestBytes, type ServerFlags } from "./connect.ts";
+import { connect, downloadFromServer, type ServerFlags } from "./connect.ts";
 
 /** Finds a snapshot of the running server. @throws UsageError or RequestFailed */
 export async function findOnServer(id: string, flags: ServerFlags, io: CommandIo) {
@@ -27,10 +27,10 @@ export async function findOnServer(id: string, flags: ServerFlags, io: CommandIo
      */
     async saveTo(handle: FileHandle, file: string): Promise<{ isIntact: boolean }> {
       const hash = createHash("sha256");
-      for await (const chunk of requestBytes(flags, `${path}/archive`)) {
+      for await (const chunk of downloadFromServer(flags, `${path}/archive`)) {
         hash.update(chunk);
         await handle.appendFile(chunk).catch((error: unknown) => {
-          throw new OutputFailed(visible(unwritableText(file, error)));
+          throw new OutputFailed(escapeForTerminal(describeUnwritableFile(file, error)));
         });
         io.progress.add(id, chunk.length, snapshot.archiveBytes);
       }
@@ -40,8 +40,8 @@ export async function findOnServer(id: string, flags: ServerFlags, io: CommandIo
   };
 }
 
-export const damagedText = ({ id }: SnapshotDetail): string =>
-  `The download of ${visible(id)} doesn't match its checksum. It was damaged on the server or in transit.`;
+export const describeDamagedDownload = ({ id }: SnapshotDetail): string =>
+  `The download of ${escapeForTerminal(id)} doesn't match its checksum. It was damaged on the server or in transit.`;
 
 const chooseIdAdvice = "Choose an ID with snapkeep list.";
 
@@ -49,10 +49,14 @@ const chooseIdAdvice = "Choose an ID with snapkeep list.";
 export async function findLatestId(flags: ServerFlags & DatacenterFlags, io: CommandIo): Promise<string> {
   const { name, lastGood, toRestore } = await readDatacenter(flags);
   const id = await announceLatest(name, lastGood, io);
-  if (toRestore?.complete) await complain(io, choiceText(toRestore, "For a restore, consider both:"));
+  if (toRestore?.complete)
+    await printToStderr(io, formatSnapshotChoice(toRestore, "For a restore, consider both:"));
   else if (toRestore && toRestore.latest.id !== id) {
     const { id: laterId, takenAt } = toRestore.latest;
-    await complain(io, `A newer snapshot exists: ${visible(laterId)}, from ${formatTime(takenAt)}.`);
+    await printToStderr(
+      io,
+      `A newer snapshot exists: ${escapeForTerminal(laterId)}, from ${formatTime(takenAt)}.`,
+    );
   }
   return id;
 }
@@ -71,17 +75,17 @@ export async function findIdToRestore(
     const advice = isComplete
       ? "To restore it instead, use its ID."
       : "It is depleted: much of the earlier data is missing.";
-    await complain(
+    await printToStderr(
       io,
-      `A stale snapshot has newer data: ${visible(id)}, from ${formatTime(takenAt)}. ${advice}`,
+      `A stale snapshot has newer data: ${escapeForTerminal(id)}, from ${formatTime(takenAt)}. ${advice}`,
     );
   }
   if (toRestore?.pick === "complete" || (toRestore?.pick === "none" && flags.isStrict))
-    throw new UsageError(choiceText(toRestore, "Use an ID instead of latest:"));
+    throw new UsageError(formatSnapshotChoice(toRestore, "Use an ID instead of latest:"));
   if (toRestore?.pick === "none")
-    await complain(
+    await printToStderr(
       io,
-      `Warning: ${choiceText(toRestore, "To restore the complete snapshot instead, use its ID:")}`,
+      `Warning: ${formatSnapshotChoice(toRestore, "To restore the complete snapshot instead, use its ID:")}`,
     );
   // A server before version 1.2 only knows the latest good snapshot.
   return announceLatest(name, toRestore?.latest ?? lastGood, io);
@@ -93,22 +97,22 @@ async function readDatacenter(flags: ServerFlags & DatacenterFlags) {
   const chosen = chooseDatacenter(list, flags);
   if (!("datacenter" in chosen))
     throw new UsageError(
-      `Snapkeep hasn't found a datacenter in ${visible(chosen.clusterName)}. ${chooseIdAdvice}`,
+      `Snapkeep hasn't found a datacenter in ${escapeForTerminal(chosen.clusterName)}. ${chooseIdAdvice}`,
     );
   const { clusterId, datacenter } = chosen;
   const page = await api<DatacenterPage>(
     `/clusters/${encodeURIComponent(clusterId)}/datacenters/${encodeURIComponent(datacenter)}`,
   );
   const labelOf = createDatacenterLabeler([...list.datacenters, ...list.unreached]);
-  return { ...page, name: visible(labelOf(chosen)) };
+  return { ...page, name: escapeForTerminal(labelOf(chosen)) };
 }
 
 async function announceLatest(name: string, latest: { id: string; takenAt: string } | null, io: CommandIo) {
   if (latest === null)
     throw new UsageError(`Snapkeep hasn't taken a good snapshot of ${name}. ${chooseIdAdvice}`);
-  await complain(
+  await printToStderr(
     io,
-    `The latest good snapshot of ${name} is ${visible(latest.id)}, from ${formatTime(latest.takenAt)}.`,
+    `The latest good snapshot of ${name} is ${escapeForTerminal(latest.id)}, from ${formatTime(latest.takenAt)}.`,
   );
   return latest.id;
 }

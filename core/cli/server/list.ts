@@ -3,12 +3,18 @@ import { isMissing, snapshotStates } from "#core/backup/snapshots/names.ts";
 import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
 import { formatByteSize } from "#core/kernel/words.ts";
 import type { ClusterView, DatacenterList } from "#core/platform/clusters/contract.ts";
-import { formatOf, names, oneOf, parseArguments, wholeNumber } from "../arguments.ts";
+import {
+  parseArguments,
+  parseChoiceFlag,
+  parseFormatFlag,
+  parseWholeNumberFlag,
+  requirePositionals,
+} from "../arguments.ts";
 import { list } from "../commands/server.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { type Row, writeTable } from "../table.ts";
-import { visible } from "../visible-text.ts";
+import { escapeForTerminal } from "../visible-text.ts";
 import { type Api, connect } from "./connect.ts";
 
 const pageRowsMax = 200;
@@ -17,12 +23,12 @@ const headings = ["ID", "Taken, UTC", "Cluster", "Datacenter", "State", { right:
 /** `snapkeep list` */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, list.flags);
-  names(positionals, 0, 0, "only flags, such as --datacenter NAME");
-  const format = formatOf(values, list.flags);
-  const limit = wholeNumber("limit", values.limit, [1, 999_999]) ?? 20;
+  requirePositionals(positionals, 0, 0, "only flags, such as --datacenter NAME");
+  const format = parseFormatFlag(values, list.flags);
+  const limit = parseWholeNumberFlag("limit", values.limit, [1, 999_999]) ?? 20;
   const query = new URLSearchParams();
   if (values.state !== undefined)
-    query.set("state", oneOf("state", values.state, snapshotStates, "verified"));
+    query.set("state", parseChoiceFlag("state", values.state, snapshotStates, "verified"));
   if (values.datacenter !== undefined) query.set("datacenter", values.datacenter.trim());
   const api = connect(values);
   if (values.cluster !== undefined) query.set("clusterId", await readClusterId(api, values.cluster.trim()));
@@ -55,7 +61,7 @@ async function assertKnownDatacenter(api: Api, query: URLSearchParams): Promise<
     .map(({ datacenter }) => datacenter);
   if (datacenterNames.includes(name)) return;
   const choices = [...new Set(datacenterNames)].join(", ") || "none yet";
-  throw new UsageError(visible(`No datacenter named ${name}. Datacenters: ${choices}.`));
+  throw new UsageError(escapeForTerminal(`No datacenter named ${name}. Datacenters: ${choices}.`));
 }
 
 async function readClusterId(api: Api, nameOrId: string): Promise<string> {
@@ -63,7 +69,7 @@ async function readClusterId(api: Api, nameOrId: string): Promise<string> {
   const cluster = findByIdOrName(clusters, nameOrId);
   if (cluster !== undefined) return cluster.id;
   const choices = clusters.map(({ name }) => name).join(", ") || "none yet";
-  throw new UsageError(visible(`No cluster named ${nameOrId}. Clusters: ${choices}.`));
+  throw new UsageError(escapeForTerminal(`No cluster named ${nameOrId}. Clusters: ${choices}.`));
 }
 
 function toCells(row: SnapshotRow): Row {
@@ -75,9 +81,9 @@ function toCells(row: SnapshotRow): Row {
   const takenAt = row.takenAt.slice(0, 19).replace("T", " ");
   return [
     ...[row.id, takenAt, row.clusterName, row.datacenter ?? "", state.join(", ")].map((text) =>
-      visible(text),
+      escapeForTerminal(text),
     ),
     { right: row.archiveBytes === null ? "" : formatByteSize(row.archiveBytes) },
-    visible(row.note),
+    escapeForTerminal(row.note),
   ];
 }

@@ -4,11 +4,11 @@ import { createDatacenterLabeler } from "#core/kernel/datacenter-label.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { formatByteSize } from "#core/kernel/words.ts";
 import type { DatacenterList } from "#core/platform/clusters/contract.ts";
-import { formatOf, names, parseArguments } from "../arguments.ts";
+import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { take } from "../commands/server.ts";
 import { type ExitCode, exitCodes, RequestFailed } from "../exit.ts";
-import { type CommandIo, complain } from "../io.ts";
-import { visible } from "../visible-text.ts";
+import { type CommandIo, printToStderr } from "../io.ts";
+import { escapeForTerminal } from "../visible-text.ts";
 import { chooseDatacenter } from "./choose-datacenter.ts";
 import { type Api, connect } from "./connect.ts";
 
@@ -19,15 +19,15 @@ const unreachedMsMax = 120_000;
 /** `snapkeep take`. Only the ID of a good snapshot goes to stdout, so that a script can't continue with another. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, take.flags);
-  names(positionals, 0, 0, "only flags, such as --datacenter NAME");
-  const format = formatOf(values, take.flags);
+  requirePositionals(positionals, 0, 0, "only flags, such as --datacenter NAME");
+  const format = parseFormatFlag(values, take.flags);
   const api = connect(values);
   const list = await api<DatacenterList>("/datacenters");
   const chosen = chooseDatacenter(list, values);
   if (!("datacenter" in chosen)) {
-    await complain(
+    await printToStderr(
       io,
-      visible(`Snapkeep can't reach ${chosen.clusterName}. ${ensureFullStop(chosen.problem)}`),
+      escapeForTerminal(`Snapkeep can't reach ${chosen.clusterName}. ${ensureFullStop(chosen.problem)}`),
     );
     return exitCodes.found;
   }
@@ -37,15 +37,17 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const { id } = await api<{ id: string }>("/snapshots", { clusterId, datacenter, mode, note, pin });
   const snapshot = await waitForEnd(api, id, io);
   if (snapshot instanceof RequestFailed) {
-    await complain(io, `The result of ${visible(id)} is unknown. ${snapshot.message}`);
+    await printToStderr(io, `The result of ${escapeForTerminal(id)} is unknown. ${snapshot.message}`);
     return exitCodes.found;
   }
   const labelOf = createDatacenterLabeler([...list.datacenters, ...list.unreached]);
   const { isGood, text } = judgeSnapshot(snapshot, labelOf(chosen));
   if (format === "json") await io.out.write(`${JSON.stringify(snapshot)}\n`);
-  else if (isGood) await io.out.write(`${visible(id)}\n`);
+  else if (isGood) await io.out.write(`${escapeForTerminal(id)}\n`);
   await io.out.flush();
-  await (isGood ? io.errors.write(`${visible(text)}\n`) : complain(io, visible(text)));
+  await (isGood
+    ? io.errors.write(`${escapeForTerminal(text)}\n`)
+    : printToStderr(io, escapeForTerminal(text)));
   return isGood ? exitCodes.fine : exitCodes.found;
 }
 

@@ -3,7 +3,7 @@ import { readdirSync, statSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
-import { earlierDataCommands } from "./earlier-data.ts";
+import { formatEarlierDataCommands } from "./earlier-data.ts";
 import { hasInstallation } from "./settings.ts";
 
 it.for([
@@ -26,7 +26,7 @@ it.for([
     const [earlierFolder, target] = [path.join(root, "ada's data"), path.join(root, "service")];
     const inodes = () => [earlierFolder, target].map((folder) => statSync(folder).ino);
     const inodesBefore = inodes();
-    execSync(earlierDataCommands(earlierFolder, target)[choice].replaceAll("sudo ", ""));
+    execSync(formatEarlierDataCommands(earlierFolder, target)[choice].replaceAll("sudo ", ""));
     expect(inodes()).toEqual(inodesBefore);
     expect(readdirSync(path.join(root, folderName), { recursive: true }).sort()).toEqual(files);
     expect(hasInstallation(earlierFolder)).toBe(false);

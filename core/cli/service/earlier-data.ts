@@ -5,7 +5,7 @@ import { quoteForShell } from "#core/kernel/words.ts";
  * The shell commands for the data of a Snapkeep that ran without a service. Both folders can be mount points, so only the
  * contents move. A copy wouldn't do: commands prefer an installation in their default folder to that of the service.
  */
-export function earlierDataCommands(
+export function formatEarlierDataCommands(
   earlierFolder: string,
   target: string,
 ): { keep: string; setAside: string } {

@@ -8,14 +8,14 @@ const assignment = new RegExp(
 
 /** Reads a file as systemd's EnvironmentFile= does: quotes only count at the start, and # only at that of a line. */
 export function parseEnvironmentFile(text: string): Variables {
-  const unescaped = (part: string, escapes: RegExp) =>
+  const removeEscapes = (part: string, escapes: RegExp) =>
     part.replaceAll(escapes, (_, letter: string) => (letter === "\n" ? "" : letter));
   const entries = [...text.matchAll(assignment)].map(
     ({ groups: { name = "", quoted = "", bare = "" } = {} }) => {
       const parts = [...quoted.matchAll(quotedPart)].map(
-        ([, single, double = ""]) => single ?? unescaped(double, /\\(["\\`$\n])/g),
+        ([, single, double = ""]) => single ?? removeEscapes(double, /\\(["\\`$\n])/g),
       );
-      return [name, `${parts.join("")}${unescaped(bare.trimEnd(), /\\([\s\S])/g)}`];
+      return [name, `${parts.join("")}${removeEscapes(bare.trimEnd(), /\\([\s\S])/g)}`];
     },
   );
   return Object.fromEntries(entries);

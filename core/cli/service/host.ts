@@ -5,13 +5,20 @@ import { withNotedArchives } from "#core/kernel/archives-folder.ts";
 import { type Env, listUnknownVariables, readEnv } from "#core/kernel/env.ts";
 import { isPathSetting } from "#core/kernel/setting-text.ts";
 import { UsageError } from "../exit.ts";
-import { visible } from "../visible-text.ts";
-import { earlierDataCommands } from "./earlier-data.ts";
+import { escapeForTerminal } from "../visible-text.ts";
+import { formatEarlierDataCommands } from "./earlier-data.ts";
 import type { Variables } from "./environment-file.ts";
-import { foldersInUse } from "./installation.ts";
+import { listServiceFolders } from "./installation.ts";
 import { environmentFile, type Host, serviceUser, stateFolder } from "./plan.ts";
 import { hasInstallation, isDataFolderGiven } from "./settings.ts";
-import { isServiceActive, readIfPossible, readUnit, runProgram, unitFile, variablesOf } from "./systemd.ts";
+import {
+  isServiceActive,
+  readIfPossible,
+  readUnit,
+  readUnitVariables,
+  runProgram,
+  unitFile,
+} from "./systemd.ts";
 import type { Program } from "./unit-text.ts";
 
 /** Variables for one start or for commands, which a service must not keep. */
@@ -34,9 +41,9 @@ export async function readHost(flags: Variables): Promise<{ host: Host; env: Env
     environmentFiles: files,
     workingFolder: "/",
   };
-  const existing = variablesOf(unit ?? fromSample);
-  const given = isNewFile ? newSettings(existing, flags) : null;
-  const env = readEnv({ ...existing, ...given });
+  const existing = readUnitVariables(unit ?? fromSample);
+  const newVariables = isNewFile ? newSettings(existing, flags) : null;
+  const env = readEnv({ ...existing, ...newVariables });
   assertFlagsApply(flags, env);
   const isNewData = !hasInstallation(env.SNAPKEEP_DATA);
   if (unit === null && isNewData && !isDataFolderGiven()) assertNoEarlierData(env);
@@ -44,18 +51,19 @@ export async function readHost(flags: Variables): Promise<{ host: Host; env: Env
   // The deleted unit may have named another data folder. An empty service must not replace that one.
   if (unit === null && isRunning && isNewData)
     throw new UsageError(
-      `The service is running, but ${visible(env.SNAPKEEP_DATA)} has no data. Set SNAPKEEP_DATA in ${environmentFile} to its data folder, or stop it to start empty.`,
+      `The service is running, but ${escapeForTerminal(env.SNAPKEEP_DATA)} has no data. Set SNAPKEEP_DATA in ${environmentFile} to its data folder, or stop it to start empty.`,
     );
   if (!isRunning) await assertPortFree(env, isNewFile);
-  const sample = (name: string) => readFileSync(path.join(program.root, "deploy", "systemd", name), "utf8");
-  const folders = await foldersInUse(env);
+  const readSample = (name: string) =>
+    readFileSync(path.join(program.root, "deploy", "systemd", name), "utf8");
+  const folders = await listServiceFolders(env);
   const user = unit?.user ?? serviceUser;
   const host: Host = {
     program,
     unit,
     unitText: unit?.file === unitFile ? readIfPossible(unitFile) : null,
-    samples: { unit: sample("snapkeep.service"), environment: sample("snapkeep.env") },
-    given,
+    samples: { unit: readSample("snapkeep.service"), environment: readSample("snapkeep.env") },
+    given: newVariables,
     hasUser: hasSystemEntry("passwd", user),
     hasGroup: hasSystemEntry("group", user),
     folders,
@@ -74,19 +82,21 @@ function findProgram(): Program {
   if (!has("scripts/snapkeep.mjs") || !has("deploy/systemd"))
     throw new UsageError("Run this command from the installed package, or from a checkout.");
   if (!has("dist/app/main.mjs") && !has("dist/main.mjs"))
-    throw new UsageError(`The service can't build Snapkeep. Run npm run build in ${visible(root)} first.`);
+    throw new UsageError(
+      `The service can't build Snapkeep. Run npm run build in ${escapeForTerminal(root)} first.`,
+    );
   return { node: process.execPath, root };
 }
 
 /** Data that was moved to the service keeps the archive folder of its last start. */
 function newSettings(existing: Variables, flags: Variables): Variables {
-  const given = { ...shellSettings(), ...flags };
-  const { SNAPKEEP_ARCHIVES } = withNotedArchives(readEnv({ ...existing, ...given }));
-  return SNAPKEEP_ARCHIVES === undefined ? given : { ...given, SNAPKEEP_ARCHIVES };
+  const givenVariables = { ...readShellSettings(), ...flags };
+  const { SNAPKEEP_ARCHIVES } = withNotedArchives(readEnv({ ...existing, ...givenVariables }));
+  return SNAPKEEP_ARCHIVES === undefined ? givenVariables : { ...givenVariables, SNAPKEEP_ARCHIVES };
 }
 
 /** What `snapkeep serve` would use in this shell. */
-function shellSettings(): Variables {
+function readShellSettings(): Variables {
   const skipped = [...listUnknownVariables(), ...(isDataFolderGiven() ? [] : ["SNAPKEEP_DATA"])];
   const entries = Object.entries(process.env)
     .filter(([name]) => /^(?:SNAPKEEP_|CONSUL_(?:HTTP_|CA|CLIENT_|TLS_|LICENSE|BIN$))/.test(name))
@@ -110,7 +120,7 @@ function assertFlagsApply(flags: Variables, env: Env): void {
   for (const [name, value] of Object.entries(flags))
     if (currentValues[name] !== value)
       throw new UsageError(
-        `The service already has its settings. Set ${name}=${visible(value)} in ${environmentFile}, then restart it.`,
+        `The service already has its settings. Set ${name}=${escapeForTerminal(value)} in ${environmentFile}, then restart it.`,
       );
 }
 
@@ -124,12 +134,12 @@ function assertNoEarlierData({ SNAPKEEP_DATA: target }: Env): void {
   ];
   const earlierFolder = candidates.find(hasInstallation);
   if (earlierFolder === undefined) return;
-  const { keep, setAside } = earlierDataCommands(earlierFolder, target);
+  const { keep, setAside } = formatEarlierDataCommands(earlierFolder, target);
   throw new UsageError(
     [
-      `${visible(earlierFolder)} has the data of a Snapkeep without a service. Stop that Snapkeep, choose one of these, and run this command again:`,
-      `  to keep the data:  ${visible(keep)}`,
-      `  to start empty:    ${visible(setAside)}`,
+      `${escapeForTerminal(earlierFolder)} has the data of a Snapkeep without a service. Stop that Snapkeep, choose one of these, and run this command again:`,
+      `  to keep the data:  ${escapeForTerminal(keep)}`,
+      `  to start empty:    ${escapeForTerminal(setAside)}`,
     ].join("\n"),
   );
 }

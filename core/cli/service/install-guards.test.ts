@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { parseEnvironmentFile, toEnvironmentFile } from "./environment-file.ts";
 import { environmentFile, type Host, planInstall, serviceUser, stateFolder } from "./plan.ts";
-import { isForOtherData, settingsFor } from "./settings.ts";
+import { isForOtherData, selectServiceVariables } from "./settings.ts";
 import { parseUnit, type Unit, unitFile } from "./systemd.ts";
 import { toUnit } from "./unit-text.ts";
 
@@ -100,18 +100,18 @@ describe("a command on the host of a service", () => {
 
   it("never restores into the service's Consul, and mixes no token with another address", () => {
     const shell = { CONSUL_HTTP_TOKEN: "own", SNAPKEEP_SECRET_FILE: "key" };
-    expect(settingsFor("folders", service, {})).toEqual(data);
-    expect(settingsFor("all", service, shell)).toEqual({
+    expect(selectServiceVariables("folders", service, {})).toEqual(data);
+    expect(selectServiceVariables("all", service, shell)).toEqual({
       ...data,
       CONSUL_HTTP_ADDR: "prod:8500",
       CONSUL_HTTP_TOKEN: "",
     });
-    expect(settingsFor("all", service, {})).toMatchObject({ SNAPKEEP_SECRET: "service" });
+    expect(selectServiceVariables("all", service, {})).toMatchObject({ SNAPKEEP_SECRET: "service" });
   });
 
   it("runs a drill with the service's Consul and its license", () => {
     const consul = { CONSUL_BIN: "/opt/consul", CONSUL_LICENSE: "text", CONSUL_LICENSE_PATH: "/opt/a.hclic" };
-    expect(settingsFor("folders", { ...service, ...consul }, {})).toEqual({ ...data, ...consul });
+    expect(selectServiceVariables("folders", { ...service, ...consul }, {})).toEqual({ ...data, ...consul });
   });
 
   it("stays with the installation that it has used before, and keeps a rehearsal away from the service", () => {

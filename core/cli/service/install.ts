@@ -8,11 +8,11 @@ import {
   writeFileSync,
 } from "node:fs";
 import path from "node:path";
-import { names, parseArguments, wholeNumber } from "../arguments.ts";
+import { parseArguments, parseWholeNumberFlag, requirePositionals } from "../arguments.ts";
 import { service } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
-import { type CommandIo, complain } from "../io.ts";
-import { visible } from "../visible-text.ts";
+import { type CommandIo, printToStderr } from "../io.ts";
+import { escapeForTerminal } from "../visible-text.ts";
 import type { Variables } from "./environment-file.ts";
 import { readHost } from "./host.ts";
 import { type Host, type Plan, planInstall, type Step, stateFolder } from "./plan.ts";
@@ -24,8 +24,8 @@ import { isHidden, isWithin } from "./unit-text.ts";
 export async function run([action, ...rest]: readonly string[], io: CommandIo): Promise<ExitCode> {
   if (action !== "install") throw new UsageError("Use service install.");
   const { values, positionals } = parseArguments(rest, service.actions.install.flags);
-  names(positionals, 0, 0, "only flags");
-  const port = wholeNumber("port", values.port, [1, 65_535]);
+  requirePositionals(positionals, 0, 0, "only flags");
+  const port = parseWholeNumberFlag("port", values.port, [1, 65_535]);
   const isDry = values["dry-run"] === true;
   assertPossible(isDry);
   const flags = {
@@ -36,7 +36,7 @@ export async function run([action, ...rest]: readonly string[], io: CommandIo): 
   if (isDry) {
     const { host } = await readHost(flags);
     const plan = planInstall(host, mayStart);
-    await writeLines(io, [...dryRunLines(plan), ...plan.notes, ...host.folders.faults]);
+    await writeLines(io, [...describeDryRun(plan), ...plan.notes, ...host.folders.faults]);
     return exitCodes.fine;
   }
   // Edits of the unit count, even if systemd hasn't loaded them yet.
@@ -63,15 +63,15 @@ async function install(flags: Variables, mayStart: boolean, io: CommandIo) {
   const since = new Date();
   const fault =
     (await perform(plan.first, plan.user, io)) ??
-    ownerFault(host, plan.user) ??
+    checkFolderOwners(host, plan.user) ??
     (await perform(plan.steps, plan.user, io));
   if (fault !== null) {
-    await complain(io, visible(fault));
+    await printToStderr(io, escapeForTerminal(fault));
     return null;
   }
   return {
     isChanged: plan.first.length + plan.steps.length > 0,
-    notes: [...plan.notes, ...folderNotes(host, plan.user)],
+    notes: [...plan.notes, ...checkOtherFolders(host, plan.user)],
     faults: host.folders.faults,
     start: plan.runs ? await waitForStart(env, since) : null,
   };
@@ -91,12 +91,12 @@ function assertPossible(isDry: boolean): void {
 }
 
 async function writeLines(io: CommandIo, lines: readonly string[]): Promise<void> {
-  for (const line of lines) await io.out.write(`${visible(line)}\n`);
+  for (const line of lines) await io.out.write(`${escapeForTerminal(line)}\n`);
   await io.out.flush();
 }
 
 /** The environment file can have secrets, so its step only names the variables. */
-function dryRunLines({ first, steps }: Plan): string[] {
+function describeDryRun({ first, steps }: Plan): string[] {
   const lines = [...first, ...steps].flatMap((step) => {
     const detail = "run" in step ? step.run.join(" ") : "isSecret" in step ? "" : step.content;
     return [
@@ -153,7 +153,7 @@ function isUnwritableBy(user: string, folder: string): boolean {
 }
 
 /** Only reports a wrong owner and never changes it, because a wrong setting could name any folder. */
-function ownerFault({ folders }: Host, user: string): string | null {
+function checkFolderOwners({ folders }: Host, user: string): string | null {
   // systemd itself makes the user the owner of the state folder.
   const unwritableFolder = folders.own.find(
     (folder) => !isWithin(folder, stateFolder) && isUnwritableBy(user, folder),
@@ -162,7 +162,7 @@ function ownerFault({ folders }: Host, user: string): string | null {
   return `The user ${user} can't write to ${unwritableFolder}. If only Snapkeep uses it, run chown -R ${user}: '${unwritableFolder}', then this command again.`;
 }
 
-function folderNotes({ folders }: Host, user: string): string[] {
+function checkOtherFolders({ folders }: Host, user: string): string[] {
   return [...new Set(folders.others)].flatMap((folder) => {
     if (!existsSync(folder))
       return [`${folder} doesn't exist. Mount or create it, then restart the service.`];

@@ -13,10 +13,10 @@ export type Folders = {
   readonly faults: readonly string[];
 };
 
-const reasonOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+const toErrorMessage = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** The folders that the service writes to. */
-export async function foldersInUse(env: Env): Promise<Folders> {
+export async function listServiceFolders(env: Env): Promise<Folders> {
   const { SNAPKEEP_AUDIT_ANCHOR_FILE: anchor, SNAPKEEP_SETTINGS: settings } = env;
   const others = anchor === undefined ? [] : [path.dirname(anchor)];
   const faults: string[] = [];
@@ -24,20 +24,20 @@ export async function foldersInUse(env: Env): Promise<Folders> {
     const destinations = settings === undefined ? [] : readSettings(settings).settings.destinations;
     others.push(...destinations.flatMap(({ config }) => (config?.kind === "folder" ? [config.path] : [])));
   } catch (error) {
-    faults.push(`Could not read the destinations of the settings file. ${reasonOf(error)}`);
+    faults.push(`Could not read the destinations of the settings file. ${toErrorMessage(error)}`);
   }
   try {
     if (hasInstallation(env.SNAPKEEP_DATA) || env.SNAPKEEP_DATABASE_URL !== undefined)
-      others.push(...(await foldersOfDestinations(env)));
+      others.push(...(await listDestinationFolders(env)));
   } catch (error) {
     faults.push(
-      `Could not read the destinations. If one is a folder, run this command again. ${reasonOf(error)}`,
+      `Could not read the destinations. If one is a folder, run this command again. ${toErrorMessage(error)}`,
     );
   }
   return { own: [path.resolve(env.SNAPKEEP_DATA), resolveArchivesFolder(env)], others, faults };
 }
 
-async function foldersOfDestinations(env: Env): Promise<string[]> {
+async function listDestinationFolders(env: Env): Promise<string[]> {
   const { destinations } = await withRecords((local) => local.plan("copies.destinations", {}), {
     env,
     mayMigrate: false,

@@ -2,7 +2,15 @@ import { isPathSetting } from "#core/kernel/setting-text.ts";
 import { toEnvironmentFile, type Variables } from "./environment-file.ts";
 import type { Folders } from "./installation.ts";
 import { type Unit, unitFile, unitName } from "./systemd.ts";
-import { allowLines, fitsInUnit, isHidden, isUnedited, isWithin, type Program, toUnit } from "./unit-text.ts";
+import {
+  fitsInUnit,
+  formatWritablePathLines,
+  isHidden,
+  isUnedited,
+  isWithin,
+  type Program,
+  toUnit,
+} from "./unit-text.ts";
 
 // These three are also in the samples of deploy/systemd.
 export const serviceUser = "snapkeep";
@@ -47,7 +55,7 @@ export function planInstall(host: Host, mayStart: boolean): Plan {
   const newUnitText =
     unit === null || isUnedited(host.unitText ?? "") ? toUnit(host.samples.unit, host.program) : null;
   const changes: Step[] = [
-    ...environmentSteps(host),
+    ...planEnvironmentFile(host),
     ...(newUnitText === null || newUnitText === host.unitText
       ? []
       : [
@@ -57,23 +65,28 @@ export function planInstall(host: Host, mayStart: boolean): Plan {
             content: newUnitText,
           },
         ]),
-    ...folderSteps(host),
+    ...planWritableFolders(host),
   ];
   const isChanged = changes.length > 0;
   const isRunning = unit?.isRunning === true;
   // A disabled service can be that of a second host, which must not run beside the first.
   const starts = mayStart && (isRunning ? isChanged : unit?.isEnabled !== false);
-  const systemctl = (text: string, ...args: string[]): Step => ({ text, run: ["systemctl", ...args] });
+  const createSystemctlStep = (text: string, ...args: string[]): Step => ({
+    text,
+    run: ["systemctl", ...args],
+  });
   const steps = [
     ...changes,
-    ...(isChanged ? [systemctl("reload systemd", "daemon-reload")] : []),
-    ...(starts && unit === null ? [systemctl("enable the service", "enable", unitName)] : []),
-    ...(starts ? [systemctl(`${isRunning ? "restart" : "start"} the service`, "restart", unitName)] : []),
+    ...(isChanged ? [createSystemctlStep("reload systemd", "daemon-reload")] : []),
+    ...(starts && unit === null ? [createSystemctlStep("enable the service", "enable", unitName)] : []),
+    ...(starts
+      ? [createSystemctlStep(`${isRunning ? "restart" : "start"} the service`, "restart", unitName)]
+      : []),
   ];
   const notes = [
     ...(newUnitText === null ? [`${unit?.file} was edited, so it stays unchanged.`] : []),
-    ...hiddenFiles(host),
-    ...allFolders(host)
+    ...describeHiddenFiles(host),
+    ...collectAllFolders(host)
       .filter((folder) => !fitsInUnit(folder))
       .map((folder) => `The folder ${folder} isn't allowed, because a unit can't name it. Use another one.`),
     ...(!starts && !isRunning
@@ -81,10 +94,10 @@ export function planInstall(host: Host, mayStart: boolean): Plan {
       : []),
     ...(!starts && isRunning && isChanged ? ["To apply the changes: systemctl restart snapkeep"] : []),
   ];
-  return { user, first: firstSteps(host, user), steps, notes, runs: starts || isRunning };
+  return { user, first: planUserAndFolders(host, user), steps, notes, runs: starts || isRunning };
 }
 
-function firstSteps({ hasUser, hasGroup, newFolders }: Host, user: string): Step[] {
+function planUserAndFolders({ hasUser, hasGroup, newFolders }: Host, user: string): Step[] {
   const group = hasGroup ? ["--gid", user] : ["--user-group"];
   const useradd = [
     "useradd",
@@ -108,7 +121,7 @@ function firstSteps({ hasUser, hasGroup, newFolders }: Host, user: string): Step
   ];
 }
 
-function environmentSteps({ given, samples }: Host): Step[] {
+function planEnvironmentFile({ given, samples }: Host): Step[] {
   if (given === null) return [];
   const names = Object.keys(given).join(", ");
   const text = `create ${environmentFile}${names === "" ? "" : `, with ${names}`}`;
@@ -117,24 +130,24 @@ function environmentSteps({ given, samples }: Host): Step[] {
   ];
 }
 
-const allFolders = ({ folders }: Host): string[] => [...new Set([...folders.own, ...folders.others])];
+const collectAllFolders = ({ folders }: Host): string[] => [...new Set([...folders.own, ...folders.others])];
 
 /** Settings from the shell can name files in a home folder. */
-function hiddenFiles(host: Host): string[] {
+function describeHiddenFiles(host: Host): string[] {
   return Object.entries(host.given ?? {})
     .filter(([name, file]) => isPathSetting(name) && file.startsWith("/") && isHidden(file))
-    .filter(([, file]) => !allFolders(host).some((folder) => isWithin(file, folder)))
+    .filter(([, file]) => !collectAllFolders(host).some((folder) => isWithin(file, folder)))
     .map(
       ([name, file]) => `The service can't see ${file}. Move it, and change ${name} in ${environmentFile}.`,
     );
 }
 
-function folderSteps(host: Host): Step[] {
+function planWritableFolders(host: Host): Step[] {
   const allowed = [...(host.unit?.writable ?? [stateFolder])];
   const missing: string[] = [];
-  for (const folder of allFolders(host).filter(fitsInUnit))
+  for (const folder of collectAllFolders(host).filter(fitsInUnit))
     if (![...allowed, ...missing].some((parent) => isWithin(folder, parent))) missing.push(folder);
   if (missing.length === 0) return [];
-  const content = `${allowLines(missing, host.unit?.hidesHomes ?? true).join("\n")}\n`;
+  const content = `${formatWritablePathLines(missing, host.unit?.hidesHomes ?? true).join("\n")}\n`;
   return [{ text: `allow ${missing.join(", ")} in ${foldersFile}`, append: foldersFile, content }];
 }

@@ -2,7 +2,7 @@ import { accessSync, constants, existsSync } from "node:fs";
 import path from "node:path";
 import { normalizeSettingValue } from "#core/kernel/setting-text.ts";
 import type { Variables } from "./environment-file.ts";
-import { hasSystemd, readIfPossible, readUnit, unitFile, variablesOf } from "./systemd.ts";
+import { hasSystemd, readIfPossible, readUnit, readUnitVariables, unitFile } from "./systemd.ts";
 
 type Shell = { readonly [name: string]: string | undefined };
 
@@ -23,11 +23,11 @@ export function applyServiceSettings(args: readonly string[], needs: "all" | "fo
   const { env } = process;
   if (isDataFolderGiven() || !hasSystemd() || !existsSync(unitFile) || isForOtherData(args, env)) return null;
   const unit = readUnit();
-  const service = unit === null ? {} : variablesOf(unit);
+  const service = unit === null ? {} : readUnitVariables(unit);
   if (service.SNAPKEEP_DATA === undefined) return null;
   if (!mayUse(normalizeSettingValue("SNAPKEEP_DATA", service.SNAPKEEP_DATA, undefined)))
     return "Snapkeep is a service on this host. To work with its data, run the command with sudo.";
-  Object.assign(env, settingsFor(needs, service, env));
+  Object.assign(env, selectServiceVariables(needs, service, env));
   // An environment file from the sample of version 0.1.0 is readable only by root.
   const unreadableFile = unit?.environmentFiles.find(
     (file) => existsSync(file) && readIfPossible(file) === null,
@@ -56,7 +56,11 @@ function mayUse(folder: string): boolean {
 }
 
 /** The variables to set. An empty one counts as not set. */
-export function settingsFor(needs: "all" | "folders", service: Variables, shell: Shell): Variables {
+export function selectServiceVariables(
+  needs: "all" | "folders",
+  service: Variables,
+  shell: Shell,
+): Variables {
   // `snapkeep restore` must replace the datacenter that the shell's variables name. So `folders` leaves out
   // Consul's address and token, which the user doesn't see in the service's environment file.
   const namePattern =

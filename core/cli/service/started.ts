@@ -16,15 +16,15 @@ export async function waitForStart(env: Env, since: Date): Promise<{ isReady: bo
   const endMs = performance.now() + startMsMax;
   while (!(await isResponding(address))) {
     if (readUnit()?.hasEnded !== false)
-      return failure(
+      return readFailureReport(
         `The service has stopped. Check ${environmentFile}, then run this command again.`,
         since,
       );
     if (performance.now() > endMs)
-      return failure(`The service is running, but isn't ready at ${address} yet.`, since);
+      return readFailureReport(`The service is running, but isn't ready at ${address} yet.`, since);
     await sleep(300);
   }
-  return { isReady: true, lines: await readyLines(env, address) };
+  return { isReady: true, lines: await buildReadyMessage(env, address) };
 }
 
 const isResponding = (address: string): Promise<boolean> =>
@@ -33,14 +33,14 @@ const isResponding = (address: string): Promise<boolean> =>
     () => false,
   );
 
-function failure(sentence: string, since: Date) {
+function readFailureReport(sentence: string, since: Date) {
   const filter = [`--unit=${unitName}`, `--since=@${Math.floor(since.getTime() / 1000)}`];
   const { out } = runProgram(["journalctl", ...filter, "--lines=15", "--output=cat", "--no-pager"]);
   const log = out.split("\n").map((line) => `  ${line}`);
   return { isReady: false, lines: [sentence, "The end of its log (journalctl -u snapkeep):", ...log] };
 }
 
-async function readyLines(env: Env, address: string): Promise<string[]> {
+async function buildReadyMessage(env: Env, address: string): Promise<string[]> {
   const url = env.SNAPKEEP_BASE_URL ?? address;
   const ready = `Snapkeep is ready at ${url}`;
   const token = readIfPossible(path.join(env.SNAPKEEP_DATA, "setup-token"))?.trim() ?? "";

@@ -42,39 +42,41 @@ export const isServiceActive = (): boolean => runProgram(["systemctl", "is-activ
 
 /** Parses the output of `systemctl show`. */
 export function parseUnit(output: string): Unit | null {
-  const valuesOf = (name: string) =>
+  const getPropertyValues = (name: string) =>
     output.split("\n").flatMap((line) => (line.startsWith(`${name}=`) ? [line.slice(name.length + 1)] : []));
-  const firstValue = (name: string) => valuesOf(name)[0] ?? "";
-  const words = (name: string) =>
-    [...firstValue(name).matchAll(/"((?:\\.|[^"\\])*)"|\S+/g)].map(
+  const getFirstValue = (name: string) => getPropertyValues(name)[0] ?? "";
+  const splitPropertyValue = (name: string) =>
+    [...getFirstValue(name).matchAll(/"((?:\\.|[^"\\])*)"|\S+/g)].map(
       ([word, quoted]) => quoted?.replaceAll(/\\(.)/g, "$1") ?? word,
     );
-  if (firstValue("LoadState") === "not-found") return null;
+  if (getFirstValue("LoadState") === "not-found") return null;
   // BindPaths has `source:target:option`, without quotes.
-  const bound = [...firstValue("BindPaths").matchAll(/:(\/[^:]*):\w+/g)].map(([, target = ""]) => target);
+  const bound = [...getFirstValue("BindPaths").matchAll(/:(\/[^:]*):\w+/g)].map(([, target = ""]) => target);
   return {
-    file: firstValue("FragmentPath"),
-    isMasked: firstValue("LoadState") === "masked",
-    isEnabled: firstValue("UnitFileState").startsWith("enabled"),
-    isRunning: firstValue("ActiveState") === "active",
+    file: getFirstValue("FragmentPath"),
+    isMasked: getFirstValue("LoadState") === "masked",
+    isEnabled: getFirstValue("UnitFileState").startsWith("enabled"),
+    isRunning: getFirstValue("ActiveState") === "active",
     hasEnded:
-      ["failed", "inactive"].includes(firstValue("ActiveState")) ||
-      firstValue("SubState").startsWith("auto-restart"),
-    user: firstValue("User") || "root",
-    workingFolder: firstValue("WorkingDirectory").replace(/^[!-]/, "") || "/",
-    environment: Object.fromEntries(words("Environment").map((word) => word.split(/=(.*)/s))),
-    environmentFiles: valuesOf("EnvironmentFiles").map((line) => line.replace(/ \(ignore_errors=\w+\)$/, "")),
+      ["failed", "inactive"].includes(getFirstValue("ActiveState")) ||
+      getFirstValue("SubState").startsWith("auto-restart"),
+    user: getFirstValue("User") || "root",
+    workingFolder: getFirstValue("WorkingDirectory").replace(/^[!-]/, "") || "/",
+    environment: Object.fromEntries(splitPropertyValue("Environment").map((word) => word.split(/=(.*)/s))),
+    environmentFiles: getPropertyValues("EnvironmentFiles").map((line) =>
+      line.replace(/ \(ignore_errors=\w+\)$/, ""),
+    ),
     writable: [
-      ...words("StateDirectory").map((name) => `/var/lib/${name}`),
-      ...words("ReadWritePaths").map((word) => word.replace(/^[-+]+/, "")),
+      ...splitPropertyValue("StateDirectory").map((name) => `/var/lib/${name}`),
+      ...splitPropertyValue("ReadWritePaths").map((word) => word.replace(/^[-+]+/, "")),
       ...bound,
     ],
-    hidesHomes: firstValue("ProtectHome") === "yes",
+    hidesHomes: getFirstValue("ProtectHome") === "yes",
   };
 }
 
 /** The variables of the service, as far as this user can read them. Files win over the unit, as in systemd. */
-export function variablesOf(
+export function readUnitVariables(
   unit: Pick<Unit, "environment" | "environmentFiles" | "workingFolder">,
 ): Variables {
   const variables: Record<string, string> = { ...unit.environment };

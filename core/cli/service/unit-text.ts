@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import path from "node:path";
 import { UsageError } from "../exit.ts";
-import { visible } from "../visible-text.ts";
+import { escapeForTerminal } from "../visible-text.ts";
 
 /** The Node and the Snapkeep that run this command. `root` is the folder of the package or the checkout. */
 export type Program = { readonly node: string; readonly root: string };
@@ -30,7 +30,9 @@ const systemPath = ["/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin"
 export function toUnit(sample: string, { node, root }: Program): string {
   const unusablePath = [node, root].find((file) => !fitsInUnit(file));
   if (unusablePath !== undefined)
-    throw new UsageError(`A unit can't name ${visible(unusablePath)}. Install it in another folder.`);
+    throw new UsageError(
+      `A unit can't name ${escapeForTerminal(unusablePath)}. Install it in another folder.`,
+    );
   const nodeFolder = path.dirname(node);
   const hidden = [nodeFolder, root].filter(isHidden);
   const lines = [
@@ -44,20 +46,20 @@ export function toUnit(sample: string, { node, root }: Program): string {
     .replace(/(?:^#.*\n)*^ExecStart=.*$/m, () => lines.join("\n"))
     // Home folders are then empty instead of forbidden, so that single folders can be mounted there.
     .replace(/^ProtectHome=yes$/m, (line) => (hidden.some(isInHome) ? "ProtectHome=tmpfs" : line));
-  return `${stampOf(text)}\n${text}`;
+  return `${formatChecksumComment(text)}\n${text}`;
 }
 
-const stampOf = (text: string): string =>
+const formatChecksumComment = (text: string): string =>
   `# From snapkeep service install, which updates this file until you edit it. ${createHash("sha256").update(text).digest("hex").slice(0, 12)}`;
 
 /** Whether the unit is still as `toUnit` has written it. */
 export function isUnedited(unit: string): boolean {
   const [firstLine, ...rest] = unit.split("\n");
-  return firstLine === stampOf(rest.join("\n"));
+  return firstLine === formatChecksumComment(rest.join("\n"));
 }
 
 /** The lines of a drop-in that make folders writable. With `-`, a missing volume doesn't prevent the start. */
-export function allowLines(folders: readonly string[], hidesHomes: boolean): string[] {
+export function formatWritablePathLines(folders: readonly string[], hidesHomes: boolean): string[] {
   return [
     "[Service]",
     ...(hidesHomes && folders.some(isInHome) ? ["ProtectHome=tmpfs"] : []),

@@ -4,15 +4,15 @@ import { pluralize } from "#core/kernel/words.ts";
 import type { ArchiveFile } from "../archive-file.ts";
 import { UsageError } from "../exit.ts";
 import { formatTime } from "../numbers.ts";
-import { visible } from "../visible-text.ts";
+import { escapeForTerminal } from "../visible-text.ts";
 import type { FolderArchive } from "./folder-archives.ts";
 
 /** Nodes, instances and tokens come and go, so they don't count. */
-const recordsIn = ({ kv, counts }: Inspection): number =>
+const countStableRecords = ({ kv, counts }: Inspection): number =>
   kv.count + counts.configEntries + counts.aclPolicies + counts.serviceNames;
 
-const choiceText = ({ file, takenMs }: FolderArchive, records: number): string =>
-  `  ${visible(file)} (${formatTime(takenMs)}, ${pluralize(records, "key or record", "keys and records")})`;
+const formatArchiveChoice = ({ file, takenMs }: FolderArchive, records: number): string =>
+  `  ${escapeForTerminal(file)} (${formatTime(takenMs)}, ${pluralize(records, "key or record", "keys and records")})`;
 
 /**
  * Schedules and safety snapshots also save a datacenter after its accident. This compares the latest archive with the
@@ -25,16 +25,16 @@ export async function assertNotEmptied(
   earlier: readonly FolderArchive[],
   open: (file: string) => Promise<ArchiveFile>,
 ): Promise<void> {
-  const latestRecords = recordsIn(latest.inspection);
+  const latestRecords = countStableRecords(latest.inspection);
   for (const earlierArchive of earlier) {
     // An earlier copy may need another recovery kit.
     const inspected = await open(earlierArchive.file)
       .then((archive) => inspectArchive(archive.open()))
       .catch(() => null);
-    const earlierRecords = inspected?.report.ok ? recordsIn(inspected.inspection) : 0;
+    const earlierRecords = inspected?.report.ok ? countStableRecords(inspected.inspection) : 0;
     if (isLargeFall(earlierRecords, latestRecords))
       throw new UsageError(
-        `The latest archive lacks most of an earlier archive's data, so it may be from after an accident. Use a file name instead of latest:\n${choiceText(latest, latestRecords)}\n${choiceText(earlierArchive, earlierRecords)}`,
+        `The latest archive lacks most of an earlier archive's data, so it may be from after an accident. Use a file name instead of latest:\n${formatArchiveChoice(latest, latestRecords)}\n${formatArchiveChoice(earlierArchive, earlierRecords)}`,
       );
     if (earlierRecords >= fewerLeast) return;
   }

@@ -8,7 +8,7 @@ export type FolderFile = { name: string; file: string; bytes: number; changedMs:
  * All files in a folder and its subfolders. Oldest first, so that each archive can be compared with the previous one.
  * What can't be read is listed, too, so that opening it fails with the reason.
  */
-export async function filesInFolder(root: string): Promise<FolderFile[]> {
+export async function listFilesOldestFirst(root: string): Promise<FolderFile[]> {
   const files: FolderFile[] = [];
   /** Links can lead to a folder twice, or in a circle. */
   const visited = new Set<string>();

@@ -1,10 +1,16 @@
 import path from "node:path";
-import { type ArchiveFile, exists, openFile, openStdin, readEnvOf } from "../archive-file.ts";
+import {
+  type ArchiveFile,
+  isExistingPath,
+  openFile,
+  openStdin,
+  readEnvOrThrowUsage,
+} from "../archive-file.ts";
 import type { sourceFlags } from "../commands/sources.ts";
 import { UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
-import { visible } from "../visible-text.ts";
-import { decrypting, readRecoveryKeys } from "./recovery-key.ts";
+import { escapeForTerminal } from "../visible-text.ts";
+import { readRecoveryKeys, wrapWithDecryption } from "./recovery-key.ts";
 
 export type SourceFlags = { readonly [Name in keyof typeof sourceFlags]?: string | undefined };
 
@@ -27,13 +33,13 @@ export async function findArchive(
   restore?: ForRestore,
 ): Promise<ArchiveFile> {
   const keys = readRecoveryKeys(flags["recovery-key"]);
-  if (name === "-") return decrypting(openStdin(io), keys, io);
+  if (name === "-") return wrapWithDecryption(openStdin(io), keys, io);
   if (name === "latest" && flags.in !== undefined) {
-    const { latestInFolder } = await import("./latest-in-folder.ts");
-    return latestInFolder(flags.in, { ...flags, keys, isForRestore: restore !== undefined }, io);
+    const { findLatestInFolder } = await import("./latest-in-folder.ts");
+    return findLatestInFolder(flags.in, { ...flags, keys, isForRestore: restore !== undefined }, io);
   }
-  if (await exists(name)) return decrypting(await openFile(name, name, io), keys, io);
-  if (!idPattern.test(name)) throw new UsageError(`File not found: ${visible(name)}.`);
+  if (await isExistingPath(name)) return wrapWithDecryption(await openFile(name, name, io), keys, io);
+  if (!idPattern.test(name)) throw new UsageError(`File not found: ${escapeForTerminal(name)}.`);
   if (name !== "latest") return findSnapshot(name, flags, io);
   const { findIdToRestore, findLatestId } = await import("../server/find-on-server.ts");
   const id = restore ? await findIdToRestore({ ...flags, ...restore }, io) : await findLatestId(flags, io);
@@ -44,14 +50,14 @@ export async function findArchive(
 async function findSnapshot(id: string, flags: SourceFlags, io: CommandIo): Promise<ArchiveFile> {
   // Loaded on demand, because validating the environment needs a library.
   const { resolveArchivesFolder, readCommandEnv } = await import("#core/kernel/archives-folder.ts");
-  const env = readEnvOf(readCommandEnv);
+  const env = readEnvOrThrowUsage(readCommandEnv);
   const folder = resolveArchivesFolder(env);
   const file = path.join(folder, `${id}.snap`);
-  if (flags.address === undefined && (await exists(file))) return openFile(id, file, io);
+  if (flags.address === undefined && (await isExistingPath(file))) return openFile(id, file, io);
   if ((flags.address ?? env.SNAPKEEP_ADDR) !== undefined)
     return (await import("./from-server.ts")).fromServer(id, flags, io);
   throw new UsageError(
-    `No file ${id}, and no snapshot with this ID in ${visible(folder)} (set by SNAPKEEP_DATA or SNAPKEEP_ARCHIVES). To get it from a server, set SNAPKEEP_ADDR.`,
+    `No file ${id}, and no snapshot with this ID in ${escapeForTerminal(folder)} (set by SNAPKEEP_DATA or SNAPKEEP_ARCHIVES). To get it from a server, set SNAPKEEP_ADDR.`,
   );
 }
 

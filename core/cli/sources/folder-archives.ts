@@ -1,12 +1,12 @@
 import path from "node:path";
 import { parseCopyName } from "#core/backup/destinations/index.ts";
 import { detectFileKind, inspectArchive } from "#core/engine/archive/index.ts";
-import { type ArchiveFile, openFile, readStart, unreadable } from "../archive-file.ts";
+import { type ArchiveFile, openFile, readStart, toUnreadableFileError } from "../archive-file.ts";
 import { UsageError } from "../exit.ts";
-import { type CommandIo, complain } from "../io.ts";
-import { visible } from "../visible-text.ts";
-import { type FolderFile, filesInFolder } from "./files-in-folder.ts";
-import { decrypting, isEncrypted, needsKeyText } from "./recovery-key.ts";
+import { type CommandIo, printToStderr } from "../io.ts";
+import { escapeForTerminal } from "../visible-text.ts";
+import { type FolderFile, listFilesOldestFirst } from "./files-in-folder.ts";
+import { isEncrypted, needsKeyText, wrapWithDecryption } from "./recovery-key.ts";
 
 /** What the name or the start of a file says about its snapshot. */
 export type FolderArchive = {
@@ -27,7 +27,7 @@ const frontBytes = 32 * 1024;
 /** Lists the archives in a folder and its subfolders, newest first. It opens no copies, and only the start of other files. */
 export async function listArchives(folder: string, keys: readonly string[], io: CommandIo) {
   const archives: FolderArchive[] = [];
-  for (const folderFile of await filesInFolder(folder)) {
+  for (const folderFile of await listFilesOldestFirst(folder)) {
     if (neverChosen.test(folderFile.name.replaceAll(path.sep, "/"))) continue;
     const archive = fromName(folderFile) ?? (await fromStart(folderFile, keys, io));
     if (archive !== null) archives.push(archive);
@@ -38,12 +38,12 @@ export async function listArchives(folder: string, keys: readonly string[], io: 
 
 /** @throws UsageError if it can't be opened. It may be the latest good archive, so no older one must replace it. */
 export async function openInFolder(file: string, keys: readonly string[], io: CommandIo) {
-  if (keys.length === 0 && isEncrypted(await startOf(file))) throw new UsageError(needsKeyText(file));
-  return decrypting(await openFile(file, file, io), keys, io);
+  if (keys.length === 0 && isEncrypted(await readFileStart(file))) throw new UsageError(needsKeyText(file));
+  return wrapWithDecryption(await openFile(file, file, io), keys, io);
 }
 
-const startOf = (file: string): Promise<Buffer> =>
-  readStart(file).catch((error: unknown) => Promise.reject(unreadable(file, error)));
+const readFileStart = (file: string): Promise<Buffer> =>
+  readStart(file).catch((error: unknown) => Promise.reject(toUnreadableFileError(file, error)));
 
 function fromName({ file }: FolderFile): FolderArchive | null {
   const copy = parseCopyName(file.split(path.sep).slice(-3).join("/"));
@@ -53,12 +53,12 @@ function fromName({ file }: FolderFile): FolderArchive | null {
 }
 
 async function fromStart({ file, changedMs }: FolderFile, keys: readonly string[], io: CommandIo) {
-  const start = await startOf(file);
+  const start = await readFileStart(file);
   if (detectFileKind(start).kind === "other" && !isEncrypted(start) && !/\.snap\b/.test(path.basename(file)))
     return null;
-  const { report, inspection } = await inspectArchive(frontOf(await openInFolder(file, keys, io)));
+  const { report, inspection } = await inspectArchive(readArchiveStart(await openInFolder(file, keys, io)));
   if (report.meta === null) {
-    await complain(io, visible(`Skipped ${file}. ${report.findings[0]?.text ?? ""}`));
+    await printToStderr(io, escapeForTerminal(`Skipped ${file}. ${report.findings[0]?.text ?? ""}`));
     return null;
   }
   return {
@@ -70,6 +70,6 @@ async function fromStart({ file, changedMs }: FolderFile, keys: readonly string[
   };
 }
 
-async function* frontOf(archive: ArchiveFile): AsyncGenerator<Uint8Array> {
+async function* readArchiveStart(archive: ArchiveFile): AsyncGenerator<Uint8Array> {
   for await (const chunk of archive.open()) return yield chunk.subarray(0, frontBytes);
 }

@@ -7,7 +7,7 @@ import { RequestFailed } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { openNewFile } from "../new-file.ts";
 import type { ServerFlags } from "../server/connect.ts";
-import { damagedText, findOnServer } from "../server/find-on-server.ts";
+import { describeDamagedDownload, findOnServer } from "../server/find-on-server.ts";
 
 /**
  * Downloads a snapshot once, however often the command reads it. The file has the cluster's secrets, so it loses its name
@@ -21,7 +21,7 @@ export async function fromServer(id: string, flags: ServerFlags, io: CommandIo):
   process.once("exit", () => void handle.close());
   await unlink(file);
   const { isIntact } = await saveTo(handle, file);
-  if (!isIntact) throw new RequestFailed(damagedText(snapshot), false);
+  if (!isIntact) throw new RequestFailed(describeDamagedDownload(snapshot), false);
 
   async function* read(): AsyncGenerator<Buffer> {
     for (let at = 0; ; ) {

@@ -6,11 +6,11 @@ import { pluralize } from "#core/kernel/words.ts";
 import type { SnapshotChoice } from "#core/restore/full/contract.ts";
 import type { ArchiveFile } from "../archive-file.ts";
 import { UsageError } from "../exit.ts";
-import { type CommandIo, complain } from "../io.ts";
-import { loadProblemOf } from "../load-text.ts";
+import { type CommandIo, printToStderr } from "../io.ts";
+import { describeLoadProblem } from "../load-text.ts";
 import { formatTime } from "../numbers.ts";
-import { visible } from "../visible-text.ts";
-import { choiceText } from "./choice-text.ts";
+import { escapeForTerminal } from "../visible-text.ts";
+import { formatSnapshotChoice } from "./choice-text.ts";
 import { assertNotEmptied } from "./emptied-archive.ts";
 import { type FolderArchive, listArchives, openInFolder } from "./folder-archives.ts";
 import { chooseInFolder } from "./sample-folder.ts";
@@ -29,7 +29,7 @@ const choicesMax = 20;
  * The time decides, because the raft index starts again on new servers.
  * @throws UsageError if there is none, or if the choice would be a guess.
  */
-export async function latestInFolder(
+export async function findLatestInFolder(
   folder: string,
   search: FolderSearch,
   io: CommandIo,
@@ -44,31 +44,36 @@ export async function latestInFolder(
     const time = formatTime(takenMs);
     if (takenMs > Date.now() + hourMs)
       throw new UsageError(
-        `${visible(file)} is from ${time}, so a clock is or was wrong. Use a file name instead of latest.`,
+        `${escapeForTerminal(file)} is from ${time}, so a clock is or was wrong. Use a file name instead of latest.`,
       );
     const archive = await open(file);
     const { report, inspection } = await inspectArchive(archive.open());
-    const problem = loadProblemOf(inspection);
+    const problem = describeLoadProblem(inspection);
     if (report.ok && problem?.isCertain !== true) {
       const earlier = candidates.slice(at + 1);
       if (search.isForRestore) assertComplete(await chooseInFolder(candidate, earlier, open));
       await assertNotEmptied({ ...candidate, inspection }, earlier, open);
       const keys = pluralize(inspection.kv.count, "key");
-      await complain(io, `The latest good archive is ${visible(file)}, from ${time}, with ${keys}.`);
+      await printToStderr(
+        io,
+        `The latest good archive is ${escapeForTerminal(file)}, from ${time}, with ${keys}.`,
+      );
       return archive;
     }
-    await complain(
+    await printToStderr(
       io,
-      visible(`Skipped ${file}. ${ensureFullStop(report.findings[0]?.text ?? problem?.title ?? "")}`),
+      escapeForTerminal(
+        `Skipped ${file}. ${ensureFullStop(report.findings[0]?.text ?? problem?.title ?? "")}`,
+      ),
     );
   }
-  throw new UsageError(`No good archive found in ${visible(folder)}.`);
+  throw new UsageError(`No good archive found in ${escapeForTerminal(folder)}.`);
 }
 
 /** A folder doesn't record whether a loss of data was intended, so even an old loss stops the restore. */
 function assertComplete(choice: SnapshotChoice): void {
   if (choice.pick !== "latest")
-    throw new UsageError(choiceText(choice, "Use a file name instead of latest:"));
+    throw new UsageError(formatSnapshotChoice(choice, "Use a file name instead of latest:"));
 }
 
 function selectOneDatacenter(
@@ -81,22 +86,22 @@ function selectOneDatacenter(
   const matches = archives.filter(
     ({ cluster, datacenter }) => fits(cluster, search.cluster) && fits(datacenter, search.datacenter),
   );
-  if (archives.length === 0 || latestOfEach(matches).length === 1) return matches;
+  if (archives.length === 0 || selectLatestPerDatacenter(matches).length === 1) return matches;
   const fault =
     matches.length === 0
       ? "no archive of this datacenter"
       : "archives of several datacenters or sets of servers";
-  const choices = latestOfEach(matches.length === 0 ? archives : matches)
+  const choices = selectLatestPerDatacenter(matches.length === 0 ? archives : matches)
     .slice(0, choicesMax)
-    .map(datacenterText);
-  throw new UsageError(`${visible(folder)} has ${fault}. Choose one:\n${choices.join("\n")}`);
+    .map(formatDatacenterChoice);
+  throw new UsageError(`${escapeForTerminal(folder)} has ${fault}. Choose one:\n${choices.join("\n")}`);
 }
 
 /**
  * The latest archive of each datacenter. Archives that share an origin, such as a server ID, belong together.
  * So servers that were replaced one at a time still count as one datacenter.
  */
-function latestOfEach(newestFirst: readonly FolderArchive[]): FolderArchive[] {
+function selectLatestPerDatacenter(newestFirst: readonly FolderArchive[]): FolderArchive[] {
   const seen = new Set<string>();
   return newestFirst.filter(({ origins }) => {
     const isFirst = !origins.some((origin) => seen.has(origin));
@@ -105,8 +110,8 @@ function latestOfEach(newestFirst: readonly FolderArchive[]): FolderArchive[] {
   });
 }
 
-function datacenterText({ file, cluster, datacenter, takenMs }: FolderArchive): string {
-  return visible(
+function formatDatacenterChoice({ file, cluster, datacenter, takenMs }: FolderArchive): string {
+  return escapeForTerminal(
     cluster === null
       ? `  ${file} (${datacenter ?? "unknown datacenter"}, ${formatTime(takenMs)})`
       : `  --cluster ${cluster} --datacenter ${datacenter} (${file})`,

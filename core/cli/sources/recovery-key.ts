@@ -3,8 +3,8 @@ import { isAppError } from "#core/kernel/errors.ts";
 import { readSecretFile } from "#core/kernel/secret-file.ts";
 import { type ArchiveFile, asBuffers } from "../archive-file.ts";
 import { UsageError } from "../exit.ts";
-import { type CommandIo, complain } from "../io.ts";
-import { visible } from "../visible-text.ts";
+import { type CommandIo, printToStderr } from "../io.ts";
+import { escapeForTerminal } from "../visible-text.ts";
 
 const ageStart = "age-encryption.org/";
 
@@ -12,7 +12,7 @@ export const isEncrypted = (start: Buffer): boolean =>
   start.toString("latin1", 0, ageStart.length) === ageStart;
 
 export const needsKeyText = (name: string): string =>
-  `${visible(name)} is encrypted. Add --recovery-key with the recovery kit's file.`;
+  `${escapeForTerminal(name)} is encrypted. Add --recovery-key with the recovery kit's file.`;
 
 /** Reads the keys of recovery kits from a file as `age` does: comments and lower case are allowed. */
 export function readRecoveryKeys(file: string | undefined): string[] {
@@ -31,17 +31,21 @@ export function readRecoveryKeys(file: string | undefined): string[] {
  * Decrypts an archive while it is read, if it is encrypted. A damaged copy ends before its damaged piece, so every command
  * treats it like any other incomplete archive. Reading throws a UsageError if no key fits.
  */
-export function decrypting(archive: ArchiveFile, keys: readonly string[], io: CommandIo): ArchiveFile {
-  const name = visible(archive.name);
+export function wrapWithDecryption(
+  archive: ArchiveFile,
+  keys: readonly string[],
+  io: CommandIo,
+): ArchiveFile {
+  const name = escapeForTerminal(archive.name);
 
-  async function* decrypted(source: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  async function* decryptChunks(source: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
     try {
       yield* decrypt(source, keys);
     } catch (error) {
       if (!isAppError(error)) throw error;
       if (error.code !== "archive_invalid")
         throw new UsageError(`${name}: ${error.userMessage} Check the file of --recovery-key.`);
-      await complain(io, `${name}: ${error.userMessage}`);
+      await printToStderr(io, `${name}: ${error.userMessage}`);
     }
   }
 
@@ -49,9 +53,9 @@ export function decrypting(archive: ArchiveFile, keys: readonly string[], io: Co
     const rest = asBuffers(archive.open());
     try {
       const start = await takeStart(rest);
-      if (isEncrypted(start) && keys.length === 0) await complain(io, needsKeyText(archive.name));
-      const whole = joined(start, rest);
-      yield* isEncrypted(start) && keys.length > 0 ? decrypted(whole) : whole;
+      if (isEncrypted(start) && keys.length === 0) await printToStderr(io, needsKeyText(archive.name));
+      const whole = prependChunk(start, rest);
+      yield* isEncrypted(start) && keys.length > 0 ? decryptChunks(whole) : whole;
     } finally {
       await rest.return(undefined);
     }
@@ -71,7 +75,7 @@ async function takeStart(source: AsyncGenerator<Buffer>): Promise<Buffer> {
   return start;
 }
 
-async function* joined(start: Buffer, rest: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+async function* prependChunk(start: Buffer, rest: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   if (start.length > 0) yield start;
   yield* rest;
 }

@@ -33,7 +33,7 @@ export async function chooseInFolder(
   const latestCandidate = await readCandidate(latest);
   const inMonth = earlier.filter(({ takenMs }) => takenMs >= latest.takenMs - missedForMs).length;
   const sample: (Candidate | null)[] = earlier.slice(0, inMonth + 1).map(() => null);
-  let positionsToRead = spreadOver(sample.length);
+  let positionsToRead = pickSamplePositions(sample.length);
   for (let round = 0; ; round += 1) {
     for (const [at, archive] of earlier.entries())
       if (positionsToRead.includes(at)) sample[at] = await readCandidate(archive);
@@ -51,7 +51,7 @@ export async function chooseInFolder(
 }
 
 /** Positions with growing distances, from the first to the last. */
-const spreadOver = (length: number): number[] =>
+const pickSamplePositions = (length: number): number[] =>
   Array.from({ length: sampleSize }, (_, step) =>
     Math.max(step, Math.round(length ** (step / (sampleSize - 1))) - 1),
   );
