@@ -3,7 +3,7 @@ import { toAppError } from "#core/kernel/errors.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
 import type { Runtime } from "#core/runtime/index.ts";
 import { toWebHeaders } from "./request-context.ts";
-import { whenClosed } from "./when-closed.ts";
+import { onResponseClosed } from "./when-closed.ts";
 
 export const changesPath = "/stream/changes";
 
@@ -87,7 +87,7 @@ export function sendChanges(
     else res.write("data: beat\n\n");
     queueSessionCheck();
   }, beatMs);
-  whenClosed(res, () => {
+  onResponseClosed(res, () => {
     leave();
     clearInterval(beat);
     if (timer !== null) clearTimeout(timer);

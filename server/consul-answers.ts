@@ -11,10 +11,10 @@ export type ConsulExchange = {
   context: RequestContext;
 };
 
-export const notServed = (request: string): string =>
+export const describeUnservedRequest = (request: string): string =>
   `Snapkeep doesn't serve ${request}. It only takes snapshots and lists Consul's servers. Send this request to Consul itself.`;
 
-export const restoreElsewhere = (url: string): string =>
+export const describeRefusedRestore = (url: string): string =>
   `Snapkeep doesn't restore through this address. Upload the archive and restore it at ${url}`;
 
 export function sendText(

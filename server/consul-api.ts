@@ -4,13 +4,18 @@ import type { TicketOwner } from "#core/kernel/operation.ts";
 import { agentPaths, agentQuestion } from "#core/platform/clusters/contract.ts";
 import {
   type ConsulExchange,
-  notServed,
-  restoreElsewhere,
+  describeRefusedRestore,
+  describeUnservedRequest,
   sendAnswer,
   sendFailure,
   sendText,
 } from "./consul-answers.ts";
-import { type ConsulRequest, malformedQuery, parseConsulRequest, requestWords } from "./consul-request.ts";
+import {
+  type ConsulRequest,
+  createMalformedQueryError,
+  describeConsulRequest,
+  parseConsulRequest,
+} from "./consul-request.ts";
 import { sendSnapshot } from "./consul-snapshot.ts";
 
 /** How long a client can send a body that is ignored. */
@@ -37,7 +42,7 @@ export async function answerConsulClient(
     // Removes the token from the URL, so that it can't be logged.
     req.url = request.pathname;
     await count();
-    await answer(exchange, request);
+    await routeRequest(exchange, request);
   } catch (error) {
     const { requestId } = context;
     const failure = runtime.logFailure(error, { requestId }, "request for Consul rejected or failed");
@@ -46,28 +51,32 @@ export async function answerConsulClient(
   }
 }
 
-async function answer(exchange: ConsulExchange, request: ConsulRequest): Promise<void> {
+async function routeRequest(exchange: ConsulExchange, request: ConsulRequest): Promise<void> {
   const { runtime, req, res, context } = exchange;
   const { method = "" } = req;
   const { cluster, datacenter, isStale, isPretty } = request;
   const path = agentPaths.find((agentPath) => agentPath === request.path);
   if (path === undefined && request.path !== "snapshot")
-    return refuseUnserved(exchange, request, requestWords(method, request.path));
+    return refuseUnserved(exchange, request, describeConsulRequest(method, request.path));
   const methods = path === undefined ? ["GET", "PUT"] : ["GET"];
   const allow = { Allow: ["OPTIONS", ...methods].join(",") };
   if (method === "OPTIONS") return void res.writeHead(200, allow).end();
   if (!methods.includes(method)) return sendText(res, 405, `method ${method} not allowed`, allow);
   if (method === "PUT") {
     await discardBody(req);
-    return sendText(res, 403, restoreElsewhere(runtime.consulApi.restoreUrl));
+    return sendText(res, 403, describeRefusedRestore(runtime.consulApi.restoreUrl));
   }
-  if (request.isMalformed) throw malformedQuery();
+  if (request.isMalformed) throw createMalformedQueryError();
   if (path === undefined)
-    return sendSnapshot(exchange, await callerOf(exchange, request.token), { cluster, datacenter, isStale });
+    return sendSnapshot(exchange, await authenticateCaller(exchange, request.token), {
+      cluster,
+      datacenter,
+      isStale,
+    });
   const query = agentQuestion.shape.query.safeParse(request.parameters).data;
   // Dropping an unsupported parameter, such as a filter, would return other data than the client asked for.
   if (query === undefined) return refuseUnserved(exchange, request, `GET /v1/${path} with these parameters`);
-  const caller = await callerOf(exchange, request.token);
+  const caller = await authenticateCaller(exchange, request.token);
   sendAnswer(
     res,
     await runtime.consulApi.agent(caller, { cluster, datacenter, path, query }, context),
@@ -82,7 +91,7 @@ async function answer(exchange: ConsulExchange, request: ConsulRequest): Promise
 async function refuseUnserved(exchange: ConsulExchange, { token }: ConsulRequest, requestText: string) {
   const { runtime, res, context } = exchange;
   const { requestId, address } = context;
-  const caller = await callerOf(exchange, token).catch((error: unknown) => {
+  const caller = await authenticateCaller(exchange, token).catch((error: unknown) => {
     // The response is the same without a valid token.
     if (toAppError(error).code !== "unauthenticated")
       runtime.log.warn({ err: error, requestId }, "API token could not be checked");
@@ -93,14 +102,18 @@ async function refuseUnserved(exchange: ConsulExchange, { token }: ConsulRequest
     "request for Consul isn't served",
   );
   if (caller?.kind === "token") await runtime.consulApi.noteUnserved(caller.tokenId, requestText);
-  sendText(res, 501, notServed(requestText));
+  sendText(res, 501, describeUnservedRequest(requestText));
 }
 
 /** @throws AppError `unauthenticated`. */
-async function callerOf({ runtime, req, context }: ConsulExchange, token: string): Promise<TicketOwner> {
-  const refused = (userMessage: string) => new AppError({ code: "unauthenticated", userMessage });
+async function authenticateCaller(
+  { runtime, req, context }: ConsulExchange,
+  token: string,
+): Promise<TicketOwner> {
+  const createUnauthenticatedError = (userMessage: string) =>
+    new AppError({ code: "unauthenticated", userMessage });
   if (!/^skt_[\w-]+$/.test(token))
-    throw refused(
+    throw createUnauthenticatedError(
       `${token === "" ? "There is no token" : "This isn't a Snapkeep token"}. Set CONSUL_HTTP_TOKEN to a Snapkeep API token with the backup role.`,
     );
   const headers = new Headers({
@@ -108,7 +121,7 @@ async function callerOf({ runtime, req, context }: ConsulExchange, token: string
     "user-agent": req.headers["user-agent"] ?? "",
   });
   const caller = await runtime.callerOf(headers, context.address, context.requestId);
-  if (caller === null) throw refused("This API token was rejected.");
+  if (caller === null) throw createUnauthenticatedError("This API token was rejected.");
   return caller;
 }
 

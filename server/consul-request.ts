@@ -18,7 +18,7 @@ export function parseConsulRequest({ url = "/", headers }: Pick<IncomingMessage,
     pathname,
     /** Without `/v1/`. null: the address has another form. */
     path,
-    cluster: cluster === null ? null : decoded(cluster),
+    cluster: cluster === null ? null : decodeOrKeep(cluster),
     datacenter: query.get("datacenter") || query.get("dc") || null,
     token: query.get("token") || header || parseBearerToken(headers.authorization)?.text || "",
     /** Whatever its value, also `false`. */
@@ -30,20 +30,20 @@ export function parseConsulRequest({ url = "/", headers }: Pick<IncomingMessage,
   };
 }
 
-export const malformedQuery = () =>
+export const createMalformedQueryError = () =>
   new AppError({
     code: "invalid_input",
     userMessage: "The query of this request is invalid. Separate its parameters with &, and encode ; and %.",
   });
 
 /** A request for logs and pages. The rest of a path can be the name of a key, or an ACL token. */
-export function requestWords(method: string, path: string | null): string {
+export function describeConsulRequest(method: string, path: string | null): string {
   if (path === null) return `${method} outside of /consul/CLUSTER/v1/`;
   const [endpoint = ""] = /^kv\b|^[a-z-]{1,20}(?:\/[a-z-]{1,20})?(?=\/|$)/.exec(path) ?? [];
   return `${method} /v1/${endpoint}${endpoint === path ? "" : endpoint === "" ? "…" : "/…"}`;
 }
 
-function decoded(part: string): string {
+function decodeOrKeep(part: string): string {
   try {
     return decodeURIComponent(part);
   } catch {

@@ -3,8 +3,8 @@ import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { TicketOwner } from "#core/kernel/operation.ts";
 import type { ConsulExchange } from "./consul-answers.ts";
-import { givingTo } from "./download.ts";
-import { isClosed, whenClosed } from "./when-closed.ts";
+import { createBufferFreeingWriter } from "./download.ts";
+import { isClosed, onResponseClosed } from "./when-closed.ts";
 
 type SnapshotRequest = { cluster: string | null; datacenter: string | null; isStale: boolean };
 
@@ -22,23 +22,26 @@ export async function sendSnapshot(
 ): Promise<void> {
   const { delivery, begun, finished } = await runtime.consulApi.save(caller, request, context);
   if (isClosed(res)) return delivery.close();
-  whenClosed(res, () => void delivery.close());
+  onResponseClosed(res, () => void delivery.close());
   const pieces = delivery.pieces();
   // The response starts with the first bytes. Before that, an error can have its own response.
   const first = await pieces.next();
   await begun();
   let sentBytes = 0;
-  async function* counted(): AsyncGenerator<Buffer> {
+  async function* streamAndCountBytes(): AsyncGenerator<Buffer> {
     for (let next = first; next.done !== true; next = await pieces.next()) {
       const { length } = next.value;
       yield next.value;
       sentBytes += length;
     }
   }
-  res.writeHead(200, headersOf(delivery.headers()));
+  res.writeHead(200, buildResponseHeaders(delivery.headers()));
   res.setTimeout(idleMs, () => res.destroy());
   try {
-    await pipeline(Readable.from(counted(), { objectMode: true, highWaterMark: 1 }), givingTo(res));
+    await pipeline(
+      Readable.from(streamAndCountBytes(), { objectMode: true, highWaterMark: 1 }),
+      createBufferFreeingWriter(res),
+    );
   } catch (error) {
     runtime.log.info({ requestId: context.requestId, sentBytes, err: error }, "archive interrupted");
     await finished(sentBytes, false);
@@ -49,7 +52,9 @@ export async function sendSnapshot(
 }
 
 /** Consul's own headers, which clients read: the index, and the staleness of the state. */
-function headersOf(sent: readonly (readonly [string, string])[]): Parameters<ServerResponse["writeHead"]>[1] {
+function buildResponseHeaders(
+  sent: readonly (readonly [string, string])[],
+): Parameters<ServerResponse["writeHead"]>[1] {
   const consulHeaders = sent.filter(([name]) => /^x-consul-/i.test(name));
   return {
     ...Object.fromEntries(consulHeaders),

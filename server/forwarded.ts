@@ -1,6 +1,6 @@
 import { timingSafeEqual } from "node:crypto";
 import type { IncomingMessage } from "node:http";
-import { canonicalTarget } from "./request-target.ts";
+import { normalizeRequestTarget } from "./request-target.ts";
 
 /** With this header, a waiting instance passes the client's address to the active one. */
 export const forwardedHeader = "x-snapkeep-forwarded";
@@ -11,16 +11,16 @@ export type Sign = (text: string) => string;
 type Line = Pick<IncomingMessage, "method" | "url">;
 
 // A signature is only valid for one method and path, so that a copied one is of little use.
-const signed = ({ method, url }: Line, address: string): string =>
-  `${address} ${method} ${canonicalTarget(url ?? "/")}`;
+const buildTextToSign = ({ method, url }: Line, address: string): string =>
+  `${address} ${method} ${normalizeRequestTarget(url ?? "/")}`;
 
 export const writeForwarded = (sign: Sign, req: Line, address: string): string =>
-  `${address} ${sign(signed(req, address))}`;
+  `${address} ${sign(buildTextToSign(req, address))}`;
 
 /** The client's address from another instance. Null without a valid signature. */
 export function readForwarded(sign: Sign, req: IncomingMessage): string | null {
   const [address = "", signature = ""] = String(req.headers[forwardedHeader] ?? "").split(" ");
   const actual = Buffer.from(signature);
-  const expected = Buffer.from(sign(signed(req, address)));
+  const expected = Buffer.from(sign(buildTextToSign(req, address)));
   return actual.length === expected.length && timingSafeEqual(actual, expected) ? address : null;
 }

@@ -15,13 +15,13 @@ import { assertSameOrigin } from "./origin.ts";
 import { isAction, sendProblem } from "./problem.ts";
 import { createRateLimit } from "./rate-limit.ts";
 import { hostHeader, type Identified, identify } from "./request-context.ts";
-import { canonicalTarget } from "./request-target.ts";
+import { normalizeRequestTarget } from "./request-target.ts";
 import { setSecurityHeaders } from "./security-headers.ts";
 import { handleStream, isStream } from "./streams.ts";
-import { carryStyleAttributes } from "./style-attributes.ts";
-import { createHopsOf } from "./trusted-proxies.ts";
+import { renameStyleAttributes } from "./style-attributes.ts";
+import { createHopCounter } from "./trusted-proxies.ts";
 import { answerUnreadable } from "./unreadable-request.ts";
-import { whenClosed } from "./when-closed.ts";
+import { onResponseClosed } from "./when-closed.ts";
 
 /** The timeout for small request bodies, which all except streams are. */
 const bodyMsMax = 60_000;
@@ -42,10 +42,10 @@ type Options = { dev: boolean; bodyMs?: number };
 
 /** The HTTP server with its streams, before it listens. It doesn't know Next. */
 export const createHttpServer = (runtime: Runtime, pages: PageHandler, options: Options): Server =>
-  serverWith(createListener(runtime, pages, options));
+  createConfiguredServer(createListener(runtime, pages, options));
 
 /** A server with the timeouts that uploads and downloads need, before it listens. */
-export function serverWith(listener: RequestListener): Server {
+export function createConfiguredServer(listener: RequestListener): Server {
   const server = createServer({ highWaterMark: 1024 * 1024 }, listener);
   // An upload can take hours, but a connection without a request can't.
   server.requestTimeout = 0;
@@ -57,7 +57,7 @@ export function serverWith(listener: RequestListener): Server {
 /** Answers all requests, including streams. */
 export function createListener(runtime: Runtime, pages: PageHandler, options: Options): RequestListener {
   const { ownOrigin, hsts, signForwarded, requestsPerMinute } = runtime.web;
-  const hopsOf = createHopsOf(runtime.web);
+  const hopsOf = createHopCounter(runtime.web);
   const https = runtime.baseUrl.startsWith("https:");
   const rateLimit = createRateLimit(requestsPerMinute);
   // Not Next's own, which would run before the style attributes are renamed.
@@ -74,11 +74,12 @@ export function createListener(runtime: Runtime, pages: PageHandler, options: Op
     if (ownOrigin !== null) req.headers[hostHeader] = new URL(ownOrigin).host;
     if (req.method === "GET" && req.url?.split("?")[0] === metricsPath)
       return sendMetrics(runtime, req, res, context);
-    if (isAction(req) && Number(req.headers["content-length"]) > actionBytesMax) throw actionTooLarge();
+    if (isAction(req) && Number(req.headers["content-length"]) > actionBytesMax)
+      throw createActionTooLargeError();
     if (isStream(req)) return handleStream(runtime, req, res, context);
-    endSlowBody(req, res, options.bodyMs ?? bodyMsMax);
+    limitBodyTime(req, res, options.bodyMs ?? bodyMsMax);
     compress(req as never, res as never, () => undefined);
-    if (!options.dev) carryStyleAttributes(res);
+    if (!options.dev) renameStyleAttributes(res);
     // nginx would otherwise hold back the progress that some server actions send.
     if (isAction(req)) res.setHeader("X-Accel-Buffering", "no");
     await pages(req, res);
@@ -86,7 +87,7 @@ export function createListener(runtime: Runtime, pages: PageHandler, options: Op
 
   return (req, res) => {
     // All rules about paths, here and in Next, must use the same path.
-    const target = canonicalTarget(req.url ?? "/");
+    const target = normalizeRequestTarget(req.url ?? "/");
     req.url = target ?? "/";
     const isForwarded = req.headers["x-forwarded-for"] !== undefined;
     const identified = identify(req, hopsOf(req), signForwarded);
@@ -100,7 +101,7 @@ export function createListener(runtime: Runtime, pages: PageHandler, options: Op
       void answerConsulClient({ runtime, req, res, context }, () => rateLimit.count(req, context.address));
       return;
     }
-    const work = target === null ? Promise.reject(noSuchPath()) : serve(req, res, identified);
+    const work = target === null ? Promise.reject(createNotFoundError()) : serve(req, res, identified);
     work.catch((error: unknown) => {
       const { logLevel } = errorTable[toAppError(error).code];
       runtime.log[logLevel]({ err: error, requestId: context.requestId }, "request rejected or failed");
@@ -109,15 +110,15 @@ export function createListener(runtime: Runtime, pages: PageHandler, options: Op
   };
 }
 
-const actionTooLarge = () =>
+const createActionTooLargeError = () =>
   new AppError({ code: "too_large", userMessage: "The request is larger than 1 MB. Enter or select less." });
 
-const noSuchPath = () => new AppError({ code: "not_found", userMessage: "Not found." });
+const createNotFoundError = () => new AppError({ code: "not_found", userMessage: "Not found." });
 
 /** The server has no timeout for bodies, because uploads can take hours. This sets one for small bodies. */
-function endSlowBody(req: IncomingMessage, res: ServerResponse, bodyMs: number): void {
+function limitBodyTime(req: IncomingMessage, res: ServerResponse, bodyMs: number): void {
   const timer = setTimeout(() => {
     if (!req.complete) req.destroy();
   }, bodyMs);
-  whenClosed(res, () => clearTimeout(timer));
+  onResponseClosed(res, () => clearTimeout(timer));
 }

@@ -9,7 +9,7 @@ import { startRuntime, type TestRuntime, testRequest } from "#testing/runtime.ts
 import { openTestServer, type TestServer } from "#testing/test-server.ts";
 import { usedLimits } from "#testing/used-limits.ts";
 import { changesPath } from "./changes.ts";
-import { serverWith } from "./http-server.ts";
+import { createConfiguredServer } from "./http-server.ts";
 import { handleStream } from "./streams.ts";
 
 const endpoints = await listEndpoints();
@@ -79,7 +79,7 @@ it.each(connections)(
   async (method, path, _load, by) => {
     const { runtime } = snapkeep;
     const handled: Promise<void>[] = [];
-    const late = serverWith((req, res) => {
+    const late = createConfiguredServer((req, res) => {
       const left = new Promise((resolve) => req.socket.once("close", resolve));
       handled.push(left.then(() => handleStream(runtime, req, res, testRequest())));
     });

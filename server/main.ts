@@ -23,10 +23,10 @@ import {
 import { loadBuiltSettings } from "./built-settings.ts";
 import { offerCommandAccess } from "./command-access.ts";
 import { exitWithoutWaiting } from "./exit-without-waiting.ts";
-import { createListener, type PageHandler, serverWith } from "./http-server.ts";
+import { createConfiguredServer, createListener, type PageHandler } from "./http-server.ts";
 import { listen } from "./listen.ts";
 import { listenForMetrics } from "./metrics.ts";
-import { setupTokenLines } from "./setup-token.ts";
+import { prepareSetupTokenMessage } from "./setup-token.ts";
 import { startStandby } from "./start-standby.ts";
 import { createStaticFiles } from "./static-files.ts";
 
@@ -92,8 +92,8 @@ async function main(): Promise<void> {
       { names },
       "ignored service variables from Kubernetes; set enableServiceLinks: false to remove them",
     );
-  let active: () => Runtime | null = () => null;
-  const openMetrics = () => listenForMetrics(env, () => active());
+  let getActiveRuntime: () => Runtime | null = () => null;
+  const openMetrics = () => listenForMetrics(env, () => getActiveRuntime());
   // The active instance can have this port, if it runs on the same host. The attempt below then has to succeed.
   let metrics = await openMetrics().catch((error: unknown) => {
     log.debug({ err: error }, "metrics port isn't available yet");
@@ -115,9 +115,9 @@ async function main(): Promise<void> {
   shareWithNext(runtime);
   const pages = await (early ?? preparePages(env, dev));
   const listener = createListener(runtime, pages.handler, { dev });
-  const server = standby?.server ?? serverWith(listener);
-  const databaseFault = () => lease?.fault() ?? null;
-  active = () => (databaseFault() === null ? runtime : null);
+  const server = standby?.server ?? createConfiguredServer(listener);
+  const getDatabaseFault = () => lease?.fault() ?? null;
+  getActiveRuntime = () => (getDatabaseFault() === null ? runtime : null);
   try {
     metrics ??= await openMetrics();
     if (standby === null) await listen(server, env);
@@ -125,10 +125,10 @@ async function main(): Promise<void> {
     await runtime.stop().catch(() => undefined);
     throw error;
   }
-  standby?.serveWith(listener, databaseFault);
+  standby?.serveWith(listener, getDatabaseFault);
   offerCommandAccess(runtime, server, env);
   say(`Snapkeep is ready at ${runtime.baseUrl}`);
-  for (const line of setupTokenLines(runtime, env)) say(line);
+  for (const line of prepareSetupTokenMessage(runtime, env)) say(line);
   const { version, dataFolder } = runtime;
   log.info({ version, commit, node: process.version, address: runtime.baseUrl, dataFolder }, "started");
   stopOnSignal(async () => {

@@ -5,7 +5,7 @@ import { tunnelMarks } from "#core/runtime/index.ts";
 import { forwardedHeader, type Sign } from "./forwarded.ts";
 import { endWhenSent } from "./problem.ts";
 import { createTunnelAgent } from "./tunnel.ts";
-import { isClosed, whenClosed } from "./when-closed.ts";
+import { isClosed, onResponseClosed } from "./when-closed.ts";
 
 /** Timeout for the connection to another instance. Its response has no timeout, because a download can take hours. */
 const connectMs = 3_000;
@@ -63,7 +63,7 @@ function open(peer: Peer, { method, url }: Line, headers: string[]): ClientReque
 }
 
 /** @returns null if the other instance responds and is active, else why not. */
-export function faultOfPeer(peer: Peer): Promise<string | null> {
+export function probePeerFault(peer: Peer): Promise<string | null> {
   const sent = open(peer, { method: "GET", url: "/healthz" }, [
     "Host",
     peer.address.host,
@@ -101,7 +101,7 @@ export function passOn(
   const sent = open(peer, req, headers);
   return new Promise((resolve) => {
     let wasConnected = false;
-    const stopWaiting = whenClosed(res, () => sent.destroy());
+    const stopWaiting = onResponseClosed(res, () => sent.destroy());
     const settle = (outcome: Outcome) => {
       if (outcome !== "answered") stopWaiting();
       resolve(outcome);

@@ -37,10 +37,10 @@ export function endWhenSent(res: ServerResponse): void {
     res.end();
     return;
   }
-  const end = () => {
+  const endResponse = () => {
     clearTimeout(timer);
     res.end();
   };
-  const timer = setTimeout(end, lingerMs);
-  req.once("end", end).once("close", end).resume();
+  const timer = setTimeout(endResponse, lingerMs);
+  req.once("end", endResponse).once("close", endResponse).resume();
 }

@@ -45,35 +45,35 @@ export function identify(
   trustedHops: number,
   signForwarded: Sign | null = null,
 ): Identified {
-  const first = signedValuesOf(req);
+  const first = parseSignedValues(req);
   const seenElsewhere = signForwarded === null ? null : readForwarded(signForwarded, req);
   const { requestId, address } = first ?? {
     requestId: newRequestId(),
-    address: seenElsewhere ?? clientAddress(req, trustedHops),
+    address: seenElsewhere ?? resolveClientAddress(req, trustedHops),
   };
   delete req.headers[forwardedHeader];
   // Also with proxies: Next and the sign-in library would believe the first entry, which the client wrote.
   for (const name of forwardedHeaders) delete req.headers[name];
   req.headers[requestIdHeader] = requestId;
   req.headers[addressHeader] = address;
-  req.headers[sealHeader] = sealOf(requestId, address);
+  req.headers[sealHeader] = signRequestValues(requestId, address);
   req.headers[pathHeader] = req.url ?? "/";
   const userAgent = req.headers["user-agent"]?.slice(0, 300) ?? null;
   return { context: { requestId, address, userAgent, door: "stream" }, isFollowUp: first !== null };
 }
 
-function sealOf(requestId: string, address: string): string {
+function signRequestValues(requestId: string, address: string): string {
   return createHmac("sha256", sealKey).update(`${requestId} ${address}`).digest("base64url");
 }
 
 /** The values that this server wrote into an earlier request, or null if the seal is invalid. */
-function signedValuesOf({ headers }: IncomingMessage): { requestId: string; address: string } | null {
+function parseSignedValues({ headers }: IncomingMessage): { requestId: string; address: string } | null {
   const [requestId, address, seal] = [requestIdHeader, addressHeader, sealHeader].map(
     (name) => headers[name],
   );
   if (typeof requestId !== "string" || typeof address !== "string" || typeof seal !== "string") return null;
   const actual = Buffer.from(seal);
-  const expected = Buffer.from(sealOf(requestId, address));
+  const expected = Buffer.from(signRequestValues(requestId, address));
   return actual.length === expected.length && timingSafeEqual(actual, expected)
     ? { requestId, address }
     : null;
@@ -83,8 +83,8 @@ function signedValuesOf({ headers }: IncomingMessage): { requestId: string; addr
  * Each proxy appends the address that it saw to X-Forwarded-For. With N of our proxies, the client is therefore the Nth
  * from the end. The client itself can have written everything before that.
  */
-export function clientAddress(req: IncomingMessage, trustedHops: number): string {
-  const peer = plain(req.socket.remoteAddress ?? "unknown");
+export function resolveClientAddress(req: IncomingMessage, trustedHops: number): string {
+  const peer = stripIpv6Mapping(req.socket.remoteAddress ?? "unknown");
   if (trustedHops === 0) return peer;
   const forwarded = [req.headers["x-forwarded-for"] ?? []].flat().join(",");
   const seen = forwarded
@@ -96,12 +96,12 @@ export function clientAddress(req: IncomingMessage, trustedHops: number): string
   return isIP(client) === 0 ? peer : client;
 }
 
-const plain = (address: string): string => address.replace(/^::ffff:(?=\d+\.)/i, "");
+const stripIpv6Mapping = (address: string): string => address.replace(/^::ffff:(?=\d+\.)/i, "");
 
 /** Some proxies add the port, which changes with each connection. */
 function withoutPort(text: string): string {
   const bracketed = /^\[([^\]]+)\](?::\d+)?$/.exec(text)?.[1];
-  return plain(bracketed ?? text.replace(/^(\d+\.\d+\.\d+\.\d+):\d+$/, "$1"));
+  return stripIpv6Mapping(bracketed ?? text.replace(/^(\d+\.\d+\.\d+\.\d+):\d+$/, "$1"));
 }
 
 /** Node's headers as the web's, for the session check. */

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { forwardedHeader, writeForwarded } from "./forwarded.ts";
 import { assertSameOrigin } from "./origin.ts";
 import { addressHeader, identify } from "./request-context.ts";
-import { createHopsOf } from "./trusted-proxies.ts";
+import { createHopCounter } from "./trusted-proxies.ts";
 
 const own = "https://snapkeep.example";
 const peer = "192.0.2.1";
@@ -59,7 +59,7 @@ it.each<[string, string, object, string[]]>([
   ["an instance that signed nothing", peer, { [forwardedHeader]: client }, []],
 ])("a request through %s comes from %s", (_, address, headers, proxyAddresses) => {
   const req = request(headers);
-  expect(identify(req, createHopsOf({ trustedHops: 1, proxyAddresses })(req), sign).context.address).toBe(
+  expect(identify(req, createHopCounter({ trustedHops: 1, proxyAddresses })(req), sign).context.address).toBe(
     address,
   );
   expect(req.headers).not.toHaveProperty("x-forwarded-for");

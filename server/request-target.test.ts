@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { canonicalTarget } from "./request-target.ts";
+import { normalizeRequestTarget } from "./request-target.ts";
 
 describe("the address of a request", () => {
   it.each([
@@ -11,10 +11,10 @@ describe("the address of a request", () => {
     ["http://elsewhere.example/sign-in?x=1", "/sign-in?x=1"],
     ["//elsewhere.example/x", "//elsewhere.example/x"],
   ])("%s is parsed like in a browser", (text, wanted) => {
-    expect(canonicalTarget(text)).toBe(wanted);
+    expect(normalizeRequestTarget(text)).toBe(wanted);
   });
 
   it.each(["*", "", "snapkeep.invalid:443"])("is rejected if invalid: %j", (text) => {
-    expect(canonicalTarget(text)).toBeNull();
+    expect(normalizeRequestTarget(text)).toBeNull();
   });
 });

@@ -5,7 +5,7 @@ const here = "http://snapkeep.invalid";
  * `/_next/static/../../sign-in` would otherwise mean different pages to Next and to the rules before it.
  * @returns null if the URL is invalid.
  */
-export function canonicalTarget(text: string): string | null {
+export function normalizeRequestTarget(text: string): string | null {
   const address = text.startsWith("/") ? `${here}${text}` : text;
   if (!URL.canParse(address)) return null;
   const { pathname, search } = new URL(address);

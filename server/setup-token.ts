@@ -6,7 +6,7 @@ import { buildSetupLink } from "#core/platform/access/contract.ts";
 import type { Runtime } from "#core/runtime/index.ts";
 
 /** systemd names the journal by device and inode, and processes below a service inherit the name: only a match counts. */
-function goesToJournal({ JOURNAL_STREAM: journal }: Env): boolean {
+function isStdoutJournal({ JOURNAL_STREAM: journal }: Env): boolean {
   const { dev, ino } = fstatSync(1);
   return journal === `${dev}:${ino}`;
 }
@@ -15,7 +15,7 @@ function goesToJournal({ JOURNAL_STREAM: journal }: Env): boolean {
  * The message about the setup token while there is no account. If the log is stored and forwarded, the token goes into
  * a file instead.
  */
-export function setupTokenLines(
+export function prepareSetupTokenMessage(
   { setupToken: token, baseUrl }: Pick<Runtime, "setupToken" | "baseUrl">,
   env: Env,
 ): string[] {
@@ -23,7 +23,7 @@ export function setupTokenLines(
   rmSync(file, { force: true });
   if (token === null) return [];
   const inFile =
-    env.SNAPKEEP_SETUP_TOKEN === undefined ? goesToJournal(env) : env.SNAPKEEP_SETUP_TOKEN === "file";
+    env.SNAPKEEP_SETUP_TOKEN === undefined ? isStdoutJournal(env) : env.SNAPKEEP_SETUP_TOKEN === "file";
   if (!inFile)
     return [
       "Snapkeep isn't set up yet. Open this one-time link, and create the first administrator:",

@@ -21,7 +21,7 @@ import { openTestServer, type TestServer } from "#testing/test-server.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { changesPath } from "./changes.ts";
 import { forwardedHeader, writeForwarded } from "./forwarded.ts";
-import { createListener, type PageHandler, serverWith } from "./http-server.ts";
+import { createConfiguredServer, createListener, type PageHandler } from "./http-server.ts";
 import { addressHeader } from "./request-context.ts";
 import { createStandby, type Standby } from "./standby.ts";
 import { acceptTunnels } from "./tunnel.ts";
@@ -50,7 +50,7 @@ beforeAll(async () => {
   const { runtime } = snapkeep;
   http = await openTestServer(runtime);
   const withOthers = { ...runtime, web: { ...runtime.web, ...proxies, signForwarded: sign } };
-  activeServer = serverWith(createListener(withOthers, pages, { dev: false }));
+  activeServer = createConfiguredServer(createListener(withOthers, pages, { dev: false }));
   acceptTunnels(activeServer, () => sign);
   active = await listen(activeServer);
 });
@@ -70,7 +70,7 @@ beforeEach(async () => {
   logged = [];
   const log = createLogger("warn", { write: (line) => void logged.push(line) });
   standby = createStandby({ ...proxies, signature: () => sign, log });
-  server = serverWith(standby.listener);
+  server = createConfiguredServer(standby.listener);
   origin = await listen(server);
   standby.follow({ active: `${active}${tunnelMarks.preferred}`, fault: null });
 });
@@ -184,7 +184,7 @@ it.each([
   ["accepts no tunnel", () => undefined],
 ])("a server at the active instance's address gets no request if it %s", async (_, prepare) => {
   let requests = 0;
-  const other = serverWith((_req, res) => void res.end(String(++requests)));
+  const other = createConfiguredServer((_req, res) => void res.end(String(++requests)));
   prepare(other);
   standby.follow({ active: `${await listen(other)}${tunnelMarks.required}`, fault: null });
   expect([(await ask(`${origin}/page`))[0], (await ask(`${origin}/readyz`))[0], requests]).toEqual([
@@ -197,7 +197,7 @@ it.each([
   ["refuses CONNECT", "HTTP/1.1 403 Forbidden\r\nContent-Length: 0\r\n\r\n"],
   ["closes the connection at CONNECT", ""],
 ])("behind a proxy that %s, requests are passed on in plain HTTP, with one warning", async (_, refusal) => {
-  const mesh = serverWith((req, res) => {
+  const mesh = createConfiguredServer((req, res) => {
     const { method, url, headers } = req;
     req.pipe(request(`${active}${url}`, { method, headers, agent: false }, (answer) => answer.pipe(res)));
   });
@@ -213,7 +213,7 @@ it.each([
 });
 
 it("never changes to plain HTTP after a tunnel has worked", async () => {
-  const other = serverWith((_req, res) => void res.setHeader("Connection", "close").end());
+  const other = createConfiguredServer((_req, res) => void res.setHeader("Connection", "close").end());
   acceptTunnels(other, () => sign);
   standby.follow({ active: `${await listen(other)}${tunnelMarks.preferred}`, fault: null });
   expect((await ask(`${origin}/page`))[0]).toBe(200);

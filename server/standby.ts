@@ -7,10 +7,10 @@ import { version } from "#core/kernel/release.ts";
 import type { Seen } from "#core/runtime/index.ts";
 import { forwardedHeader, type Sign, writeForwarded } from "./forwarded.ts";
 import { answerHealth } from "./health.ts";
-import { createPeer, faultOfPeer, notActiveStatus, type Outcome, type Peer, passOn } from "./pass-on.ts";
+import { createPeer, notActiveStatus, type Outcome, type Peer, passOn, probePeerFault } from "./pass-on.ts";
 import { sendProblem } from "./problem.ts";
-import { clientAddress } from "./request-context.ts";
-import { createHopsOf, type ProxySettings } from "./trusted-proxies.ts";
+import { resolveClientAddress } from "./request-context.ts";
+import { createHopCounter, type ProxySettings } from "./trusted-proxies.ts";
 
 /** How long a browser that opens a page waits for the next active instance. */
 const patienceMs = 20_000;
@@ -21,9 +21,9 @@ const isPage = ({ method, headers }: IncomingMessage): boolean =>
   method === "GET" && headers.accept?.includes("text/html") === true;
 const isHarmless = ({ method }: IncomingMessage): boolean => method === "GET" || method === "HEAD";
 
-const unavailable = (userMessage: string) =>
+const createUnavailableError = (userMessage: string) =>
   new AppError({ code: "stopping", userMessage, retryable: true, retryAfterS });
-const interrupted = () =>
+const createInterruptedError = () =>
   new AppError({
     code: "outcome_unknown",
     userMessage:
@@ -48,14 +48,14 @@ export type StandbyOptions = ProxySettings & {
 
 /** Answers requests while this instance waits, by passing them on to the active one, and while it has no database. */
 export function createStandby({ signature, log, ...proxies }: StandbyOptions) {
-  const hopsOf = createHopsOf(proxies);
+  const hopsOf = createHopCounter(proxies);
   let seen: Seen = { active: null, fault: null };
   let peer: Peer | null = null;
   let activeHere: { listener: RequestListener; fault: () => string | null } | null = null;
-  const working = () => (activeHere?.fault() === null ? activeHere.listener : null);
-  const databaseFault = () => activeHere?.fault() ?? seen.fault;
+  const getWorkingListener = () => (activeHere?.fault() === null ? activeHere.listener : null);
+  const getDatabaseFault = () => activeHere?.fault() ?? seen.fault;
 
-  function activePeer(): Peer | null {
+  function getOrCreateActivePeer(): Peer | null {
     const sign = signature();
     if (seen.active !== null && sign !== null) peer ??= createPeer(seen.active, sign, warnOfPlain);
     return peer;
@@ -83,9 +83,9 @@ export function createStandby({ signature, log, ...proxies }: StandbyOptions) {
 
   async function ask(req: IncomingMessage, res: ServerResponse): Promise<Outcome> {
     const sign = signature();
-    const target = activePeer();
+    const target = getOrCreateActivePeer();
     if (target === null || sign === null) return "not-active";
-    const forwarded = writeForwarded(sign, req, clientAddress(req, hopsOf(req)));
+    const forwarded = writeForwarded(sign, req, resolveClientAddress(req, hopsOf(req)));
     const outcome = await passOn(target, req, res, forwarded);
     if (outcome === "not-active") warnOnce(target);
     // The active instance may have closed an idle connection in the moment in which this request used it.
@@ -93,21 +93,21 @@ export function createStandby({ signature, log, ...proxies }: StandbyOptions) {
     return isWorthRetrying ? passOn(target, req, res, forwarded) : outcome;
   }
 
-  async function handOn(req: IncomingMessage, res: ServerResponse): Promise<void> {
+  async function forwardToActive(req: IncomingMessage, res: ServerResponse): Promise<void> {
     const giveUpMs = performance.now() + (isPage(req) ? patienceMs : 0);
     for (;;) {
       const outcome = await ask(req, res);
       if (outcome === "answered" || res.destroyed) return;
-      if (outcome === "broken" && !isHarmless(req)) throw interrupted();
-      if (performance.now() >= giveUpMs) throw unavailable(whyUnavailable());
+      if (outcome === "broken" && !isHarmless(req)) throw createInterruptedError();
+      if (performance.now() >= giveUpMs) throw createUnavailableError(describeUnavailability());
       await sleep(retryMs);
-      const listener = working();
+      const listener = getWorkingListener();
       if (listener !== null) return void listener(req, res);
     }
   }
 
-  function whyUnavailable(): string {
-    const fault = databaseFault();
+  function describeUnavailability(): string {
+    const fault = getDatabaseFault();
     if (fault !== null) return fault;
     return seen.active === null
       ? "No Snapkeep instance is active at the moment. One is starting."
@@ -115,11 +115,11 @@ export function createStandby({ signature, log, ...proxies }: StandbyOptions) {
   }
 
   async function ready(): Promise<string[]> {
-    const fault = databaseFault();
+    const fault = getDatabaseFault();
     if (fault !== null) return [fault];
-    const target = activePeer();
+    const target = getOrCreateActivePeer();
     if (target === null) return ["No instance is active."];
-    const reason = await faultOfPeer(target);
+    const reason = await probePeerFault(target);
     if (reason === null) return [];
     warnOnce(target, reason);
     return ["The active instance can't be reached."];
@@ -142,14 +142,14 @@ export function createStandby({ signature, log, ...proxies }: StandbyOptions) {
       activeHere = { listener, fault };
     },
     listener(req: IncomingMessage, res: ServerResponse): void {
-      const listener = working();
+      const listener = getWorkingListener();
       if (listener !== null) return void listener(req, res);
       if (req.headers[forwardedHeader] !== undefined) {
         res.writeHead(notActiveStatus, { Connection: "close" }).end();
         return;
       }
       if (answerHealth(health, req, res, "standing by")) return;
-      handOn(req, res).catch((error: unknown) => {
+      forwardToActive(req, res).catch((error: unknown) => {
         if (isPage(req) && !res.headersSent) sendWaitingPage(res, toAppError(error).userMessage);
         else sendProblem(res, error, newRequestId());
       });

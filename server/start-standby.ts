@@ -2,7 +2,7 @@ import type { Server } from "node:http";
 import type { Env } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { becomeActive, createInstanceSignature, type Lease } from "#core/runtime/index.ts";
-import { serverWith } from "./http-server.ts";
+import { createConfiguredServer } from "./http-server.ts";
 import { listen } from "./listen.ts";
 import { createStandby, type Standby } from "./standby.ts";
 import { acceptTunnels } from "./tunnel.ts";
@@ -34,7 +34,7 @@ export async function startStandby(options: {
     signature,
     log,
   });
-  const server = serverWith(standby.listener);
+  const server = createConfiguredServer(standby.listener);
   acceptTunnels(server, signature);
   await listen(server, env);
   const stopping = new AbortController();

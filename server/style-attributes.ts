@@ -10,13 +10,13 @@ const renamedAttribute = Buffer.from(' cssom="');
  * own script (app/style-attributes-script.tsx) applies them through the CSSOM, which the policy allows for scripts with
  * a nonce. React escapes quotes in text and data, so the searched bytes can only be an attribute.
  */
-export function carryStyleAttributes(res: ServerResponse): void {
+export function renameStyleAttributes(res: ServerResponse): void {
   const write = res.write.bind(res) as (chunk: Buffer) => boolean;
   const end = res.end.bind(res) as (chunk?: Buffer) => ServerResponse;
   const rename = createRenamer();
   const isHtml = () => String(res.getHeader("content-type") ?? "").startsWith("text/html");
 
-  const renamed = (chunk: unknown, encoding: unknown): Buffer => {
+  const renameInChunk = (chunk: unknown, encoding: unknown): Buffer => {
     const bytes = toBytes(chunk, encoding);
     return isHtml() ? rename.chunk(bytes) : bytes;
   };
@@ -24,7 +24,7 @@ export function carryStyleAttributes(res: ServerResponse): void {
     const callback = [encoding, done].find((argument) => typeof argument === "function") as
       | (() => void)
       | undefined;
-    const flowing = write(renamed(chunk, encoding));
+    const flowing = write(renameInChunk(chunk, encoding));
     callback?.();
     return flowing;
   }) as typeof res.write;
@@ -34,7 +34,9 @@ export function carryStyleAttributes(res: ServerResponse): void {
       | undefined;
     if (callback !== undefined) res.once("finish", callback);
     const last =
-      chunk === undefined || chunk === null || typeof chunk === "function" ? null : renamed(chunk, encoding);
+      chunk === undefined || chunk === null || typeof chunk === "function"
+        ? null
+        : renameInChunk(chunk, encoding);
     const rest = Buffer.concat([last ?? Buffer.alloc(0), rename.rest()]);
     return rest.length === 0 ? end() : end(rest);
   }) as typeof res.end;
@@ -48,10 +50,10 @@ function toBytes(chunk: unknown, encoding: unknown): Buffer {
 
 /** Replaces text in a stream. The possible start of a match waits for the next piece. */
 export function createRenamer() {
-  let held: Buffer = Buffer.alloc(0);
+  let pendingBytes: Buffer = Buffer.alloc(0);
   return {
     chunk(piece: Buffer): Buffer {
-      const bytes = held.length === 0 ? piece : Buffer.concat([held, piece]);
+      const bytes = pendingBytes.length === 0 ? piece : Buffer.concat([pendingBytes, piece]);
       for (
         let at = bytes.indexOf(styleAttribute);
         at >= 0;
@@ -59,20 +61,20 @@ export function createRenamer() {
       ) {
         renamedAttribute.copy(bytes, at);
       }
-      const keep = beginningAtEnd(bytes);
-      held = bytes.subarray(bytes.length - keep);
+      const keep = measurePartialMatch(bytes);
+      pendingBytes = bytes.subarray(bytes.length - keep);
       return bytes.subarray(0, bytes.length - keep);
     },
     rest(): Buffer {
-      const last = held;
-      held = Buffer.alloc(0);
+      const last = pendingBytes;
+      pendingBytes = Buffer.alloc(0);
       return last;
     },
   };
 }
 
 /** How many of the last bytes can be the start of a match. */
-function beginningAtEnd(bytes: Buffer): number {
+function measurePartialMatch(bytes: Buffer): number {
   for (let count = Math.min(styleAttribute.length - 1, bytes.length); count > 0; count -= 1) {
     if (bytes.subarray(bytes.length - count).equals(styleAttribute.subarray(0, count))) return count;
   }

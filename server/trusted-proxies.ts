@@ -9,7 +9,7 @@ export type ProxySettings = {
 };
 
 /** @returns a function that says how many of our proxies a request has passed. */
-export function createHopsOf({
+export function createHopCounter({
   trustedHops,
   proxyAddresses,
 }: ProxySettings): (req: IncomingMessage) => number {

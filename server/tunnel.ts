@@ -15,7 +15,7 @@ const onlyWithKey = {
 const handshakeMs = 10_000;
 
 /** The signed texts of `forwarded.ts` contain spaces, so none of them reveals this one. */
-const keyOf = (sign: Sign): Buffer => Buffer.from(sign("tunnel"), "hex");
+const deriveTunnelKey = (sign: Sign): Buffer => Buffer.from(sign("tunnel"), "hex");
 
 /** Lets a server accept tunnels, and answer the requests in them like all others. */
 export function acceptTunnels(server: Server, signature: () => Sign | null): void {
@@ -24,7 +24,7 @@ export function acceptTunnels(server: Server, signature: () => Sign | null): voi
     handshakeTimeout: handshakeMs,
     pskCallback() {
       const sign = signature();
-      return sign === null ? null : keyOf(sign);
+      return sign === null ? null : deriveTunnelKey(sign);
     },
   });
   tls.on("tlsClientError", (_, socket) => socket.destroy());
@@ -86,7 +86,7 @@ function openTunnel(
     const options: ConnectionOptions = {
       ...onlyWithKey,
       socket,
-      pskCallback: () => ({ identity: "snapkeep", psk: keyOf(sign) }),
+      pskCallback: () => ({ identity: "snapkeep", psk: deriveTunnelKey(sign) }),
       checkServerIdentity: () => undefined,
     };
     const secure = connect(options, () => settle(null, secure)).on("error", settle);

@@ -10,7 +10,10 @@ const statuses: Record<string, number> = {
   ERR_HTTP_REQUEST_TIMEOUT: 408,
 };
 
-const headOf = (status: number, headers: Readonly<Record<string, string | number>> = {}): string =>
+const formatResponseHead = (
+  status: number,
+  headers: Readonly<Record<string, string | number>> = {},
+): string =>
   [
     `HTTP/1.1 ${status} ${STATUS_CODES[status]}`,
     ...Object.entries(headers).map(([name, value]) => `${name}: ${value}`),
@@ -25,7 +28,7 @@ export function answerUnreadable(
   // In the middle of a response, another one would look like a part of its body.
   const isResponding = socket._httpMessage?.headersSent === true;
   if (code !== "HPE_HEADER_OVERFLOW" || isResponding) {
-    if (socket.writable && !isResponding) socket.write(headOf(statuses[code] ?? 400));
+    if (socket.writable && !isResponding) socket.write(formatResponseHead(statuses[code] ?? 400));
     socket.destroy();
     return;
   }
@@ -38,6 +41,8 @@ export function answerUnreadable(
     retryable: false,
     requestId: newRequestId(),
   });
-  socket.end(`${headOf(status, { ...headers, "content-length": Buffer.byteLength(body) })}${body}`);
+  socket.end(
+    `${formatResponseHead(status, { ...headers, "content-length": Buffer.byteLength(body) })}${body}`,
+  );
   setTimeout(() => socket.destroy(), lingerMs).unref();
 }

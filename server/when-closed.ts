@@ -9,7 +9,7 @@ export const isClosed = (res: ServerResponse): boolean => res.destroyed || res.r
  * during an earlier `await`, and a pipelined response that still waits for its turn never gets that event.
  * @returns a function that cancels the call
  */
-export function whenClosed(res: ServerResponse, release: () => void): () => void {
+export function onResponseClosed(res: ServerResponse, release: () => void): () => void {
   const emitters: EventEmitter[] = [res, res.req.socket];
   function cancel(): void {
     for (const emitter of emitters.splice(0)) emitter.off("close", onClose);
