@@ -1,6 +1,6 @@
 import type { Metadata, Viewport } from "next";
 import type { ReactNode } from "react";
-import { requestNonce } from "./_server/request.ts";
+import { readRequestNonce } from "./_server/request.ts";
 import { getRuntime } from "./_server/runtime.ts";
 import { RehearsalBanner } from "./_ui/status/rehearsal-banner.tsx";
 import { RememberZone } from "./_ui/text/zone-choice.ts";
@@ -29,7 +29,7 @@ export const viewport: Viewport = {
 };
 
 export default async function RootLayout({ children }: { children: ReactNode }) {
-  const nonce = await requestNonce();
+  const nonce = await readRequestNonce();
   return (
     <html
       lang="en"

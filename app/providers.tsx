@@ -14,7 +14,7 @@ type Props = { nonce: string | undefined; nowMs: number; timeZone: string; child
 /** Styles, data, time, toasts and the dialog for a recent sign-in, for the console and the setup. */
 export function Providers({ nonce: ofResponse, nowMs, timeZone, children }: Props) {
   const [queryClient] = useState(createQueryClient);
-  const nonce = nonceOfDocument() ?? ofResponse;
+  const nonce = readDocumentNonce() ?? ofResponse;
   // The library that stops scrolling behind dialogs adds a style element and takes its nonce from here.
   if (nonce !== undefined) setNonce(nonce);
   return (
@@ -39,7 +39,7 @@ export function Providers({ nonce: ofResponse, nowMs, timeZone, children }: Prop
  * The browser keeps the policy of the document. A layout that the router loads later has the nonce of its own response,
  * with which the browser would block its styles.
  */
-function nonceOfDocument(): string | undefined {
+function readDocumentNonce(): string | undefined {
   if (typeof document === "undefined") return undefined;
   return document.querySelector<HTMLScriptElement>("script[nonce]")?.nonce;
 }

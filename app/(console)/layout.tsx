@@ -9,7 +9,7 @@ import { type RightsByPermission, ViewerProvider } from "#app/_client/viewer.tsx
 import { loadQuery } from "#app/_server/load-query.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { fullVersion } from "#app/_server/release.ts";
-import { requestNonce, requestZone } from "#app/_server/request.ts";
+import { readRequestNonce, requestZone } from "#app/_server/request.ts";
 import { requireViewer } from "#app/_server/session.ts";
 import { EarlyActsScript } from "#app/early-acts-script.tsx";
 import { Providers } from "#app/providers.tsx";
@@ -25,12 +25,12 @@ import { VersionProvider } from "./_shell/version.tsx";
 /** Every page of the console: requires a signed-in user and provides their permissions and the navigation. */
 export default async function ConsoleLayout({ children }: { children: ReactNode }) {
   const viewer = await requireViewer();
-  const nonce = await requestNonce();
+  const nonce = await readRequestNonce();
   const knownClusters = await loadClusters();
   return (
     <Providers nonce={nonce} nowMs={Date.now()} timeZone={await requestZone()}>
       <EarlyActsScript nonce={nonce} />
-      <ViewerProvider viewer={viewer} rights={rightsOf(viewer)}>
+      <ViewerProvider viewer={viewer} rights={buildViewerPermissions(viewer)}>
         <Prefetch queries={[datacentersQuery, worstVerdictsQuery, snapshotStatusQuery, newestRestoresQuery]}>
           <VersionProvider version={fullVersion}>
             <Shell {...knownClusters}>{children}</Shell>
@@ -58,7 +58,7 @@ async function loadClusters(): Promise<KnownClusters> {
 }
 
 /** The administrator has every permission, so that list is complete. */
-function rightsOf(viewer: Viewer): RightsByPermission {
+function buildViewerPermissions(viewer: Viewer): RightsByPermission {
   return Object.fromEntries(
     permissionsOfRole.administrator.map((permission) => {
       const reach = computeReach(viewer, permission);

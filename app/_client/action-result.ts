@@ -1,6 +1,6 @@
 import type { PublicError } from "#core/kernel/errors.ts";
 import { ApiError } from "./api.ts";
-import { answerOf } from "./sending.ts";
+import { awaitActionResponse } from "./sending.ts";
 import { explainUpgrade } from "./upgrade.ts";
 
 /** The result of every server action. Actions never throw, because Next.js would remove the error's message. */
@@ -13,6 +13,6 @@ export function unwrap<T>(result: ActionResult<T>): T {
 }
 
 /** `unwrap` for a promise. For changes, use `useAction`, which includes it. */
-export async function unwrapped<T>(result: Promise<ActionResult<T>>): Promise<T> {
-  return unwrap(await answerOf(result).catch(explainUpgrade));
+export async function unwrapAsync<T>(result: Promise<ActionResult<T>>): Promise<T> {
+  return unwrap(await awaitActionResponse(result).catch(explainUpgrade));
 }

@@ -4,8 +4,8 @@ import {
   keepPreviousData,
   queryOptions,
 } from "@tanstack/react-query";
-import { type ActionResult, unwrapped } from "./action-result.ts";
-import { pollInterval } from "./changes.ts";
+import { type ActionResult, unwrapAsync } from "./action-result.ts";
+import { choosePollInterval } from "./changes.ts";
 
 /** The key of a query: its topic in the stream of changes, its path below `/api/v1`, and its input. */
 export type ApiQueryKey = readonly [topic: string, path: string, input: object];
@@ -30,7 +30,7 @@ export function apiQuery<Answer>(
   return queryOptions<Answer, Error, Answer, ApiQueryKey>({
     queryKey: [topic, path, input],
     refetchInterval: ({ state }) =>
-      typeof every === "function" ? every(state.data) : every !== false && pollInterval(every),
+      typeof every === "function" ? every(state.data) : every !== false && choosePollInterval(every),
   });
 }
 
@@ -64,7 +64,7 @@ export function actionQuery<Answer>(
 ) {
   return queryOptions<Answer, Error, Answer, ApiQueryKey>({
     queryKey: [topic, operation, {}],
-    queryFn: () => unwrapped(action({})),
+    queryFn: () => unwrapAsync(action({})),
   });
 }
 

@@ -1,7 +1,7 @@
 import type { PublicError } from "#core/kernel/errors.ts";
 import { backgroundHeader } from "#core/platform/access/names.ts";
 import { noteServerTime, timeHeader } from "./server-clock.ts";
-import { endSession, sessionEnded } from "./session-end.ts";
+import { handleSessionEnd, sessionEnded } from "./session-end.ts";
 
 /** An error from the server: its message for users, and the ID of the request in the log. */
 export class ApiError extends Error {
@@ -28,7 +28,7 @@ export const isGone = (error: unknown): boolean => error instanceof ApiError && 
 
 let answeredMs = Date.now();
 /** When Snapkeep last sent data, at first with the page. Unlike a monotonic clock, the date counts a laptop's sleep. */
-export const lastAnswerMs = (): number => answeredMs;
+export const getLastResponseMs = (): number => answeredMs;
 
 type Problem = Partial<{
   code: PublicError["code"];
@@ -56,11 +56,14 @@ export async function getJson<T>(path: string, init: GetInit = {}): Promise<T> {
     ...(init.signal === undefined ? {} : { signal: init.signal }),
   }).catch(async (cause: unknown) => {
     if (cause instanceof DOMException && cause.name === "AbortError") throw cause;
-    throw cause instanceof TypeError && (await isRedirecting()) ? redirected() : unreachable();
+    throw cause instanceof TypeError && (await isRedirecting())
+      ? createRedirectedError()
+      : createUnreachableError();
   });
-  if (response.redirected && !response.headers.get("content-type")?.includes("json")) throw redirected();
+  if (response.redirected && !response.headers.get("content-type")?.includes("json"))
+    throw createRedirectedError();
   if (init.signedOutIsFine !== true) {
-    if (response.status === 401) endSession();
+    if (response.status === 401) handleSessionEnd();
     else if (sessionEnded.get()) sessionEnded.set(false);
   }
   if (!response.ok) throw await toApiError(response);
@@ -78,7 +81,7 @@ const sessionCheckMs = 10_000;
 export const checkSession = (): Promise<ApiError | null> =>
   getJson(sessionPath, { signal: AbortSignal.timeout(sessionCheckMs) }).then(
     () => null,
-    (error: unknown) => (error instanceof ApiError ? error : unreachable()),
+    (error: unknown) => (error instanceof ApiError ? error : createUnreachableError()),
   );
 
 /** Proxies limit addresses to 8 KB, but a key can have a longer name. Longer queries are sent as a body. */
@@ -101,12 +104,12 @@ async function isRedirecting(): Promise<boolean> {
   return response?.type === "opaqueredirect";
 }
 
-function redirected(): ApiError {
+function createRedirectedError(): ApiError {
   const message = "A proxy in front of Snapkeep redirected the request. Reload the page to sign in again.";
   return new ApiError({ code: "internal", message, retryable: false, requestId: "" });
 }
 
-function unreachable(): ApiError {
+function createUnreachableError(): ApiError {
   return new ApiError({
     code: "internal",
     message: navigator.onLine ? "Snapkeep isn't responding." : "This device is offline.",
@@ -116,7 +119,7 @@ function unreachable(): ApiError {
 }
 
 /** The error with which the server has refused an action. Next throws the body of that response as a message. */
-export function refusalIn({ message }: Error): ApiError | null {
+export function parseActionRejection({ message }: Error): ApiError | null {
   try {
     const { code, detail, requestId, retryable = false } = JSON.parse(message) as Problem;
     if (code === undefined || detail === undefined || requestId === undefined) return null;

@@ -19,14 +19,14 @@ let isStreaming = typeof navigator !== "undefined" && "locks" in navigator;
 const changedAt = new Map<string, number>();
 
 /** The polling interval: at least a minute while the server reports changes, else `ms`. */
-export const pollInterval = (ms: number): number => (isStreaming ? Math.max(ms, leastMs) : ms);
+export const choosePollInterval = (ms: number): number => (isStreaming ? Math.max(ms, leastMs) : ms);
 
-const changedWithin = (ms: number): string[] =>
+const listRecentlyChangedTopics = (ms: number): string[] =>
   [...changedAt].filter(([, atMs]) => atMs >= performance.now() - ms).map(([topic]) => topic);
 
 /** Loads data again that changed while another page was loading. */
 export function reloadMissedChanges(client: QueryClient): void {
-  for (const topic of changedWithin(pageLoadMs)) void reload(client, topic);
+  for (const topic of listRecentlyChangedTopics(pageLoadMs)) void reloadTopic(client, topic);
 }
 
 /**
@@ -38,9 +38,9 @@ export function followChanges(client: QueryClient): () => void {
   const channel = new BroadcastChannel(name);
   const stop = new AbortController();
   let hasStream = false;
-  let timeout = setTimeout(() => receive(null), firstMessageMs);
+  let timeout = setTimeout(() => handleMessage(null), firstMessageMs);
 
-  function receive(message: string | null): void {
+  function handleMessage(message: string | null): void {
     clearTimeout(timeout);
     if (message === null) {
       // Loads everything that could have changed, and polls from now on.
@@ -49,20 +49,20 @@ export function followChanges(client: QueryClient): () => void {
       return;
     }
     isStreaming = true;
-    timeout = setTimeout(() => receive(null), silentMs);
+    timeout = setTimeout(() => handleMessage(null), silentMs);
     for (const topic of message.split(" ")) {
       if (topic !== heartbeat) changedAt.set(topic, performance.now());
-      void reload(client, topic);
+      void reloadTopic(client, topic);
     }
   }
 
   const broadcast = (message: string | null) => {
-    receive(message);
+    handleMessage(message);
     channel.postMessage(message);
   };
   channel.onmessage = ({ data }) => {
-    if (typeof data !== "number") receive(data);
-    else if (hasStream) channel.postMessage([heartbeat, ...changedWithin(data)].join(" "));
+    if (typeof data !== "number") handleMessage(data);
+    else if (hasStream) channel.postMessage([heartbeat, ...listRecentlyChangedTopics(data)].join(" "));
   };
   // A new tab announces how old its data may be.
   channel.postMessage(performance.now());
@@ -113,7 +113,7 @@ const reloading = new Set<string>();
 const reloadAfterwards = new Set<string>();
 
 /** Frequent changes must not cancel requests in progress again and again. */
-async function reload(client: QueryClient, topic: string): Promise<void> {
+async function reloadTopic(client: QueryClient, topic: string): Promise<void> {
   if (reloading.has(topic)) {
     reloadAfterwards.add(topic);
     return;
@@ -123,5 +123,5 @@ async function reload(client: QueryClient, topic: string): Promise<void> {
   const refetchType = document.hidden ? "none" : "active";
   await client.invalidateQueries({ queryKey: [topic], refetchType });
   reloading.delete(topic);
-  if (reloadAfterwards.delete(topic)) await reload(client, topic);
+  if (reloadAfterwards.delete(topic)) await reloadTopic(client, topic);
 }

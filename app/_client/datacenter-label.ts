@@ -7,7 +7,7 @@ const inThisBrowser: LabelStore = {};
  * The browser has one page, but the server renders for several users at once, so server/main.ts provides a separate
  * store for each request.
  */
-function labelStore(): LabelStore {
+function getLabelStore(): LabelStore {
   const requests = (globalThis as Record<symbol, unknown>)[Symbol.for("snapkeep.request")];
   return (requests as { getStore: () => LabelStore | undefined } | undefined)?.getStore() ?? inThisBrowser;
 }
@@ -22,7 +22,7 @@ export type KnownClusters = {
 
 /** Call it before any label is rendered. */
 export function noteClusters({ clusters, hasOthers, removed }: KnownClusters): void {
-  const store = labelStore();
+  const store = getLabelStore();
   // A cluster that is removed while the page is open keeps its last name, too.
   store.lastNames ??= new Map(removed.map(({ clusterId, clusterName }) => [clusterId, clusterName]));
   const { lastNames } = store;
@@ -33,4 +33,4 @@ export function noteClusters({ clusters, hasOthers, removed }: KnownClusters): v
 }
 
 /** `production/dc1` if there is more than one cluster, and otherwise `dc1`. */
-export const datacenterLabel: LabelOf = (dc) => labelStore().labelOf?.(dc) ?? dc.datacenter;
+export const formatDatacenterLabel: LabelOf = (dc) => getLabelStore().labelOf?.(dc) ?? dc.datacenter;

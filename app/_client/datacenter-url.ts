@@ -1,6 +1,6 @@
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
-import { fieldParam, oneOf, textParam } from "./url-params.ts";
+import { createEnumParam, fieldParam, textParam } from "./url-params.ts";
 import { withQuery } from "./with-query.ts";
 
 /** The periods of the timeline. The first is the default. */
@@ -9,8 +9,8 @@ export type Period = (typeof periods)[number];
 
 /** The state of a datacenter's page: the period, the key whose history is shown, and the picked snapshot and row. */
 export const datacenterParams = {
-  since: oneOf(periods),
-  only: oneOf(["losses"] as const),
+  since: createEnumParam(periods),
+  only: createEnumParam(["losses"] as const),
   key: fieldParam,
   snapshot: textParam,
   row: textParam,
@@ -24,20 +24,22 @@ export type DatacenterUrl = {
   row: string | null;
 };
 
-export const timelineHref = (dc: Datacenter, url: Partial<DatacenterUrl>): string =>
+export const buildTimelineHref = (dc: Datacenter, url: Partial<DatacenterUrl>): string =>
   withQuery(buildDatacenterHref(dc), url);
 
 /** The parameters of `/comparisons` and `/keys`, whose contents have moved to the datacenter's page. */
 export const formerParams = {
   cluster: textParam,
   datacenter: textParam,
-  since: oneOf(periods),
+  since: createEnumParam(periods),
   name: fieldParam,
 };
 type FormerUrl = { cluster: string | null; datacenter: string | null; since: Period | null; name: string };
 
 /** Where such an address leads. Without a datacenter, that is the overview. */
-export function formerHref({ cluster, datacenter, since, name }: FormerUrl): string {
+export function resolveLegacyHref({ cluster, datacenter, since, name }: FormerUrl): string {
   const url = { since, key: name };
-  return cluster && datacenter ? timelineHref({ clusterId: cluster, datacenter }, url) : withQuery("/", url);
+  return cluster && datacenter
+    ? buildTimelineHref({ clusterId: cluster, datacenter }, url)
+    : withQuery("/", url);
 }

@@ -1,4 +1,4 @@
-import { type ActionResult, unwrapped } from "./action-result.ts";
+import { type ActionResult, unwrapAsync } from "./action-result.ts";
 import { getJson } from "./api.ts";
 import type { apiQuery } from "./api-query.ts";
 
@@ -21,7 +21,7 @@ export function fetchSaved<Answer>(
     );
     const answer =
       typeof source === "function"
-        ? unwrapped(source({}))
+        ? unwrapAsync(source({}))
         : getJson<Answer>(`/api/v1${source.queryKey[1]}`, { signal });
     answer.then(resolve, reject);
   });

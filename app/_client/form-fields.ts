@@ -4,7 +4,7 @@ const controls =
   "input:not([type=hidden],[type=file],[hidden]),textarea,[aria-haspopup=listbox],[role=radio]";
 
 /** The fields of a page or a dialog, with the labels that users see. */
-export function fieldsIn(scope: Element): FormField[] {
+export function readFormFields(scope: Element): FormField[] {
   return [...scope.querySelectorAll<HTMLInputElement>(controls)].map((element) => {
     const { type, labels, ariaLabel, ariaChecked, ariaHasPopup, textContent } = element;
     const label = ariaLabel ?? labels?.[0]?.textContent ?? textContent;
@@ -20,4 +20,4 @@ export function fieldsIn(scope: Element): FormField[] {
 }
 
 export const openDialogs = (): Element[] => [...document.querySelectorAll("[role=dialog][aria-modal]")];
-export const titleOf = (dialog: Element): string => dialog.querySelector("h2")?.textContent ?? "";
+export const readDialogTitle = (dialog: Element): string => dialog.querySelector("h2")?.textContent ?? "";

@@ -18,15 +18,15 @@ export function findConflict<Values extends Record<string, unknown>>(
   );
   if (undone.length === 0) return null;
   const error = new Error(
-    `These settings were changed while the form was open (${undone.map(shortEditText).join(", ")}). Nothing was saved. The form now has these changes, except where you changed the same value. Check it, then save again.`,
+    `These settings were changed while the form was open (${undone.map(formatShortEdit).join(", ")}). Nothing was saved. The form now has these changes, except where you changed the same value. Check it, then save again.`,
   );
   return { error, merged: merge(versions) as Values };
 }
 
 /** A value can be a whole certificate. */
-const shortened = (text: string): string => (text.length > 200 ? `${text.slice(0, 40)}…` : text);
-const shortEditText: typeof formatAuditEdit = ({ label, before, after }) =>
-  formatAuditEdit({ label, before: before && shortened(before), after: shortened(after) });
+const truncateValue = (text: string): string => (text.length > 200 ? `${text.slice(0, 40)}…` : text);
+const formatShortEdit: typeof formatAuditEdit = ({ label, before, after }) =>
+  formatAuditEdit({ label, before: before && truncateValue(before), after: truncateValue(after) });
 
 function merge({ opened, typed, saved }: Versions<unknown>): unknown {
   if (JSON.stringify(typed) === JSON.stringify(opened)) return saved;

@@ -1,9 +1,9 @@
 import { type MutationOptions, QueryClient } from "@tanstack/react-query";
 import { ApiError, getJson } from "./api.ts";
 import type { ApiQueryKey } from "./api-query.ts";
-import { pollInterval } from "./changes.ts";
+import { choosePollInterval } from "./changes.ts";
 import { withConfirmation } from "./confirmation.ts";
-import { inTurn } from "./sending.ts";
+import { sendAfterPendingActions } from "./sending.ts";
 import { withQuery } from "./with-query.ts";
 
 const freshMs = 2_000;
@@ -16,9 +16,9 @@ class ConfirmingClient extends QueryClient {
     const { mutationFn } = defaulted;
     // The library passes its own result through here again.
     if (mutationFn === undefined || defaulted === options) return defaulted;
-    const confirming: typeof mutationFn = (...input) =>
-      withConfirmation(() => inTurn(() => mutationFn(...input)));
-    return { ...defaulted, mutationFn: confirming };
+    const mutateWithConfirmation: typeof mutationFn = (...input) =>
+      withConfirmation(() => sendAfterPendingActions(() => mutationFn(...input)));
+    return { ...defaulted, mutationFn: mutateWithConfirmation };
   }
 }
 
@@ -34,7 +34,7 @@ export function createQueryClient(): QueryClient {
           return getJson(withQuery(`/api/v1${path}`, { ...input, ...page }), { signal });
         },
         // Data from the server-rendered page is valid until the server reports a change.
-        staleTime: () => pollInterval(freshMs),
+        staleTime: () => choosePollInterval(freshMs),
         refetchOnWindowFocus: true,
         // By default, the library pauses without an error while the browser says that it is offline.
         networkMode: "always",

@@ -6,7 +6,11 @@ import { withQuery } from "./with-query.ts";
  * Compare with now: compares a snapshot with a datacenter, by default its own, and lists what can be restored from it.
  * @param focus the change or search that the user came from. Without one, nothing is preselected.
  */
-export const differencesHref = (snapshotId: string, dc?: Datacenter, focus: DifferenceFocus = {}): string =>
+export const buildDifferencesHref = (
+  snapshotId: string,
+  dc?: Datacenter,
+  focus: DifferenceFocus = {},
+): string =>
   withQuery("/comparisons", {
     a: snapshotId,
     b: "live",
@@ -17,5 +21,5 @@ export const differencesHref = (snapshotId: string, dc?: Datacenter, focus: Diff
   });
 
 /** The ways to restore from a snapshot. */
-export const waysHref = (snapshotId: string): string =>
+export const buildRestoreOptionsHref = (snapshotId: string): string =>
   `/snapshots/${encodeURIComponent(snapshotId)}/restore`;

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { AppError, type ErrorCode } from "#core/kernel/errors.ts";
 import { toProblem } from "#core/kernel/problem.ts";
 import { createQueryClient } from "./query-client.ts";
-import { answerOf } from "./sending.ts";
+import { awaitActionResponse } from "./sending.ts";
 
 const mutate = (mutationFn: () => Promise<unknown>) =>
   new MutationObserver(createQueryClient(), { mutationFn }).mutate();
@@ -36,7 +36,7 @@ it.each([
 ])("an action ends at once if %s", async (_, onLine, error, words) => {
   vi.stubGlobal("navigator", { onLine });
   onlineManager.setOnline(onLine);
-  await expect(mutate(() => answerOf(Promise.reject(error)))).rejects.toThrow(words);
+  await expect(mutate(() => awaitActionResponse(Promise.reject(error)))).rejects.toThrow(words);
 });
 
 it.each([
@@ -44,7 +44,7 @@ it.each([
   ["late", 60_000, "/restores/new", 0],
   ["after the user has gone back", 1_000, "/", 0],
 ])("decides whether to send an action if the one before it ends %s", async (_, afterMs, path, sent) => {
-  void answerOf(new Promise((resolve) => setTimeout(resolve, afterMs)));
+  void awaitActionResponse(new Promise((resolve) => setTimeout(resolve, afterMs)));
   const send = vi.fn(async () => "sent");
   const result = mutate(send).catch((error: Error) => error.message);
   await vi.advanceTimersByTimeAsync(1);

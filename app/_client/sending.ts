@@ -1,5 +1,5 @@
 // An action is sent now or fails now. One that waited could run after its user has given up and done something else.
-import { refusalIn } from "./api.ts";
+import { parseActionRejection } from "./api.ts";
 import { isUpgradeError } from "./upgrade.ts";
 
 /** An action may have reached Snapkeep, but its result didn't come back. */
@@ -20,7 +20,7 @@ const unanswered = new Map<Promise<unknown>, string>();
 const turnMs = 10_000;
 
 /** Waits for the response to an action that was just called, and says what it means if there is none. */
-export async function answerOf<T>(action: Promise<T>): Promise<T> {
+export async function awaitActionResponse<T>(action: Promise<T>): Promise<T> {
   const wasOffline = navigator.onLine === false;
   unanswered.set(action, location.pathname);
   try {
@@ -31,7 +31,7 @@ export async function answerOf<T>(action: Promise<T>): Promise<T> {
     const isNetwork = error instanceof TypeError;
     if (isNetwork && wasOffline)
       throw new Error("This device is offline, so nothing was sent. Try again when it is online.");
-    const refusal = error instanceof Error ? refusalIn(error) : null;
+    const refusal = error instanceof Error ? parseActionRejection(error) : null;
     // With any other code, the server has refused the request before the action began.
     if (refusal !== null && refusal.code !== "internal" && refusal.code !== "outcome_unknown") throw refusal;
     const words = isNetwork || !(error instanceof Error) ? "" : ` (${(refusal ?? error).message})`;
@@ -47,13 +47,14 @@ export async function answerOf<T>(action: Promise<T>): Promise<T> {
 const isRedirect = (error: unknown): boolean => error instanceof Error && error.message === "NEXT_REDIRECT";
 
 /** Next sends one action at a time, and would keep this one for as long as an earlier one hangs. */
-export async function inTurn<T>(send: () => Promise<T>): Promise<T> {
+export async function sendAfterPendingActions<T>(send: () => Promise<T>): Promise<T> {
   const page = location.pathname;
-  const earlier = () => [...unanswered].flatMap(([action, path]) => (path === page ? [action] : []));
-  if (earlier().length === 0) return send();
+  const listPendingActions = () =>
+    [...unanswered].flatMap(([action, path]) => (path === page ? [action] : []));
+  if (listPendingActions().length === 0) return send();
   const late = new Promise<"late">((resolve) => setTimeout(resolve, turnMs, "late"));
-  while (earlier().length > 0) {
-    const ended = await Promise.race([Promise.allSettled(earlier()), late]);
+  while (listPendingActions().length > 0) {
+    const ended = await Promise.race([Promise.allSettled(listPendingActions()), late]);
     if (ended === "late" || location.pathname !== page)
       throw new Error(
         "This action wasn't sent, because an earlier action is still waiting for a response. Try again, or reload the page.",

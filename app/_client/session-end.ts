@@ -7,7 +7,7 @@ export const sessionEnded = createStore(false);
 const reasonsToStay = [holdsText];
 
 /** Keeps the page open after the end of the session for as long as leaving it would lose something. */
-export function stayWhile(reason: () => boolean): void {
+export function keepPageOpenWhile(reason: () => boolean): void {
   reasonsToStay.push(reason);
 }
 
@@ -30,7 +30,7 @@ function holdsText(): boolean {
 /**
  * Opens the sign-in page, which leads back here. If that would lose something, the page stays open and shows what to do.
  */
-export function endSession(): void {
+export function handleSessionEnd(): void {
   if (window.location.pathname === "/sign-in") return;
   if (reasonsToStay.some((applies) => applies())) {
     sessionEnded.set(true);

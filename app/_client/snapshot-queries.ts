@@ -8,7 +8,7 @@ import type {
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import type { ChangeAnswer } from "#core/inspect/changes/contract.ts";
 import { apiListQuery, apiPath, apiQuery } from "./api-query.ts";
-import { pollInterval } from "./changes.ts";
+import { choosePollInterval } from "./changes.ts";
 import { isInProgress } from "./snapshot-facts.ts";
 
 const busyMs = 1_000;
@@ -18,7 +18,7 @@ const quietMs = 5_000;
 export const snapshotListQuery = (input: ListInput) =>
   apiListQuery<SnapshotPage>("snapshots", "/snapshots", {
     input,
-    every: (page) => (page?.rows.some(isInProgress) ? busyMs : pollInterval(quietMs)),
+    every: (page) => (page?.rows.some(isInProgress) ? busyMs : choosePollInterval(quietMs)),
   });
 
 export const latestSnapshotsQuery = snapshotListQuery({ limit: 5 });
@@ -29,21 +29,21 @@ export const snapshotDetailQuery = (id: string) =>
     every: (row) => {
       if (row !== undefined && isInProgress(row)) return 500;
       // Any user can start to download its archive.
-      return row !== undefined && isRemoteOnly(row) ? busyMs : pollInterval(10_000);
+      return row !== undefined && isRemoteOnly(row) ? busyMs : choosePollInterval(10_000);
     },
   });
 
 /** Changes since the previous snapshot. Available some seconds after the snapshot. */
 export const snapshotChangeQuery = (id: string) =>
   apiQuery<ChangeAnswer>("snapshots", apiPath`/snapshots/${id}/changes`, {
-    every: (answer) => (answer?.change === null ? pollInterval(quietMs) : false),
+    every: (answer) => (answer?.change === null ? choosePollInterval(quietMs) : false),
   });
 
 /** Snapshots in progress. */
-export const runningSnapshots = (status: SnapshotStatus | undefined): SnapshotRow[] =>
+export const filterRunningSnapshots = (status: SnapshotStatus | undefined): SnapshotRow[] =>
   status?.recent.filter(isInProgress) ?? [];
 
 /** Every page loads it. */
 export const snapshotStatusQuery = apiQuery<SnapshotStatus>("snapshots", "/snapshots/status", {
-  every: (status) => (runningSnapshots(status).length > 0 ? busyMs : pollInterval(quietMs)),
+  every: (status) => (filterRunningSnapshots(status).length > 0 ? busyMs : choosePollInterval(quietMs)),
 });

@@ -1,5 +1,5 @@
 import type { Query, QueryClient } from "@tanstack/react-query";
-import { ApiError, checkSession, lastAnswerMs } from "./api.ts";
+import { ApiError, checkSession, getLastResponseMs } from "./api.ts";
 
 /** Why the page may be out of date, and when its data was last known to be current. */
 export type Staleness = { reason: string; sinceMs: number };
@@ -24,17 +24,20 @@ const isFailedReload = ({ data, error }: Loaded): boolean =>
   data !== undefined && error !== null && (!(error instanceof ApiError) || refusals.includes(error.code));
 
 /** The error that a panel shows itself. If it only couldn't reload its data, the page's banner says so for all panels. */
-export const panelError = (query: Loaded): Error | null => (isFailedReload(query) ? null : query.error);
+export const pickPanelError = (query: Loaded): Error | null => (isFailedReload(query) ? null : query.error);
 
 const failedReloads = { type: "active", predicate: ({ state }: Query) => isFailedReload(state) } as const;
 
 /** Reports every few seconds whether the page is out of date, and loads its data again as soon as that works. */
-export function watchStaleness(client: QueryClient, report: (found: Staleness | null) => void): () => void {
+export function watchStaleness(
+  client: QueryClient,
+  report: (staleness: Staleness | null) => void,
+): () => void {
   let silence: Staleness | null = null;
   let isChecking = false;
 
   async function check(): Promise<void> {
-    const sinceMs = lastAnswerMs();
+    const sinceMs = getLastResponseMs();
     const error = await checkSession();
     // Requests from the time of the silence may never end, so this replaces them.
     if (error === null && silence !== null) void client.invalidateQueries();
@@ -42,27 +45,27 @@ export function watchStaleness(client: QueryClient, report: (found: Staleness | 
     silence = error === null ? null : { reason: error.message, sinceMs };
   }
 
-  function oldestFailure(): Staleness | null {
+  function findOldestFailure(): Staleness | null {
     const failures = client
       .getQueryCache()
       .findAll(failedReloads)
       .map(({ state }) => ({ reason: state.error?.message ?? "", sinceMs: state.dataUpdatedAt }));
-    return failures.sort((one, other) => one.sinceMs - other.sinceMs)[0] ?? null;
+    return failures.sort((failure, other) => failure.sinceMs - other.sinceMs)[0] ?? null;
   }
 
-  async function round(): Promise<void> {
+  async function checkAndReport(): Promise<void> {
     if (isChecking || document.hidden) return;
     isChecking = true;
-    const isQuiet = Math.abs(Date.now() - lastAnswerMs()) >= quietMs;
-    if (isQuiet || !navigator.onLine || silence !== null || oldestFailure() !== null) await check();
+    const isQuiet = Math.abs(Date.now() - getLastResponseMs()) >= quietMs;
+    if (isQuiet || !navigator.onLine || silence !== null || findOldestFailure() !== null) await check();
     isChecking = false;
-    report(silence ?? oldestFailure());
+    report(silence ?? findOldestFailure());
   }
 
   const stop = new AbortController();
-  const timer = setInterval(() => void round(), roundMs);
+  const timer = setInterval(() => void checkAndReport(), roundMs);
   for (const type of ["offline", "online", "visibilitychange"])
-    window.addEventListener(type, () => void round(), { signal: stop.signal });
+    window.addEventListener(type, () => void checkAndReport(), { signal: stop.signal });
   return () => {
     clearInterval(timer);
     stop.abort();

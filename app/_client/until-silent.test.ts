@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { untilSilent } from "./until-silent.ts";
+import { streamUntilSilent } from "./until-silent.ts";
 
 async function read(end: () => Promise<unknown>, silentMs: number): Promise<number[]> {
   async function* stream() {
@@ -7,7 +7,7 @@ async function read(end: () => Promise<unknown>, silentMs: number): Promise<numb
     await end();
   }
   const items: number[] = [];
-  for await (const item of untilSilent(stream(), silentMs)) items.push(item);
+  for await (const item of streamUntilSilent(stream(), silentMs)) items.push(item);
   return items;
 }
 

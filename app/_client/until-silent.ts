@@ -1,5 +1,8 @@
 /** Passes on the items of a stream, and ends if none arrives in time. A broken connection can stay open for minutes. */
-export async function* untilSilent<Item>(items: AsyncIterable<Item>, silentMs: number): AsyncGenerator<Item> {
+export async function* streamUntilSilent<Item>(
+  items: AsyncIterable<Item>,
+  silentMs: number,
+): AsyncGenerator<Item> {
   const iterator = items[Symbol.asyncIterator]();
   for (;;) {
     let timer: ReturnType<typeof setTimeout> | undefined;

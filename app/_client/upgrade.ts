@@ -1,5 +1,5 @@
 "use client";
-import { type FormField, fieldsIn, openDialogs, titleOf } from "./form-fields.ts";
+import { type FormField, openDialogs, readDialogTitle, readFormFields } from "./form-fields.ts";
 import { createStore } from "./store.ts";
 
 /** The next version of Snapkeep reads this, so only add to it. `value` is null for a secret. */
@@ -40,11 +40,11 @@ const isSecret = ({ element, label, isText, value }: FormField): boolean =>
 const isWanted = ({ element, isText }: FormField): boolean =>
   isText || element.closest("form:not(:has([data-variant^=danger]))") !== null;
 
-const keptOf = (scope: Element): KeptField[] =>
-  fieldsIn(scope).flatMap((field, at, all) => {
+const captureFields = (scope: Element): KeptField[] =>
+  readFormFields(scope).flatMap((field, at, fields) => {
     const { label, value } = field;
     if (!isWanted(field) || (isSecret(field) && value === "")) return [];
-    const nth = all.slice(0, at).filter((one) => one.label === label).length;
+    const nth = fields.slice(0, at).filter((earlierField) => earlierField.label === label).length;
     return { label, nth, value: isSecret(field) ? null : value };
   });
 
@@ -53,15 +53,15 @@ export function keepInput(): void {
   const page = document.getElementById("page");
   if (page === null) return;
   const [dialog] = openDialogs();
-  const kept: KeptInput = {
+  const savedInput: KeptInput = {
     href: window.location.href,
-    page: keptOf(page),
-    dialog: dialog === undefined ? null : { title: titleOf(dialog), fields: keptOf(dialog) },
+    page: captureFields(page),
+    dialog: dialog === undefined ? null : { title: readDialogTitle(dialog), fields: captureFields(dialog) },
   };
   // React renders an error page again after it has removed the fields.
-  if (kept.page.length === 0 && kept.dialog === null) return;
+  if (savedInput.page.length === 0 && savedInput.dialog === null) return;
   try {
-    sessionStorage.setItem(keptInputKey, JSON.stringify(kept));
+    sessionStorage.setItem(keptInputKey, JSON.stringify(savedInput));
   } catch {
     // Browsers can forbid storage.
   }

@@ -1,6 +1,13 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { fieldParam, flagParam, numberParam, oneOf, someOf, textParam } from "./url-params.ts";
+import {
+  createEnumListParam,
+  createEnumParam,
+  fieldParam,
+  flagParam,
+  numberParam,
+  textParam,
+} from "./url-params.ts";
 
 const words = ["added", "changed", "removed"] as const;
 
@@ -17,8 +24,8 @@ it("values written to an address are read back unchanged", () => {
         expect(fieldParam.read(fieldParam.write(text))).toBe(text);
         expect(numberParam.read(numberParam.write(number))).toBe(number);
         expect(flagParam.read(flagParam.write(flag))).toBe(flag);
-        expect(oneOf(words).read(oneOf(words).write(word))).toBe(word);
-        expect(someOf(words).read(someOf(words).write(some))).toEqual(some);
+        expect(createEnumParam(words).read(createEnumParam(words).write(word))).toBe(word);
+        expect(createEnumListParam(words).read(createEnumListParam(words).write(some))).toEqual(some);
       },
     ),
   );
@@ -31,8 +38,8 @@ it("invalid values are ignored", () => {
     null,
   ]);
   expect([
-    oneOf(words).read("gone"),
-    someOf(words).read("gone,too"),
-    someOf(words).read("gone,added"),
+    createEnumParam(words).read("gone"),
+    createEnumListParam(words).read("gone,too"),
+    createEnumListParam(words).read("gone,added"),
   ]).toEqual([null, null, ["added"]]);
 });

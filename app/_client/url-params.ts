@@ -17,11 +17,11 @@ export function readParams<State extends object>(params: UrlParams<State>, query
   return Object.fromEntries(entries) as State;
 }
 
-const same = (text: string): string => text;
+const keepText = (text: string): string => text;
 
-export const textParam: UrlParam<string | null> = { read: same, write: same, otherwise: null };
+export const textParam: UrlParam<string | null> = { read: keepText, write: keepText, otherwise: null };
 /** For text fields, which are never null. */
-export const fieldParam: UrlParam<string> = { read: same, write: same, otherwise: "" };
+export const fieldParam: UrlParam<string> = { read: keepText, write: keepText, otherwise: "" };
 
 export const numberParam: UrlParam<number | null> = {
   read: (text) => (/^\d{1,15}$/.test(text) ? Number(text) : null),
@@ -33,14 +33,16 @@ const readFlag = (text: string): boolean | null => (text === "true" ? true : tex
 export const flagParam: UrlParam<boolean | null> = { read: readFlag, write: String, otherwise: null };
 export const offParam: UrlParam<boolean> = { read: readFlag, write: String, otherwise: false };
 
-export function oneOf<const Word extends string>(words: readonly Word[]): UrlParam<Word | null> {
-  return { read: (text) => words.find((word) => word === text) ?? null, write: same, otherwise: null };
+export function createEnumParam<const Word extends string>(words: readonly Word[]): UrlParam<Word | null> {
+  return { read: (text) => words.find((word) => word === text) ?? null, write: keepText, otherwise: null };
 }
 
-export function someOf<const Word extends string>(words: readonly Word[]): UrlParam<Word[] | null> {
+export function createEnumListParam<const Word extends string>(
+  words: readonly Word[],
+): UrlParam<Word[] | null> {
   const read = (text: string) => {
-    const named = text.split(",").flatMap((part) => words.find((word) => word === part) ?? []);
-    return named.length === 0 && text !== "" ? null : named;
+    const validValues = text.split(",").flatMap((part) => words.find((word) => word === part) ?? []);
+    return validValues.length === 0 && text !== "" ? null : validValues;
   };
   return { read, write: (chosen) => chosen.join(","), otherwise: null };
 }

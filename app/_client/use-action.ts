@@ -1,7 +1,7 @@
 "use client";
 
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { type ActionResult, unwrapped } from "./action-result.ts";
+import { type ActionResult, unwrapAsync } from "./action-result.ts";
 
 /**
  * Runs a server action for the user, then reloads all data on the page. Stays pending until the new data is shown.
@@ -19,7 +19,7 @@ export function useAction<Output, Input = void>(
     gcTime: 0,
     async mutationFn(input: Input) {
       if (check !== undefined) await check();
-      return unwrapped(act(input));
+      return unwrapAsync(act(input));
     },
     onSuccess: (output, input) => {
       onDone?.(output, input);

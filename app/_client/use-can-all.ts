@@ -1,10 +1,10 @@
 "use client";
 import type { Scope } from "#core/kernel/scope.ts";
 import type { AccessDecision } from "#core/platform/access/contract.ts";
-import { type Permission, useCan, useCanIn } from "./viewer.tsx";
+import { type Permission, useCan, useScopePermissionCheck } from "./viewer.tsx";
 
 /** `useCan` for several scopes, which all have to allow it. Without any, one allowed scope is enough. */
 export function useCanAll(permission: Permission, scopes: readonly Scope[] | undefined): AccessDecision {
-  const can = useCanIn(permission);
+  const can = useScopePermissionCheck(permission);
   return useCan(permission, scopes?.find((scope) => !can(scope)) ?? scopes?.[0]);
 }

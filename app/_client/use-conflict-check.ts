@@ -6,7 +6,7 @@ import { findConflict } from "./outdated-form.ts";
 type Form<Saved, Values> = {
   /** Loads what is saved now. undefined: it was removed, which the server reports when the form is saved. */
   fetchCurrent: (saved: Saved) => Promise<Saved | undefined>;
-  valuesOf: (saved: Saved) => Values;
+  toFormValues: (saved: Saved) => Values;
   typed: Values;
   onMerged: (merged: Values, current: Saved) => void;
 };
@@ -17,14 +17,14 @@ type Form<Saved, Values> = {
  */
 export function useConflictCheck<Saved, Values extends Record<string, unknown>>(
   opened: Saved | null,
-  { fetchCurrent, valuesOf, typed, onMerged }: Form<Saved, Values>,
+  { fetchCurrent, toFormValues, typed, onMerged }: Form<Saved, Values>,
 ) {
   const [saved, setSaved] = useState(opened);
   async function assertUnchanged(): Promise<void> {
     if (saved === null) return;
     const current = await fetchCurrent(saved);
     if (current === undefined) return;
-    const conflict = findConflict({ opened: valuesOf(saved), typed, saved: valuesOf(current) });
+    const conflict = findConflict({ opened: toFormValues(saved), typed, saved: toFormValues(current) });
     if (conflict === null) return;
     setSaved(current);
     onMerged(conflict.merged, current);

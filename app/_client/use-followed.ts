@@ -2,7 +2,7 @@
 
 import { type QueryKey, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import { untilSilent } from "./until-silent.ts";
+import { streamUntilSilent } from "./until-silent.ts";
 
 export type Results = [QueryKey, unknown][];
 
@@ -27,7 +27,7 @@ export function useFollowed() {
   async function follow({ id, queryKey, results }: Followed): Promise<void> {
     setFollowedId(id);
     try {
-      for await (const some of untilSilent(results, silentMs))
+      for await (const some of streamUntilSilent(results, silentMs))
         for (const [key, data] of some) client.setQueryData(key, data);
       await new Promise((resolve) => setTimeout(resolve, lateChangeMs));
       // That report has marked the state as outdated. Setting it again saves a request.

@@ -12,6 +12,6 @@ const typingPauseMs = 250;
 /** Describes a schedule that isn't saved yet. */
 export function useTimetable({ cron, timeZone }: Timetable): Preview | undefined {
   const table = useMemo(() => ({ cron, timeZone }), [cron, timeZone]);
-  const [asked] = useDebouncedValue(table, typingPauseMs);
-  return useQuery(timetableQuery(asked)).data;
+  const [debouncedTimetable] = useDebouncedValue(table, typingPauseMs);
+  return useQuery(timetableQuery(debouncedTimetable)).data;
 }

@@ -22,7 +22,7 @@ const ahead = createStore<string | null>(null);
 let writing: { timer: ReturnType<typeof setTimeout>; path: string } | null = null;
 let writtenMs = Number.NEGATIVE_INFINITY;
 
-const queryNow = (): string => new URLSearchParams(window.location.search).toString();
+const readQueryString = (): string => new URLSearchParams(window.location.search).toString();
 
 function stopWriting(): void {
   if (writing !== null) clearTimeout(writing.timer);
@@ -34,7 +34,7 @@ function write(how: How): void {
   const left = writing !== null && writing.path !== window.location.pathname;
   stopWriting();
   // Another page was opened meanwhile, or the address didn't change.
-  if (query === null || left || query === queryNow()) {
+  if (query === null || left || query === readQueryString()) {
     ahead.set(null);
     return;
   }
@@ -44,11 +44,11 @@ function write(how: How): void {
     if (how === "push") window.history.pushState(null, "", address);
     else window.history.replaceState(null, "", address);
   } catch {
-    writeIn(refusedMs);
+    scheduleUrlWrite(refusedMs);
   }
 }
 
-function writeIn(ms: number): void {
+function scheduleUrlWrite(ms: number): void {
   writing ??= { timer: setTimeout(() => write("replace"), ms), path: window.location.pathname };
 }
 
@@ -69,7 +69,7 @@ export function useUrlState<State extends object>(
   const followed = useSearchParams().toString();
   const early = ahead.useValue((query) => query);
   useEffect(() => {
-    if (writing === null && followed === queryNow()) ahead.set(null);
+    if (writing === null && followed === readQueryString()) ahead.set(null);
   }, [followed]);
 
   const change = useCallback(
@@ -84,7 +84,7 @@ export function useUrlState<State extends object>(
       ahead.set(query.toString());
       const waitMs = writtenMs + typingMs - performance.now();
       if (how === "push" || waitMs <= 0) write(how);
-      else writeIn(waitMs);
+      else scheduleUrlWrite(waitMs);
     },
     [params],
   );

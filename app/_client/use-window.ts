@@ -20,8 +20,8 @@ export function useWindow(area: RefObject<HTMLElement | null>, heights: readonly
   const look = useCallback(() => {
     const element = area.current;
     if (element === null) return;
-    const first = Math.max(0, indexAt(tops, element.scrollTop - overscanPx));
-    const last = indexAt(tops, element.scrollTop + element.clientHeight + overscanPx);
+    const first = Math.max(0, findRowIndexByOffset(tops, element.scrollTop - overscanPx));
+    const last = findRowIndexByOffset(tops, element.scrollTop + element.clientHeight + overscanPx);
     setRange((old) => (old.first === first && old.last === last ? old : { first, last }));
   }, [area, tops]);
 
@@ -71,7 +71,7 @@ export function useWindow(area: RefObject<HTMLElement | null>, heights: readonly
 }
 
 /** The last row that begins at or above `top`. */
-function indexAt(tops: Float64Array, top: number): number {
+function findRowIndexByOffset(tops: Float64Array, top: number): number {
   let low = 0;
   let high = tops.length - 1;
   while (low < high) {

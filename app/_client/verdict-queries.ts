@@ -11,8 +11,8 @@ export const worstVerdictsQuery = apiQuery<VerdictList>("verdicts", "/verdicts",
   input: { limit: troubleListed },
 });
 
-export const datacenterPath = ({ clusterId, datacenter }: Datacenter): string =>
+export const buildDatacenterApiPath = ({ clusterId, datacenter }: Datacenter): string =>
   apiPath`/clusters/${clusterId}/datacenters/${datacenter}`;
 
 export const datacenterPageQuery = (dc: Datacenter) =>
-  apiQuery<DatacenterPage>("verdicts", datacenterPath(dc));
+  apiQuery<DatacenterPage>("verdicts", buildDatacenterApiPath(dc));

@@ -38,15 +38,15 @@ export function useDecide(): (permission: Permission, scope?: Scope) => AccessDe
   return (permission, scope) => {
     const right = rights[permission];
     if (right === undefined) return { allowed: false, reason: "Not allowed" };
-    if (mayIn(right, scope)) return { allowed: true };
-    return { allowed: false, reason: `${right.reason}${whereWords(right, scope)}` };
+    if (isAllowedInScope(right, scope)) return { allowed: true };
+    return { allowed: false, reason: `${right.reason}${describeMissingScope(right, scope)}` };
   };
 }
 
 /** The same as a function, for many scopes. */
-export function useCanIn(permission: Permission): (scope: Scope) => boolean {
+export function useScopePermissionCheck(permission: Permission): (scope: Scope) => boolean {
   const right = useValue().rights[permission];
-  return (scope) => right !== undefined && mayIn(right, scope);
+  return (scope) => right !== undefined && isAllowedInScope(right, scope);
 }
 
 /** The same for any permission. */
@@ -55,19 +55,19 @@ export function useMay(): (permission: Permission, scope?: Scope) => boolean {
   return useCallback(
     (permission, scope) => {
       const right = rights[permission];
-      return right !== undefined && mayIn(right, scope);
+      return right !== undefined && isAllowedInScope(right, scope);
     },
     [rights],
   );
 }
 
 /** Explains that the role exists but doesn't include this scope. */
-function whereWords({ reach }: Right, scope: Scope | undefined): string {
+function describeMissingScope({ reach }: Right, scope: Scope | undefined): string {
   if (reach === null || reach.length === 0 || scope === undefined) return "";
   return scope.clusterId === null ? " for all clusters" : " here";
 }
 
-function mayIn({ reach }: Right, scope: Scope | undefined): boolean {
+function isAllowedInScope({ reach }: Right, scope: Scope | undefined): boolean {
   if (reach === null) return true;
   return scope === undefined ? reach.length > 0 : reach.some((grant) => covers(grant, scope));
 }

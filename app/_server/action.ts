@@ -3,7 +3,7 @@ import type { z } from "zod";
 import type { ActionResult } from "#app/_client/action-result.ts";
 import { toPublicError } from "#core/kernel/errors.ts";
 import type { Operations } from "#core/runtime/index.ts";
-import { requestContext } from "./request.ts";
+import { readRequestContext } from "./request.ts";
 import { getRuntime } from "./runtime.ts";
 import { currentCaller } from "./session.ts";
 
@@ -11,9 +11,9 @@ type Input<Name extends keyof Operations> = z.input<Operations[Name]["input"]>;
 type Output<Name extends keyof Operations> = z.output<Operations[Name]["output"]>;
 
 /** Creates a server action from an operation. It returns errors and never throws. */
-export function action<Name extends keyof Operations>(name: Name) {
+export function createServerAction<Name extends keyof Operations>(name: Name) {
   return async (input: Input<Name>): Promise<ActionResult<Output<Name>>> => {
-    const context = await requestContext("action");
+    const context = await readRequestContext("action");
     return asResult(context.requestId, async () => {
       const output = await getRuntime().execute(name, await currentCaller(), input, context);
       return output as Output<Name>;

@@ -2,7 +2,7 @@ import "server-only";
 import { AppError } from "#core/kernel/errors.ts";
 import { buildHttpProblem } from "#core/kernel/problem.ts";
 import { requestCaller } from "./caller.ts";
-import { answer, json, problemResponse, readBody } from "./route.ts";
+import { createJsonResponse, handleApiRequest, readBody, toProblemResponse } from "./route.ts";
 import { getRuntime } from "./runtime.ts";
 import { noteActivity } from "./session.ts";
 
@@ -13,7 +13,7 @@ const apiPath = "/api/v1";
  * and the path.
  */
 export function serveEndpoint(request: Request): Promise<Response> {
-  return answer(async (context) => {
+  return handleApiRequest(async (context) => {
     // Before looking for the endpoint, so that unauthenticated callers can't find out which exist.
     const caller = await requestCaller(context.address, context.requestId);
     if (caller === null) throw new AppError({ code: "unauthenticated", userMessage: "Sign in to continue." });
@@ -21,24 +21,25 @@ export function serveEndpoint(request: Request): Promise<Response> {
     const runtime = getRuntime();
     const { pathname, searchParams } = new URL(request.url);
     const path = pathname.slice(apiPath.length);
-    if (path === "/openapi.json" && request.method === "GET") return json(runtime.openApi(), 200, context);
+    if (path === "/openapi.json" && request.method === "GET")
+      return createJsonResponse(runtime.openApi(), 200, context);
     const match = runtime.matchEndpoint(request.method, path);
-    if (!("endpoint" in match)) return noSuchEndpoint(match.allowed, context.requestId);
+    if (!("endpoint" in match)) return createNoEndpointResponse(match.allowed, context.requestId);
     // Only server/ serves these, for tokens. Here a session cookie would be enough.
-    if (match.endpoint.bytes !== undefined) return noSuchEndpoint([], context.requestId);
+    if (match.endpoint.bytes !== undefined) return createNoEndpointResponse([], context.requestId);
     const { endpoint } = match;
     const hasBody = endpoint.method === "POST" || endpoint.method === "PUT";
-    const given = hasBody ? await readBody(request) : Object.fromEntries(searchParams);
-    const output = await runtime.execute(endpoint.operation, caller, { ...given, ...match.params }, context);
-    return json(output, endpoint.status, context);
+    const input = hasBody ? await readBody(request) : Object.fromEntries(searchParams);
+    const output = await runtime.execute(endpoint.operation, caller, { ...input, ...match.params }, context);
+    return createJsonResponse(output, endpoint.status, context);
   });
 }
 
-function noSuchEndpoint(allowed: string[], requestId: string): Response {
+function createNoEndpointResponse(allowed: string[], requestId: string): Response {
   const rest = { retryable: false, requestId };
   if (allowed.length === 0)
-    return problemResponse(buildHttpProblem(404, { code: "not_found", message: "Not found.", ...rest }));
+    return toProblemResponse(buildHttpProblem(404, { code: "not_found", message: "Not found.", ...rest }));
   const allow = allowed.join(", ");
   const message = `Method not allowed. Use ${allow}.`;
-  return problemResponse(buildHttpProblem(405, { code: "invalid_input", message, ...rest }, { allow }));
+  return toProblemResponse(buildHttpProblem(405, { code: "invalid_input", message, ...rest }, { allow }));
 }

@@ -5,7 +5,7 @@ import type { ActionResult } from "#app/_client/action-result.ts";
 import type { ApiQueryKey } from "#app/_client/api-query.ts";
 import type { Followed, Results } from "#app/_client/use-followed.ts";
 import type { Operations } from "#core/runtime/index.ts";
-import { action } from "./action.ts";
+import { createServerAction } from "./action.ts";
 import { loadQuery, type QueryToLoad } from "./load-query.ts";
 import { isSameCaller } from "./session.ts";
 
@@ -22,20 +22,23 @@ type Follow<State> = {
  * Creates a server action that starts a long operation. Its response streams the results of the page's queries until
  * the operation has ended, so the browser needn't request them.
  */
-export function followedAction<Name extends keyof Operations, State extends { state: string }>(
+export function createFollowedAction<Name extends keyof Operations, State extends { state: string }>(
   name: Name,
   follow: Follow<State>,
 ) {
-  const start = action(name);
+  const start = createServerAction(name);
   return async (input: Parameters<typeof start>[0]): Promise<ActionResult<Followed>> => {
     const result = await start(input);
     if (!result.ok) return result;
     const { id } = result.data as { id: string };
-    return { ok: true, data: { id, queryKey: follow.query(id).queryKey, results: resultsOf(id, follow) } };
+    return {
+      ok: true,
+      data: { id, queryKey: follow.query(id).queryKey, results: streamQueryResults(id, follow) },
+    };
   };
 }
 
-async function* resultsOf<State extends { state: string }>(
+async function* streamQueryResults<State extends { state: string }>(
   id: string,
   { query, next }: Follow<State>,
 ): AsyncGenerator<Results> {
@@ -48,7 +51,7 @@ async function* resultsOf<State extends { state: string }>(
     if (state === undefined) return;
     const isRunning = state.state === "running";
     if (!isRunning && next !== undefined)
-      await Promise.all((await next(state)).map((one) => loadQuery(client, one)));
+      await Promise.all((await next(state)).map((nextQuery) => loadQuery(client, nextQuery)));
     yield client.getQueriesData({}).filter(([, data]) => data !== undefined);
     if (!isRunning) return;
     await sleep(everyMs);

@@ -3,7 +3,7 @@ import { noop, type QueryClient } from "@tanstack/react-query";
 import type { ApiQueryKey } from "#app/_client/api-query.ts";
 import { toQuery } from "#app/_client/with-query.ts";
 import type { Operations } from "#core/runtime/index.ts";
-import { requestContext } from "./request.ts";
+import { readRequestContext } from "./request.ts";
 import { getRuntime } from "./runtime.ts";
 import { currentCaller } from "./session.ts";
 
@@ -15,24 +15,24 @@ export function loadQuery(
   client: QueryClient,
   { queryKey, initialPageParam }: QueryToLoad,
 ): Promise<unknown> {
-  const common = { queryKey, queryFn: answer, staleTime: "static" } as const;
+  const common = { queryKey, queryFn: executeQuery, staleTime: "static" } as const;
   return initialPageParam === undefined
     ? client.query(common).catch(noop)
     : client.infiniteQuery({ ...common, initialPageParam, getNextPageParam: noop }).catch(noop);
 }
 
 /** Runs the operation behind a question, by the rules of the JSON API. @returns the same JSON. */
-async function answer({ queryKey }: { queryKey: ApiQueryKey }): Promise<unknown> {
+async function executeQuery({ queryKey }: { queryKey: ApiQueryKey }): Promise<unknown> {
   const [, path, input] = queryKey;
-  const { name, params } = operationOf(path);
-  const given = { ...Object.fromEntries(toQuery(input)), ...params };
-  const context = { ...(await requestContext("route")), isAhead: true as const };
-  const output = await getRuntime().execute(name, await currentCaller(), given, context);
+  const { name, params } = resolveOperation(path);
+  const operationInput = { ...Object.fromEntries(toQuery(input)), ...params };
+  const context = { ...(await readRequestContext("route")), isAhead: true as const };
+  const output = await getRuntime().execute(name, await currentCaller(), operationInput, context);
   return JSON.parse(JSON.stringify(output));
 }
 
 /** A path of the API, or the name of an operation that isn't part of it. */
-function operationOf(path: string): { name: keyof Operations; params?: Record<string, string> } {
+function resolveOperation(path: string): { name: keyof Operations; params?: Record<string, string> } {
   if (!path.startsWith("/")) return { name: path as keyof Operations };
   const match = getRuntime().matchEndpoint("GET", path);
   if (!("endpoint" in match)) throw new Error(`The API has no ${path}`);

@@ -29,28 +29,29 @@ type Props = {
 /** Renders its children with the results of these queries, limited to what the user may see. */
 export async function Prefetch({ queries, children }: Props) {
   const client = clientOfRequest();
-  const named = new Set<string>();
+  const requestedHashes = new Set<string>();
   const load = (query: QueryToLoad) => {
-    named.add(hashKey(query.queryKey));
+    requestedHashes.add(hashKey(query.queryKey));
     return loadQuery(client, query);
   };
   const loading = queries.map(async (some) => Promise.all([await some].flat().map(load)));
   await Promise.race([Promise.all(loading), patience()]);
   const state = dehydrate(client, {
-    shouldDehydrateQuery: ({ queryHash, state: { status } }) => status === "success" && named.has(queryHash),
+    shouldDehydrateQuery: ({ queryHash, state: { status } }) =>
+      status === "success" && requestedHashes.has(queryHash),
   });
   return <PrefetchedData state={state}>{children}</PrefetchedData>;
 }
 
 /** The result of a query that decides which others the page needs; undefined if it takes too long. */
-export async function prefetched<Key extends ApiQueryKey>({ queryKey }: { queryKey: Key }) {
+export async function prefetchResult<Key extends ApiQueryKey>({ queryKey }: { queryKey: Key }) {
   const client = clientOfRequest();
   await Promise.race([loadQuery(client, { queryKey }), patience()]);
   return client.getQueryData(queryKey);
 }
 
 /** The same for a list with "load more": its first page. */
-export async function prefetchedPage<Page>(
+export async function prefetchFirstPage<Page>(
   query: QueryToLoad & { queryKey: DataTag<ApiQueryKey, InfiniteData<Page>, Error> },
 ) {
   const client = clientOfRequest();

@@ -9,10 +9,10 @@ const bodyBytesMax = 256 * 1024;
  * and unauthenticated callers could fill the memory.
  */
 export async function readBody(request: Pick<Request, "headers" | "body">): Promise<Record<string, unknown>> {
-  if (Number(request.headers.get("content-length") ?? 0) > bodyBytesMax) throw tooLarge();
+  if (Number(request.headers.get("content-length") ?? 0) > bodyBytesMax) throw createTooLargeError();
   const text = await readText(request.body);
   const body: unknown = text === "" ? {} : parseJson(text);
-  if (typeof body !== "object" || body === null || Array.isArray(body)) throw notAnObject();
+  if (typeof body !== "object" || body === null || Array.isArray(body)) throw createNotAnObjectError();
   return body as Record<string, unknown>;
 }
 
@@ -28,7 +28,7 @@ async function readText(body: Request["body"]): Promise<string> {
     if (done) return new TextDecoder().decode(Buffer.concat(pieces));
     bytes += value.length;
     // Not cancelled, because that would close the connection before the response is sent.
-    if (bytes > bodyBytesMax) throw tooLarge();
+    if (bytes > bodyBytesMax) throw createTooLargeError();
     pieces.push(value);
   }
 }
@@ -37,13 +37,13 @@ function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    throw notAnObject();
+    throw createNotAnObjectError();
   }
 }
 
-const tooLarge = () =>
+const createTooLargeError = () =>
   new AppError({ code: "too_large", userMessage: "The request body is larger than 256 KB." });
-const notAnObject = () =>
+const createNotAnObjectError = () =>
   new AppError({ code: "invalid_input", userMessage: "The request body must be a JSON object." });
 /** A browser hangs up when its user leaves the page, which is no fault of Snapkeep. */
 const cutShort = () =>

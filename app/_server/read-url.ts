@@ -1,5 +1,5 @@
 import { readParams, type UrlParams } from "#app/_client/url-params.ts";
-import { requestUrl } from "./request.ts";
+import { readRequestUrl } from "./request.ts";
 
 /** The search parameters that Next.js passes to a page. */
 export type Search = { searchParams: Promise<Record<string, string | string[] | undefined>> };
@@ -9,12 +9,12 @@ export async function readUrl<State extends object>(
   params: UrlParams<State>,
   { searchParams }: Search,
 ): Promise<State> {
-  const given = Object.entries(await searchParams);
-  const all = given.flatMap(([name, value]) => [value ?? []].flat().map((one) => [name, one]));
-  return readParams(params, new URLSearchParams(all));
+  const entries = Object.entries(await searchParams);
+  const pairs = entries.flatMap(([name, value]) => [value ?? []].flat().map((text) => [name, text]));
+  return readParams(params, new URLSearchParams(pairs));
 }
 
 /** The same for a server action, which is sent to the address of the page. */
 export async function readPageUrl<State extends object>(params: UrlParams<State>): Promise<State> {
-  return readParams(params, (await requestUrl()).searchParams);
+  return readParams(params, (await readRequestUrl()).searchParams);
 }

@@ -6,7 +6,7 @@ import type { RequestContext } from "#core/kernel/operation.ts";
 import { normalizeTimeZone } from "#core/kernel/zone.ts";
 
 /** The client's address and the request ID, which server/main.ts put into the headers. */
-export async function requestContext(door: RequestContext["door"]): Promise<RequestContext> {
+export async function readRequestContext(door: RequestContext["door"]): Promise<RequestContext> {
   const received = await headers();
   return {
     requestId: received.get("x-request-id") ?? "req-unknown",
@@ -17,12 +17,12 @@ export async function requestContext(door: RequestContext["door"]): Promise<Requ
 }
 
 /** The nonce for scripts and styles of this page, created by server/security-headers.ts. */
-export async function requestNonce(): Promise<string | undefined> {
+export async function readRequestNonce(): Promise<string | undefined> {
   return (await headers()).get("x-nonce") ?? undefined;
 }
 
 /** The requested path and query. The host is a placeholder. */
-export async function requestUrl(): Promise<URL> {
+export async function readRequestUrl(): Promise<URL> {
   return new URL((await headers()).get("x-snapkeep-path") ?? "/", "http://snapkeep.invalid");
 }
 

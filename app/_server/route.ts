@@ -2,28 +2,30 @@ import "server-only";
 import { timeHeader } from "#app/_client/server-clock.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
 import { type Problem, toProblem } from "#core/kernel/problem.ts";
-import { requestContext } from "./request.ts";
+import { readRequestContext } from "./request.ts";
 import { getRuntime } from "./runtime.ts";
 
 export { readBody } from "./read-body.ts";
 
 /** Converts errors to responses for the whole JSON API. */
-export async function answer(work: (context: RequestContext) => Promise<Response>): Promise<Response> {
-  const context = await requestContext("route");
+export async function handleApiRequest(
+  work: (context: RequestContext) => Promise<Response>,
+): Promise<Response> {
+  const context = await readRequestContext("route");
   try {
     return await work(context);
   } catch (thrown) {
     const { requestId } = context;
     const error = getRuntime().logFailure(thrown, { requestId }, "request rejected or failed");
-    return problemResponse(toProblem(error, requestId));
+    return toProblemResponse(toProblem(error, requestId));
   }
 }
 
-export function problemResponse({ status, headers, body }: Problem): Response {
+export function toProblemResponse({ status, headers, body }: Problem): Response {
   return new Response(body, { status, headers });
 }
 
-export function json(
+export function createJsonResponse(
   data: unknown,
   status: number,
   context: RequestContext,

@@ -8,7 +8,7 @@ import { AppError } from "#core/kernel/errors.ts";
 import type { RequestContext, TicketOwner, UserCaller } from "#core/kernel/operation.ts";
 import { backgroundHeader, toSafeNextPath, type Viewer } from "#core/platform/access/contract.ts";
 import type { Runtime } from "#core/runtime/index.ts";
-import { requestUrl } from "./request.ts";
+import { readRequestUrl } from "./request.ts";
 import { getRuntime } from "./runtime.ts";
 
 type SignInAnswer = Awaited<ReturnType<Runtime["sessions"]["signIn"]>>;
@@ -40,9 +40,9 @@ export async function requireViewer(): Promise<Viewer> {
   const caller = await currentCaller();
   if (caller === null) {
     if (await getRuntime().sessions.setupNeeded()) redirect("/setup");
-    redirect(withNext("/sign-in", await askedFor()));
+    redirect(withNext("/sign-in", await readRequestedPath()));
   }
-  if (lacksTwoFactor(caller)) redirect(withNext("/sign-in/two-factor", await askedFor()));
+  if (lacksTwoFactor(caller)) redirect(withNext("/sign-in/two-factor", await readRequestedPath()));
   // Only a whole page counts, because Next also loads parts of pages without a user.
   if ((await headers()).get("accept")?.includes("text/html") === true) await noteActivity(caller);
   return toViewer(caller);
@@ -55,8 +55,8 @@ export async function noteActivity(caller: TicketOwner): Promise<void> {
 }
 
 /** The requested page, to return to after the sign-in. */
-async function askedFor(): Promise<string> {
-  const url = await requestUrl();
+async function readRequestedPath(): Promise<string> {
+  const url = await readRequestUrl();
   // Next's own mark on the requests of a navigation.
   url.searchParams.delete("_rsc");
   return toSafeNextPath(`${url.pathname}${url.search}`);
@@ -86,7 +86,10 @@ export async function requireCaller() {
 }
 
 /** The JSON response to a sign-in, with the cookies of the session. */
-export function signedInResponse(signedIn: SignedInUser | SignInAnswer, context: RequestContext): Response {
+export function createSignInResponse(
+  signedIn: SignedInUser | SignInAnswer,
+  context: RequestContext,
+): Response {
   const answer = new Headers({ "cache-control": "no-store", "x-request-id": context.requestId });
   for (const line of signedIn.setCookies) answer.append("set-cookie", line);
   const body = signedIn.caller === null ? { next: signedIn.next } : toViewer(signedIn.caller);

@@ -3,7 +3,7 @@
 import { headers } from "next/headers";
 import type { ActionResult } from "#app/_client/action-result.ts";
 import { asResult } from "#app/_server/action.ts";
-import { requestContext } from "#app/_server/request.ts";
+import { readRequestContext } from "#app/_server/request.ts";
 import { getRuntime } from "#app/_server/runtime.ts";
 import { passCookies, toViewer } from "#app/_server/session.ts";
 import { recommendedPolicy, type SetupInput, type Viewer } from "#core/platform/access/contract.ts";
@@ -13,7 +13,7 @@ export async function createFirstAdmin(
   input: SetupInput,
   withPolicy: boolean,
 ): Promise<ActionResult<Viewer>> {
-  const context = await requestContext("action");
+  const context = await readRequestContext("action");
   return asResult(context.requestId, async () => {
     const { caller, setCookies } = await getRuntime().sessions.createFirstAdmin(
       input,

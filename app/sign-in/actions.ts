@@ -3,7 +3,7 @@
 import { headers } from "next/headers";
 import type { ActionResult } from "#app/_client/action-result.ts";
 import { asResult } from "#app/_server/action.ts";
-import { requestContext } from "#app/_server/request.ts";
+import { readRequestContext } from "#app/_server/request.ts";
 import { getRuntime } from "#app/_server/runtime.ts";
 import { passCookies } from "#app/_server/session.ts";
 import type {
@@ -21,7 +21,7 @@ type Answer = { next: SignInStep; setCookies: string[] };
 async function step(
   work: (sessions: Sessions, received: Headers, context: RequestContext) => Promise<Answer>,
 ): Promise<ActionResult<SignInStep>> {
-  const context = await requestContext("action");
+  const context = await readRequestContext("action");
   return asResult(context.requestId, async () => {
     const { next, setCookies } = await work(getRuntime().sessions, new Headers(await headers()), context);
     await passCookies(setCookies);
@@ -38,7 +38,7 @@ export async function secondFactor(input: SecondFactorInput): Promise<ActionResu
 }
 
 export async function beginPasskey(): Promise<ActionResult<Awaited<ReturnType<Sessions["beginPasskey"]>>>> {
-  const context = await requestContext("action");
+  const context = await readRequestContext("action");
   return asResult(context.requestId, () => getRuntime().sessions.beginPasskey());
 }
 
@@ -48,7 +48,7 @@ export async function passkey(input: PasskeySignInInput): Promise<ActionResult<S
 
 /** @returns the address of the identity provider's page */
 async function leadToProvider(next: string, again: boolean): Promise<ActionResult<string>> {
-  const context = await requestContext("action");
+  const context = await readRequestContext("action");
   return asResult(context.requestId, async () => {
     const begun = await getRuntime().sessions.beginProvider(next, new Headers(await headers()), again);
     await passCookies(begun.setCookies);
@@ -66,7 +66,7 @@ export async function beginProviderAgain(): Promise<ActionResult<string>> {
 }
 
 export async function signOut(): Promise<ActionResult<null>> {
-  const context = await requestContext("action");
+  const context = await readRequestContext("action");
   return asResult(context.requestId, async () => {
     await passCookies(await getRuntime().sessions.signOut(new Headers(await headers()), context));
     return null;

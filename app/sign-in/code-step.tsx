@@ -25,7 +25,7 @@ export function CodeStep({ newPassword, onStep, onBack }: Props) {
       ...(newPassword === undefined ? {} : { newPassword }),
     });
   };
-  const swap = () => {
+  const toggleCodeKind = () => {
     attempt.forget();
     setRecovery(!recovery);
   };
@@ -48,7 +48,7 @@ export function CodeStep({ newPassword, onStep, onBack }: Props) {
       <PlainButton type="submit" variant="primary" busy={attempt.busy}>
         Sign in
       </PlainButton>
-      <PlainButton variant="subtle" size="sm" onClick={swap}>
+      <PlainButton variant="subtle" size="sm" onClick={toggleCodeKind}>
         {recovery ? "Use authenticator app" : "Use a recovery code"}
       </PlainButton>
       <PlainButton variant="subtle" size="sm" onClick={onBack}>

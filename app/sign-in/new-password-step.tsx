@@ -10,7 +10,7 @@ import { useStep } from "./use-step.ts";
 type Given = { username: string; password: string };
 type Props = {
   given: Given;
-  onStep: (missing: SignInStep, given: Given & { newPassword: string }) => void;
+  onStep: (missing: SignInStep, credentials: Given & { newPassword: string }) => void;
   onBack: () => void;
 };
 

@@ -19,9 +19,11 @@ export default async function SignInPage({ searchParams }: Props) {
   if (caller !== null && lacksTwoFactor(caller) && problem === undefined)
     redirect(withNext("/sign-in/two-factor", toSafeNextPath(next)));
   const { offer } = getRuntime().sessions;
-  const known = providerProblems.find((name) => name === problem);
+  const knownProblem = providerProblems.find((name) => name === problem);
   const words =
-    known === undefined || offer.provider === null ? null : describeProviderProblem(known, offer.provider);
+    knownProblem === undefined || offer.provider === null
+      ? null
+      : describeProviderProblem(knownProblem, offer.provider);
   return (
     <AuthFrame foot={<TlsState />}>
       <h1 className="sr-only">Sign in</h1>

@@ -9,7 +9,7 @@ import { useStep } from "./use-step.ts";
 
 type Given = { username: string; password: string };
 /** @param first whether this is the first way to sign in on the page */
-type Props = { first: boolean; onStep: (missing: SignInStep, given: Given) => void };
+type Props = { first: boolean; onStep: (missing: SignInStep, credentials: Given) => void };
 
 export function PasswordStep({ first, onStep }: Props) {
   const password = useRef<HTMLInputElement>(null);
@@ -17,8 +17,8 @@ export function PasswordStep({ first, onStep }: Props) {
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     const data = new FormData(event.currentTarget);
-    const text = (name: string) => String(data.get(name) ?? "");
-    void attempt.run({ username: text("username"), password: text("password") });
+    const getFormText = (name: string) => String(data.get(name) ?? "");
+    void attempt.run({ username: getFormText("username"), password: getFormText("password") });
   };
   return (
     <form method="post" onSubmit={submit} className="stack" style={{ gap: 16 }}>

@@ -22,13 +22,13 @@ export function SignInError({ error }: { error: unknown }) {
   }
   const id = error instanceof ApiError ? error.requestId : "";
   return (
-    <Note tone="bad" role="alert" title={titleOf(error)}>
+    <Note tone="bad" role="alert" title={formatErrorTitle(error)}>
       {error instanceof Error ? error.message : String(error)} <span className="mono">{id}</span>
     </Note>
   );
 }
 
-function titleOf(error: unknown): string {
+function formatErrorTitle(error: unknown): string {
   if (!(error instanceof ApiError)) return "Can't connect to Snapkeep.";
   if (error.code === "rate_limited") return "Too many attempts.";
   return "Could not sign in.";

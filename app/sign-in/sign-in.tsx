@@ -23,19 +23,20 @@ export function SignIn({
   problem: string | null;
 }) {
   const [step, setStep] = useState<SignInStep>("done");
-  const [given, setGiven] = useState<Given>({ username: "", password: "" });
-  const goOn = (missing: SignInStep, now: Given = given) => {
+  const [credentials, setGiven] = useState<Given>({ username: "", password: "" });
+  const goOn = (missing: SignInStep, now: Given = credentials) => {
     setGiven(now);
     // Loads a new page, so that nothing of an earlier session stays in memory.
     if (missing === "done") window.location.assign(next);
     else setStep(missing);
   };
-  const again = () => {
+  const startOver = () => {
     setGiven({ username: "", password: "" });
     setStep("done");
   };
-  if (step === "code") return <CodeStep newPassword={given.newPassword} onStep={goOn} onBack={again} />;
-  if (step === "password") return <NewPasswordStep given={given} onStep={goOn} onBack={again} />;
+  if (step === "code")
+    return <CodeStep newPassword={credentials.newPassword} onStep={goOn} onBack={startOver} />;
+  if (step === "password") return <NewPasswordStep given={credentials} onStep={goOn} onBack={startOver} />;
   return (
     <>
       {problem !== null && (

@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { type ActionResult, unwrapped } from "#app/_client/action-result.ts";
+import { type ActionResult, unwrapAsync } from "#app/_client/action-result.ts";
 
 type Ends<Input, Answer> = {
   done: (answer: Answer, input: Input) => void;
@@ -18,7 +18,7 @@ export function useStep<Input, Answer>(
   async function run(input: Input): Promise<void> {
     setState({ busy: true, error: null });
     try {
-      const answer = await unwrapped(ask(input));
+      const answer = await unwrapAsync(ask(input));
       if (answer === null) setState({ busy: false, error: null });
       else ends.done(answer, input);
     } catch (error) {

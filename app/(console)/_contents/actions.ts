@@ -1,7 +1,7 @@
 "use server";
 
-import { action } from "#app/_server/action.ts";
+import { createServerAction } from "#app/_server/action.ts";
 
-export const revealValue = action("contents.revealValue");
-export const revealRecord = action("contents.revealRecord");
-export const exportFolder = action("contents.exportFolder");
+export const revealValue = createServerAction("contents.revealValue");
+export const revealRecord = createServerAction("contents.revealRecord");
+export const exportFolder = createServerAction("contents.exportFolder");

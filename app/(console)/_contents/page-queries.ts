@@ -1,4 +1,4 @@
-import { ancestorsOf, opensOf } from "./_components/key-path.ts";
+import { listAncestorIds, listFoldersToOpen } from "./_components/key-path.ts";
 import { isTableKind } from "./_components/kinds.ts";
 import {
   contentsSummaryQuery,
@@ -17,11 +17,11 @@ type Url = {
 };
 
 /** The queries for the URL's part of a snapshot. Never a value, because reading values is logged. */
-export function contentsQueries(id: string, { records, text, pattern, prefix, key }: Url) {
+export function buildContentsQueries(id: string, { records, text, pattern, prefix, key }: Url) {
   const summary = contentsSummaryQuery(id);
   if (isTableKind(records))
     return [summary, recordsQuery({ id, kind: records, ...(text === "" ? {} : { text }) })];
-  const folders = ["", ...opensOf(prefix ?? ""), ...(key === null ? [] : ancestorsOf(key))];
+  const folders = ["", ...listFoldersToOpen(prefix ?? ""), ...(key === null ? [] : listAncestorIds(key))];
   return [
     summary,
     ...[...new Set(folders)].map((folder) => keyChildrenQuery({ id, prefix: folder, limit: keysPerPage })),

@@ -2,20 +2,20 @@
 import { useEffect } from "react";
 import { isPageOutdated, keepInput, keptInputKey } from "#app/_client/upgrade.ts";
 import { ReloadButton, reloadHint, upgradeToastId } from "#app/_ui/controls/reload-button.tsx";
-import { toast } from "#app/_ui/status/toast.ts";
+import { showToast } from "#app/_ui/status/toast.ts";
 
-async function refillKept(): Promise<void> {
-  const kept = sessionStorage.getItem(keptInputKey);
-  if (kept === null) return;
+async function refillSavedInput(): Promise<void> {
+  const savedJson = sessionStorage.getItem(keptInputKey);
+  if (savedJson === null) return;
   sessionStorage.removeItem(keptInputKey);
-  await (await import("./refill.ts")).refill(JSON.parse(kept));
+  await (await import("./refill.ts")).refillForms(JSON.parse(savedJson));
 }
 
 /** Offers a reload if the failed button has no error note that does, and fills in the input afterwards. */
 export function AfterUpgrade(): null {
   const isOutdated = isPageOutdated.useValue((value) => value);
   // The page also works if storage is forbidden.
-  useEffect(() => void refillKept().catch(() => undefined), []);
+  useEffect(() => void refillSavedInput().catch(() => undefined), []);
   useEffect(() => {
     window.addEventListener("snapkeep:outdated", keepInput);
     return () => window.removeEventListener("snapkeep:outdated", keepInput);
@@ -27,7 +27,13 @@ export function AfterUpgrade(): null {
         {reloadHint} <ReloadButton />
       </div>
     );
-    toast({ id: upgradeToastId, tone: "warn", autoClose: false, title: "Snapkeep was upgraded", message });
+    showToast({
+      id: upgradeToastId,
+      tone: "warn",
+      autoClose: false,
+      title: "Snapkeep was upgraded",
+      message,
+    });
   }, [isOutdated]);
   return null;
 }

@@ -50,9 +50,9 @@ export const settings: readonly Area[] = [
 
 /** Whether `path` belongs to the area. */
 export function isInArea(path: string, { href, holds = [] }: Area): boolean {
-  return [href, ...holds].some((one) => path === one || path.startsWith(`${one}/`));
+  return [href, ...holds].some((areaPath) => path === areaPath || path.startsWith(`${areaPath}/`));
 }
 
-export function areaOf(path: string): Area | undefined {
+export function findAreaByPath(path: string): Area | undefined {
   return [...areas, ...settings].find((area) => isInArea(path, area));
 }

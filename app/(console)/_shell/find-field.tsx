@@ -56,14 +56,14 @@ export function FindField({ find }: { find: FindControl }) {
   const hear = useCallback((next: readonly Find[], settled: boolean) => {
     setFound({ finds: next, isSettled: settled });
   }, []);
-  function type(text: string) {
+  function handleTyping(text: string) {
     setTyped(text);
     setAt(-1);
     setAwaited(false);
   }
   function choose({ href, act }: Pick<Find, "href" | "act">) {
     if (href !== undefined) router.push(href);
-    type("");
+    handleTyping("");
     find.input.current?.blur();
     act?.();
   }
@@ -76,7 +76,7 @@ export function FindField({ find }: { find: FindControl }) {
       );
     }
     if (event.key === "Escape") {
-      type("");
+      handleTyping("");
       event.currentTarget.blur();
     }
   }
@@ -111,9 +111,9 @@ export function FindField({ find }: { find: FindControl }) {
           {...(at >= 0 ? { "aria-activedescendant": `${list}-${at}` } : {})}
           autoComplete="off"
           value={typed}
-          onChange={(event) => type(event.currentTarget.value)}
+          onChange={(event) => handleTyping(event.currentTarget.value)}
           onBlur={() => {
-            type("");
+            handleTyping("");
             find.close();
           }}
           onKeyDown={onKey}

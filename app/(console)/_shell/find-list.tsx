@@ -12,7 +12,7 @@ import { withQuery } from "#app/_client/with-query.ts";
 import popup from "#app/_ui/popups/popup.module.css";
 import { type ManualSection, searchCharsMax } from "#app/_ui/text/manual-sections.ts";
 import { Marked } from "#app/_ui/text/marked.tsx";
-import { exactName } from "#app/_ui/text/snapshot-name.ts";
+import { formatExactSnapshotName } from "#app/_ui/text/snapshot-name.ts";
 import { noteText } from "#app/_ui/text/snapshot-note.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { usersQuery } from "#app/(console)/access/index.ts";
@@ -21,7 +21,7 @@ import { leave } from "#app/sign-in/index.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import css from "./find.module.css";
 import type { Find } from "./find.ts";
-import { findsOf } from "./finds.ts";
+import { buildSearchResults } from "./finds.ts";
 import { useFoundKeys } from "./use-found-keys.ts";
 
 type Props = {
@@ -37,7 +37,7 @@ type Props = {
 const typingPauseMs = 150;
 const snapshotsMax = 5;
 
-const sectionsQuery = (q: string) => ({
+const docsSearchQuery = (q: string) => ({
   queryKey: ["manual", q],
   queryFn: () =>
     getJson<ManualSection[]>(withQuery("/manual/sections.json", { q }), { signedOutIsFine: true }),
@@ -46,21 +46,21 @@ const sectionsQuery = (q: string) => ({
   staleTime: Number.POSITIVE_INFINITY,
 });
 
-export const optionId = (list: string, at: number): string => `${list}-${at}`;
+export const toOptionId = (list: string, at: number): string => `${list}-${at}`;
 
 /** The search results while the user types. */
 export function FindList({ id, typed, at, onFinds, onChoose }: Props) {
   const { data } = useQuery(datacentersQuery);
-  const [asked] = useDebouncedValue(typed.trim(), typingPauseMs);
+  const [debouncedText] = useDebouncedValue(typed.trim(), typingPauseMs);
   const snapshots = useQuery({
-    ...snapshotListQuery({ q: asked, limit: snapshotsMax }),
-    enabled: asked !== "",
+    ...snapshotListQuery({ q: debouncedText, limit: snapshotsMax }),
+    enabled: debouncedText !== "",
     refetchInterval: false,
   });
-  const keys = useFoundKeys(asked, data?.datacenters ?? []);
+  const keys = useFoundKeys(debouncedText, data?.datacenters ?? []);
   const may = useMay();
   const users = useQuery({ ...usersQuery, enabled: may("access.manage", everywhere) });
-  const sections = useQuery(sectionsQuery(asked.slice(0, searchCharsMax)));
+  const sections = useQuery(docsSearchQuery(debouncedText.slice(0, searchCharsMax)));
   const { setColorScheme } = useMantineColorScheme();
   // Mantine's function is new in each render, but each of them does the same.
   const [actions] = useState({ setScheme: setColorScheme, take: openTake, signOut: leave });
@@ -68,18 +68,18 @@ export function FindList({ id, typed, at, onFinds, onChoose }: Props) {
   const finds = useMemo(() => {
     const taken = (snapshots.data?.rows ?? []).map((row) => ({
       id: row.id,
-      label: `${exactName(row, times)}${row.note === "" ? "" : ` · ${noteText(row, times)}`}`,
+      label: `${formatExactSnapshotName(row, times)}${row.note === "" ? "" : ` · ${noteText(row, times)}`}`,
       hint: "snapshot",
       href: `/snapshots/${row.id}`,
     }));
     const usernames = users.data?.people.map(({ name }) => name);
     const sources = { may, actions, keys: keys.rows, snapshots: taken, usernames, sections: sections.data };
-    return findsOf(typed, data?.datacenters ?? [], sources, times);
+    return buildSearchResults(typed, data?.datacenters ?? [], sources, times);
   }, [typed, data, snapshots.data, keys.rows, may, actions, users.data, sections.data, times]);
   // Enter doesn't wait for the last datacenter if something has been found.
   const hasAnswer = !keys.isSearching || (keys.hasBegun && finds[0]?.isFallback !== true);
   const isLoading = snapshots.isFetching || users.isLoading || sections.isFetching;
-  const isSettled = asked === typed.trim() && !isLoading && hasAnswer;
+  const isSettled = debouncedText === typed.trim() && !isLoading && hasAnswer;
   // Before the list is painted, so that an arrow key works immediately.
   useLayoutEffect(() => onFinds(finds, isSettled), [finds, isSettled, onFinds]);
   if (finds.length === 0) return null;
@@ -91,7 +91,7 @@ export function FindList({ id, typed, at, onFinds, onChoose }: Props) {
           // biome-ignore lint/a11y/useFocusableInteractive: the field keeps the focus
           <div
             key={find.id}
-            id={optionId(id, index)}
+            id={toOptionId(id, index)}
             role="option"
             aria-selected={index === at}
             className={`${popup.item} ${css.find}`}

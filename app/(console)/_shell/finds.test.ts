@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from "vitest";
 import { createTimes, type Times } from "#app/_ui/text/times.ts";
 import type { FoundKey } from "#core/inspect/changes/contract.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
-import { findsOf as findsFor } from "./finds.ts";
+import { buildSearchResults as findsFor } from "./finds.ts";
 
 type Sources = Partial<Parameters<typeof findsFor>[2]>;
 const actions = { setScheme: vi.fn(), take: vi.fn(), signOut: vi.fn() };

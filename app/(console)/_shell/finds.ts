@@ -1,20 +1,20 @@
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { timelineHref } from "#app/_client/datacenter-url.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
+import { buildTimelineHref } from "#app/_client/datacenter-url.ts";
 import type { Permission } from "#app/_client/use-viewer.ts";
 import { withQuery } from "#app/_client/with-query.ts";
-import { plainText } from "#app/_ui/table/arrange.ts";
+import { normalizeForSearch } from "#app/_ui/table/arrange.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import type { ManualSection } from "#app/_ui/text/manual-sections.ts";
 import type { Times } from "#app/_ui/text/times.ts";
 import { createTimes } from "#app/_ui/text/times.ts";
-import { keyWords } from "#app/_ui/values/key-name.tsx";
+import { formatKeyName } from "#app/_ui/values/key-name.tsx";
 import type { FoundKey } from "#core/inspect/changes/contract.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import type { Find, FindActions } from "./find.ts";
-import { type May, namedFinds } from "./named-finds.ts";
+import { findPagesAndActions, type May } from "./named-finds.ts";
 
 const perKind = 4;
 
@@ -46,7 +46,7 @@ type Sources = {
 };
 
 /** The most likely result comes first, because Enter opens it. */
-export function findsOf(
+export function buildSearchResults(
   typed: string,
   datacenters: readonly DatacenterHealth[],
   { may, actions, keys = [], snapshots = [], usernames = [], sections = [] }: Sources,
@@ -54,7 +54,7 @@ export function findsOf(
 ): Find[] {
   const words = typed.trim();
   if (words === "") return [];
-  const lower = plainText(words).trim().replace(/\s+/g, " ");
+  const lower = normalizeForSearch(words).trim().replace(/\s+/g, " ");
   const ids = byId.flatMap(([pattern, hint, href, permission]) =>
     pattern.test(lower) && (permission === undefined || may(permission))
       ? [{ id: `id ${lower}`, label: lower, hint, href: href(lower) }]
@@ -62,44 +62,46 @@ export function findsOf(
   );
   if (ids.length > 0) return ids;
   const subject = lower.replace(leadingVerb, "");
-  const near = nearOf(subject, datacenters);
-  const { likely, others } = namedFinds(subject, may, usernames, actions);
+  const near = findMatchingDatacenters(subject, datacenters);
+  const { likely, others } = findPagesAndActions(subject, may, usernames, actions);
   const takeTarget =
     "take snapshot".startsWith(lower) || "snapshot".startsWith(lower) ? "" : lower.replace(takeCommand, "");
-  const takes = nearOf(takeTarget, datacenters)
+  const takes = findMatchingDatacenters(takeTarget, datacenters)
     .filter((dc) => may("snapshot.take", dc))
     .slice(0, perKind)
     .map((dc) => takeFind(dc, actions));
-  const keyFinds = keys.map((key) => keyFind(key, times));
-  const held = [
+  const keyFinds = keys.map((key) => toKeyResult(key, times));
+  const contentResults = [
     // A folder and a key can have the same name, and so can keys in several namespaces. They share one history.
     ...keyFinds.filter(({ href }, index) => keyFinds.findIndex((find) => find.href === href) === index),
     ...snapshots,
-    ...(snapshots.length > 0 ? [allSnapshots(words)] : []),
+    ...(snapshots.length > 0 ? [createAllSnapshotsResult(words)] : []),
   ];
-  const named = [
+  const nameResults = [
     ...likely.slice(0, perKind),
-    ...near.slice(0, perKind).map((one) => ({
-      id: `datacenter ${toScopeKey(one)}`,
-      label: datacenterLabel(one),
+    ...near.slice(0, perKind).map((datacenter) => ({
+      id: `datacenter ${toScopeKey(datacenter)}`,
+      label: formatDatacenterLabel(datacenter),
       hint: "datacenter",
-      href: buildDatacenterHref(one),
+      href: buildDatacenterHref(datacenter),
     })),
-    ...(near.length > perKind ? [allNear(subject === lower ? words : subject, near.length)] : []),
+    ...(near.length > perKind
+      ? [createAllDatacentersResult(subject === lower ? words : subject, near.length)]
+      : []),
   ];
   // The manual's examples have folders, too.
-  const docs = /\/$|\*/.test(words) ? [] : sections.slice(0, perKind).map(sectionFind);
-  const search = keySearchOf(words, datacenters);
-  const history = isAnsweredBy(keys, search.q) ? [] : [historyFind(search)];
+  const docs = /\/$|\*/.test(words) ? [] : sections.slice(0, perKind).map(toDocsResult);
+  const search = parseKeySearch(words, datacenters);
+  const history = isAnsweredBy(keys, search.q) ? [] : [toKeyHistoryResult(search)];
   const guesses = [...others.slice(0, perKind), ...docs, ...history];
   return [
-    ...(/[/*]/.test(words) ? [...held, ...named] : [...named, ...held]),
+    ...(/[/*]/.test(words) ? [...contentResults, ...nameResults] : [...nameResults, ...contentResults]),
     ...takes,
     ...guesses.map((find): Find => ({ ...find, isFallback: true })),
   ];
 }
 
-const allSnapshots = (words: string): Find => ({
+const createAllSnapshotsResult = (words: string): Find => ({
   id: "snapshots",
   label: `All snapshots matching ${words}`,
   hint: "note, index or user",
@@ -108,13 +110,13 @@ const allSnapshots = (words: string): Find => ({
 
 const takeFind = (dc: DatacenterHealth, { take }: FindActions): Find => ({
   id: `take ${toScopeKey(dc)}`,
-  label: `Take snapshot of ${datacenterLabel(dc)}…`,
+  label: `Take snapshot of ${formatDatacenterLabel(dc)}…`,
   hint: "action",
   href: "/snapshots",
   act: () => take({ clusterId: dc.clusterId, datacenter: dc.datacenter }),
 });
 
-const sectionFind = ({ href, heading, page, line }: ManualSection): Find => ({
+const toDocsResult = ({ href, heading, page, line }: ManualSection): Find => ({
   id: href,
   label: heading === page ? page : `${heading} · ${page}`,
   hint: "docs",
@@ -123,10 +125,13 @@ const sectionFind = ({ href, heading, page, line }: ManualSection): Find => ({
 });
 
 /** By name, or by the name of the cluster. An exact name comes first, then one that starts with the text. */
-function nearOf(lower: string, datacenters: readonly DatacenterHealth[]): DatacenterHealth[] {
-  const rankOf = ({ datacenter, clusterName }: DatacenterHealth): number => {
-    const name = plainText(datacenter);
-    const full = `${plainText(clusterName)}/${name}`;
+function findMatchingDatacenters(
+  lower: string,
+  datacenters: readonly DatacenterHealth[],
+): DatacenterHealth[] {
+  const rankMatch = ({ datacenter, clusterName }: DatacenterHealth): number => {
+    const name = normalizeForSearch(datacenter);
+    const full = `${normalizeForSearch(clusterName)}/${name}`;
     const hasWords = lower.split(/\s+/).every((word) => full.includes(word));
     // A text that ends with a slash is a folder of keys, even if a cluster has the same name.
     return [
@@ -136,13 +141,13 @@ function nearOf(lower: string, datacenters: readonly DatacenterHealth[]): Datace
     ].indexOf(true);
   };
   return datacenters
-    .map((one) => ({ one, rank: rankOf(one) }))
+    .map((datacenter) => ({ one: datacenter, rank: rankMatch(datacenter) }))
     .filter(({ rank }) => rank >= 0)
     .sort((a, b) => a.rank - b.rank)
     .map(({ one }) => one);
 }
 
-const allNear = (words: string, count: number): Find => ({
+const createAllDatacentersResult = (words: string, count: number): Find => ({
   id: "datacenters",
   label: `All ${pluralize(count, "datacenter")} matching ${words}`,
   hint: "overview",
@@ -152,12 +157,12 @@ const allNear = (words: string, count: number): Find => ({
 type KeySearch = { q: string; among: readonly DatacenterHealth[]; isNarrowed: boolean };
 
 /** `eu-west payments/` searches only `eu-west`. */
-export function keySearchOf(words: string, datacenters: readonly DatacenterHealth[]): KeySearch {
+export function parseKeySearch(words: string, datacenters: readonly DatacenterHealth[]): KeySearch {
   const lower = words.toLowerCase().replace(/\s/g, " ");
-  const namesOf = (one: DatacenterHealth) => [one.datacenter, `${one.clusterName}/${one.datacenter}`];
-  const leads = (name: string) => lower.startsWith(`${name.toLowerCase()} `);
-  const among = datacenters.filter((one) => namesOf(one).some(leads));
-  const name = among.flatMap(namesOf).find(leads);
+  const listNames = (dc: DatacenterHealth) => [dc.datacenter, `${dc.clusterName}/${dc.datacenter}`];
+  const isFirstWord = (name: string) => lower.startsWith(`${name.toLowerCase()} `);
+  const among = datacenters.filter((dc) => listNames(dc).some(isFirstWord));
+  const name = among.flatMap(listNames).find(isFirstWord);
   if (name === undefined) return { q: words, among: datacenters, isNarrowed: false };
   return { q: words.slice(name.length).trim(), among, isNarrowed: true };
 }
@@ -173,7 +178,7 @@ function isAnsweredBy(keys: readonly FoundKey[], typedName: string): boolean {
 }
 
 /** With several datacenters, the overview asks which one is meant. */
-function historyFind({ q, among: [only, second] }: KeySearch): Find {
+function toKeyHistoryResult({ q, among: [only, second] }: KeySearch): Find {
   if (only === undefined || second !== undefined)
     return {
       id: "key",
@@ -183,27 +188,27 @@ function historyFind({ q, among: [only, second] }: KeySearch): Find {
     };
   return {
     id: "key",
-    label: `History of ${q} in ${datacenterLabel(only)}`,
+    label: `History of ${q} in ${formatDatacenterLabel(only)}`,
     hint: "key, in all snapshots",
-    href: timelineHref(only, { key: q }),
+    href: buildTimelineHref(only, { key: q }),
   };
 }
 
 /** A result wraps, because the typed word can be anywhere in its name. */
 const keyCharsMax = 512;
 
-function keyFind(key: FoundKey, times: Times): Find {
+function toKeyResult(key: FoundKey, times: Times): Find {
   const { clusterId, datacenter, text, isFolder } = key;
   return {
     id: `found ${toScopeKey({ clusterId, datacenter })}/${key.keyId}`,
-    label: `${keyWords(text, keyCharsMax)} in ${datacenterLabel({ clusterId, datacenter })}`,
-    hint: missingHint(key, times) ?? (isFolder ? "folder" : "key"),
-    href: timelineHref(key, { key: text }),
+    label: `${formatKeyName(text, keyCharsMax)} in ${formatDatacenterLabel({ clusterId, datacenter })}`,
+    hint: describeMissingKeys(key, times) ?? (isFolder ? "folder" : "key"),
+    href: buildTimelineHref(key, { key: text }),
   };
 }
 
 /** `8 of 24 keys are gone, last seen 18:55` */
-function missingHint({ isFolder, missing, isMissingWhole }: FoundKey, times: Times): string | null {
+function describeMissingKeys({ isFolder, missing, isMissingWhole }: FoundKey, times: Times): string | null {
   if (missing === null) return isMissingWhole ? null : "not fully checked for deletions";
   const gone = `gone, last seen ${times.short(missing.last.takenAt)}`;
   if (!isFolder) return gone;

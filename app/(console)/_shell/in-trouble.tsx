@@ -1,6 +1,6 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
@@ -21,7 +21,7 @@ export function InTrouble({ onChoose = () => undefined }: { onChoose?: () => voi
     <div>
       <h2 className={css.heading}>In trouble</h2>
       <ul aria-label="In trouble">
-        {linesOf(data)
+        {toTroubleLines(data)
           .slice(0, troubleListed)
           .map(({ id, href, name, label }) => (
             <li key={id}>
@@ -49,13 +49,13 @@ export function InTrouble({ onChoose = () => undefined }: { onChoose?: () => voi
   );
 }
 
-const linesOf = ({ datacenters, unreached }: VerdictList): Line[] => [
+const toTroubleLines = ({ datacenters, unreached }: VerdictList): Line[] => [
   ...datacenters
     .filter(({ verdict }) => verdict.isInTrouble)
     .map((row) => ({
       id: toScopeKey(row),
       href: buildDatacenterHref(row),
-      name: datacenterLabel(row),
+      name: formatDatacenterLabel(row),
       label: row.verdict.label,
     })),
   ...unreached.map(({ clusterId, clusterName }) => ({

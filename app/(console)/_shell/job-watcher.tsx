@@ -1,9 +1,9 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
-import { runningSnapshots, snapshotStatusQuery } from "#app/_client/snapshot-queries.ts";
+import { filterRunningSnapshots, snapshotStatusQuery } from "#app/_client/snapshot-queries.ts";
 import { useViewer } from "#app/_client/use-viewer.ts";
-import { toast } from "#app/_ui/status/toast.ts";
+import { showToast } from "#app/_ui/status/toast.ts";
 
 /**
  * Announces the end of running snapshots on every page, with a notification and for screen readers. Compares two
@@ -17,15 +17,15 @@ export function JobWatcher() {
   useEffect(() => {
     if (data === undefined) return;
     const watched = data.recent.filter((row) => seen.current.has(row.id));
-    seen.current = new Set(runningSnapshots(data).map((row) => row.id));
+    seen.current = new Set(filterRunningSnapshots(data).map((row) => row.id));
     if (watched.length === 0) return;
-    void import("./snapshot-end.ts").then(({ endOf }) => {
+    void import("./snapshot-end.ts").then(({ toFinishedSnapshotToast }) => {
       for (const row of watched) {
-        const end = endOf(row);
+        const end = toFinishedSnapshotToast(row);
         // Users only see successes of their own snapshots, but all failures.
         if (end === null || (end.tone !== "bad" && row.byName !== name)) continue;
         setSpoken(`${end.title} ${end.message}`);
-        toast({ ...end, id: row.id });
+        showToast({ ...end, id: row.id });
       }
     });
   }, [data, name]);

@@ -1,6 +1,6 @@
 import type { Permission } from "#app/_client/use-viewer.ts";
 import { withQuery } from "#app/_client/with-query.ts";
-import { plainText } from "#app/_ui/table/arrange.ts";
+import { normalizeForSearch } from "#app/_ui/table/arrange.ts";
 import { everywhere, type Scope } from "#core/kernel/scope.ts";
 import { areas, settings } from "./areas.ts";
 import type { Find, FindActions } from "./find.ts";
@@ -51,7 +51,7 @@ const signOutCommands = ["signout", "logout", "logoff"];
  * The pages, themes and users that match, and signing out. `likely` ones come before keys: a part of a page's name, or
  * whole words. Otherwise, "da" and Enter would change the theme instead of finding `data/`.
  */
-export function namedFinds(
+export function findPagesAndActions(
   lower: string,
   may: May,
   usernames: readonly string[],
@@ -75,12 +75,12 @@ export function namedFinds(
     })),
   ];
   const typedWords = lower.split(/\s+/);
-  const textOf = ({ label, hint }: Find): string =>
-    plainText(`${label} ${hint === "page" ? (keywords[label] ?? "") : hint}`);
+  const toSearchText = ({ label, hint }: Find): string =>
+    normalizeForSearch(`${label} ${hint === "page" ? (keywords[label] ?? "") : hint}`);
   const isLikely = (find: Find): boolean =>
-    (find.hint === "page" && plainText(find.label).includes(lower)) ||
-    typedWords.every((word) => textOf(find).split(" ").includes(word));
-  const matches = finds.filter((find) => typedWords.every((word) => textOf(find).includes(word)));
+    (find.hint === "page" && normalizeForSearch(find.label).includes(lower)) ||
+    typedWords.every((word) => toSearchText(find).split(" ").includes(word));
+  const matches = finds.filter((find) => typedWords.every((word) => toSearchText(find).includes(word)));
   const likely = matches.filter(isLikely);
   const others = matches.filter((find) => !isLikely(find));
   const command = lower.replace(/[ -]/g, "");

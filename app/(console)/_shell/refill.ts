@@ -1,44 +1,44 @@
-import { fieldsIn, openDialogs, titleOf } from "#app/_client/form-fields.ts";
+import { openDialogs, readDialogTitle, readFormFields } from "#app/_client/form-fields.ts";
 import type { KeptField, KeptInput } from "#app/_client/upgrade.ts";
-import { hideToast, toast } from "#app/_ui/status/toast.ts";
+import { hideToast, showToast } from "#app/_ui/status/toast.ts";
 
 const id = "refill";
 const stepMs = 50;
 /** How long the code of a form, or a list's options, may need to appear. */
 const patienceMs = 5_000;
 
-const pause = () => new Promise((resolve) => setTimeout(resolve, stepMs));
+const waitOneStep = () => new Promise((resolve) => setTimeout(resolve, stepMs));
 
 async function waitFor<T>(find: () => T | undefined, isInTime: () => boolean): Promise<T | undefined> {
-  while (find() === undefined && isInTime()) await pause();
+  while (find() === undefined && isInTime()) await waitOneStep();
   return find();
 }
 
-function within(ms: number): () => boolean {
+function createTimeLimitCheck(ms: number): () => boolean {
   const endMs = performance.now() + ms;
   return () => performance.now() < endMs;
 }
 
 /** React ignores a value that is set through the element itself. */
-function type(element: HTMLElement, text: string): void {
+function setInputValue(element: HTMLElement, text: string): void {
   Object.getOwnPropertyDescriptor(Object.getPrototypeOf(element), "value")?.set?.call(element, text);
   element.dispatchEvent(new Event("input", { bubbles: true }));
 }
 
 async function choose(list: HTMLElement, text: string): Promise<void> {
   list.click();
-  const options = () => [...document.querySelectorAll<HTMLElement>("[role=option]")];
-  const isWanted = (one: HTMLElement) => one.textContent === text && one.checkVisibility();
-  ((await waitFor(() => options().find(isWanted), within(patienceMs))) ?? list).click();
+  const listOptions = () => [...document.querySelectorAll<HTMLElement>("[role=option]")];
+  const isWanted = (option: HTMLElement) => option.textContent === text && option.checkVisibility();
+  ((await waitFor(() => listOptions().find(isWanted), createTimeLimitCheck(patienceMs))) ?? list).click();
 }
 
 /** Fills one field after the other, because a choice can add further fields. @returns those that stay open */
-async function fill(scope: Element, kept: readonly KeptField[]): Promise<KeptField[]> {
+async function fill(scope: Element, savedFields: readonly KeptField[]): Promise<KeptField[]> {
   const open: KeptField[] = [];
-  let isInTime = within(patienceMs);
-  for (const one of kept) {
-    const { label, nth, value } = one;
-    const find = () => fieldsIn(scope).filter((field) => field.label === label)[nth];
+  let isInTime = createTimeLimitCheck(patienceMs);
+  for (const savedField of savedFields) {
+    const { label, nth, value } = savedField;
+    const find = () => readFormFields(scope).filter((field) => field.label === label)[nth];
     const isReady = () => find()?.value === value || find()?.element.matches(":enabled");
     const field =
       value === null ? undefined : await waitFor(() => (isReady() ? find() : undefined), isInTime);
@@ -46,12 +46,12 @@ async function fill(scope: Element, kept: readonly KeptField[]): Promise<KeptFie
       // A list in a closed section shows no options, and the user has to see what to check.
       field.element.closest("details")?.setAttribute("open", "");
       if (typeof value !== "string") field.element.click();
-      else if (field.isText) type(field.element, value);
+      else if (field.isText) setInputValue(field.element, value);
       else await choose(field.element, value);
-      await pause();
-      isInTime = within(patienceMs);
+      await waitOneStep();
+      isInTime = createTimeLimitCheck(patienceMs);
     }
-    if (find()?.value !== value && value !== "" && value !== false) open.push(one);
+    if (find()?.value !== value && value !== "" && value !== false) open.push(savedField);
   }
   return open;
 }
@@ -59,18 +59,18 @@ async function fill(scope: Element, kept: readonly KeptField[]): Promise<KeptFie
 /** Buttons that end in "…" only open a dialog. Without one of that name, the user opens it. */
 async function fillDialog({ title, fields }: NonNullable<KeptInput["dialog"]>): Promise<KeptField[] | null> {
   const { pathname } = window.location;
-  const find = () => openDialogs().find((one) => titleOf(one) === title);
+  const find = () => openDialogs().find((openDialog) => readDialogTitle(openDialog) === title);
   const buttons = [...document.querySelectorAll<HTMLElement>("#page button")];
-  if (find() === undefined) buttons.find((one) => one.textContent === `${title}…`)?.click();
-  if ((await waitFor(find, within(patienceMs / 5))) === undefined)
-    toast({ id, tone: "warn", autoClose: false, title: `Open “${title}” again to get your input back` });
+  if (find() === undefined) buttons.find((button) => button.textContent === `${title}…`)?.click();
+  if ((await waitFor(find, createTimeLimitCheck(patienceMs / 5))) === undefined)
+    showToast({ id, tone: "warn", autoClose: false, title: `Open “${title}” again to get your input back` });
   const dialog = await waitFor(find, () => window.location.pathname === pathname);
   hideToast(id);
   return dialog === undefined ? null : fill(dialog, fields);
 }
 
 /** Puts back what `keepInput` saved before the reload, and names what is left to enter. It submits nothing. */
-export async function refill({ href, page, dialog }: KeptInput): Promise<void> {
+export async function refillForms({ href, page, dialog }: KeptInput): Promise<void> {
   const main = document.getElementById("page");
   if (href !== window.location.href || main === null) return;
   const inDialog = dialog?.fields.length ? fillDialog(dialog) : [];
@@ -80,9 +80,9 @@ export async function refill({ href, page, dialog }: KeptInput): Promise<void> {
     typeof value === "string" ? `${label} (${value})` : label,
   );
   const title = "Check your input, then try again";
-  if (open.length === 0) toast({ id, tone: "good", title });
+  if (open.length === 0) showToast({ id, tone: "good", title });
   else
-    toast({
+    showToast({
       id,
       tone: "warn",
       autoClose: false,

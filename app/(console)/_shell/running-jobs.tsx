@@ -1,12 +1,12 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { newestRestoresQuery, runningRestores } from "#app/_client/restore-queries.ts";
-import { runningSnapshots, snapshotStatusQuery } from "#app/_client/snapshot-queries.ts";
+import { filterActiveRestores, newestRestoresQuery } from "#app/_client/restore-queries.ts";
+import { filterRunningSnapshots, snapshotStatusQuery } from "#app/_client/snapshot-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { jobWords } from "#app/_ui/restores/job-words.ts";
+import { describeRestoreJob } from "#app/_ui/restores/job-words.ts";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
-import { percentOf } from "#app/_ui/text/format.ts";
-import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
+import { toWholePercent } from "#app/_ui/text/format.ts";
+import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useNow } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
@@ -19,21 +19,21 @@ export function RunningJobs() {
   const restores = useQuery(newestRestoresQuery);
   const now = useNow(10_000);
   const jobs: Job[] = [
-    ...runningRestores(restores.data).map((row) => ({
+    ...filterActiveRestores(restores.data).map((row) => ({
       href: `/restores/${row.id}`,
-      text: jobWords(row, now, percentOf(row.bytesSent, row.bytesTotal)),
+      text: describeRestoreJob(row, now, toWholePercent(row.bytesSent, row.bytesTotal)),
     })),
-    ...runningSnapshots(status.data).map((row) => ({
+    ...filterRunningSnapshots(status.data).map((row) => ({
       href: `/snapshots/${row.id}`,
-      text: snapshotText(row),
+      text: describeSnapshotJob(row),
     })),
   ];
   const [first] = jobs;
   if (first === undefined) return null;
-  const one = jobs.length === 1;
-  const text = one ? first.text : pluralize(jobs.length, "job running", "jobs running");
+  const isSingleJob = jobs.length === 1;
+  const text = isSingleJob ? first.text : pluralize(jobs.length, "job running", "jobs running");
   return (
-    <Link href={one ? first.href : listOf(jobs)} className="nowrap" aria-label={text}>
+    <Link href={isSingleJob ? first.href : chooseJobListHref(jobs)} className="nowrap" aria-label={text}>
       <StateBadge state="running" word={<Short text={text} />} />
     </Link>
   );
@@ -53,15 +53,15 @@ function Short({ text }: { text: string }) {
 }
 
 /** The page that lists all of them. Restores have priority. */
-function listOf(jobs: readonly Job[]): string {
+function chooseJobListHref(jobs: readonly Job[]): string {
   return jobs.some(({ href }) => href.startsWith("/restores/")) ? "/restores" : "/snapshots";
 }
 
-function snapshotText(row: SnapshotRow): string {
+function describeSnapshotJob(row: SnapshotRow): string {
   const verb = row.state === "uploading" ? "Uploading" : "Taking";
-  const what = row.datacenter === null ? "archive" : datacenterOf(row);
+  const what = row.datacenter === null ? "archive" : formatSnapshotDatacenter(row);
   const percent =
-    row.progress === null ? null : percentOf(row.progress.bytesDone, row.progress.bytesExpected);
+    row.progress === null ? null : toWholePercent(row.progress.bytesDone, row.progress.bytesExpected);
   return withPercent(`${verb} ${what}`, percent);
 }
 

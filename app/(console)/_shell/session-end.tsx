@@ -2,7 +2,7 @@
 import { useEffect } from "react";
 import { watchActivity } from "#app/_client/activity.ts";
 import { sessionEnded, watchTyping } from "#app/_client/session-end.ts";
-import { hideToast, toast } from "#app/_ui/status/toast.ts";
+import { hideToast, showToast } from "#app/_ui/status/toast.ts";
 
 const id = "session-end";
 
@@ -13,7 +13,7 @@ export function SessionEnd(): null {
   useEffect(watchActivity, []);
   useEffect(() => {
     if (!isEnded) return;
-    toast({
+    showToast({
       tone: "warn",
       id,
       autoClose: false,

@@ -1,13 +1,13 @@
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
-import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
+import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { isMissing } from "#core/backup/snapshots/names.ts";
 
 type End = { tone: "good" | "warn" | "bad"; title: string; message: string };
 
 /** null while it is running, and if a user cancelled or deleted it. */
-export function endOf(row: SnapshotRow): End | null {
-  const what = row.datacenter === null ? "the uploaded archive" : datacenterOf(row);
+export function toFinishedSnapshotToast(row: SnapshotRow): End | null {
+  const what = row.datacenter === null ? "the uploaded archive" : formatSnapshotDatacenter(row);
   const facts = `${formatBytes(row.archiveBytes)}, index ${formatNumber(row.raftIndex)}`;
   switch (row.state) {
     case "verified":

@@ -5,7 +5,7 @@ import { usePathname } from "next/navigation";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { BrandMark } from "#app/_ui/layout/brand.tsx";
 import { type Crumb, useTrail } from "#app/_ui/layout/crumbs.tsx";
-import { areaOf } from "./areas.ts";
+import { findAreaByPath } from "./areas.ts";
 import { Clock } from "./clock.tsx";
 import { FindField, useFind } from "./find-field.tsx";
 import { RunningJobs } from "./running-jobs.tsx";
@@ -37,7 +37,7 @@ export function TopBar() {
 function Trail() {
   const path = usePathname();
   const trail = useTrail();
-  const items: readonly Crumb[] = trail ?? [{ label: areaOf(path)?.name ?? "Snapkeep" }];
+  const items: readonly Crumb[] = trail ?? [{ label: findAreaByPath(path)?.name ?? "Snapkeep" }];
   return (
     <nav aria-label="Breadcrumb" className="grow">
       <ol className={css.crumbs}>

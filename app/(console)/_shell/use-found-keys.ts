@@ -1,20 +1,20 @@
 import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
 import { useEffect, useMemo } from "react";
 import { apiPagesQuery } from "#app/_client/api-query.ts";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { FoundKeys } from "#core/inspect/changes/contract.ts";
 import { createKeyHitComparator } from "#core/inspect/changes/names.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
-import { keySearchOf } from "./finds.ts";
+import { parseKeySearch } from "./finds.ts";
 
 const limit = 5;
 
 /** Searches the keys of all datacenters, in as many requests as that takes. `note` says why results may be missing. */
 export function useFoundKeys(words: string, datacenters: readonly DatacenterHealth[]) {
-  const { q, among, isNarrowed } = keySearchOf(words, datacenters);
+  const { q, among, isNarrowed } = parseKeySearch(words, datacenters);
   const [first, second] = isNarrowed ? among : [];
   const where = first && { datacenter: first.datacenter, ...(second ? {} : { clusterId: first.clusterId }) };
   const { data, isError, isFetching, isPlaceholderData, hasNextPage, fetchNextPage } = useInfiniteQuery({
@@ -30,7 +30,7 @@ export function useFoundKeys(words: string, datacenters: readonly DatacenterHeal
   useEffect(() => {
     if (goesOn && !isFetching) void fetchNextPage();
   }, [goesOn, isFetching, fetchNextPage, data]);
-  const all = useMemo(() => {
+  const matchingKeys = useMemo(() => {
     // A key that was deleted twice can be on two pages. The first has its latest deletion.
     const byKey = groupBy(
       data?.pages.flatMap(({ rows }) => rows) ?? [],
@@ -38,14 +38,14 @@ export function useFoundKeys(words: string, datacenters: readonly DatacenterHeal
     );
     return [...byKey.values()].flatMap((same) => same.slice(0, 1)).sort(createKeyHitComparator(q));
   }, [data, q]);
-  const rows = useMemo(() => all.slice(0, limit), [all]);
-  const hasMore = all.length > limit || data?.pages.some((page) => page.hasMore);
+  const rows = useMemo(() => matchingKeys.slice(0, limit), [matchingKeys]);
+  const hasMore = matchingKeys.length > limit || data?.pages.some((page) => page.hasMore);
   const unread = data?.pages.reduce((sum, page) => sum + page.unread, 0) ?? 0;
   const example = among.length > 1 ? among.at(-1) : undefined;
   const howToNarrow =
     isNarrowed || example === undefined
       ? "Type more of the name."
-      : `Type more of the name, or a datacenter first: ${datacenterLabel(example)} ${q}`;
+      : `Type more of the name, or a datacenter first: ${formatDatacenterLabel(example)} ${q}`;
   const notes = [
     isError && "Could not search the keys of all snapshots.",
     goesOn && "Searching keys in more snapshots…",

@@ -27,7 +27,7 @@ export function UserMenu() {
         }}
       >
         <span className={css.avatar} aria-hidden>
-          {initials(viewer.name)}
+          {toInitials(viewer.name)}
         </span>
         <span className={css.words}>
           <span className="med trunc">{viewer.name}</span>
@@ -45,7 +45,7 @@ export function UserMenu() {
 }
 
 /** `ops-primary` is OP, `admin` is AD. */
-function initials(name: string): string {
+function toInitials(name: string): string {
   const [first = "", second = ""] = name.split(/[._-]/).filter((part) => part !== "");
   const letters = second === "" ? first.slice(0, 2) : `${first[0] ?? ""}${second[0] ?? ""}`;
   return letters.toUpperCase();

@@ -34,7 +34,7 @@ export function UserPopup(props: Props) {
 
 function Items({ close }: { close: () => void }) {
   const [leaving, startLeaving] = useTransition();
-  const shortcuts = () => {
+  const showShortcuts = () => {
     close();
     openShortcuts();
   };
@@ -59,7 +59,7 @@ function Items({ close }: { close: () => void }) {
         <IconBook aria-hidden />
         Docs
       </a>
-      <Item icon={IconKeyboard} onSelect={shortcuts} end={<kbd className={popup.end}>?</kbd>}>
+      <Item icon={IconKeyboard} onSelect={showShortcuts} end={<kbd className={popup.end}>?</kbd>}>
         Keyboard shortcuts
       </Item>
       <Item icon={IconLogout} off={leaving} onSelect={() => startLeaving(leave)}>

@@ -1,18 +1,18 @@
 "use server";
 
-import { action } from "#app/_server/action.ts";
+import { createServerAction } from "#app/_server/action.ts";
 
-export const listUsers = action("people.list");
-export const createUser = action("people.create");
-export const setGrants = action("people.setGrants");
-export const setBreakGlass = action("people.setBreakGlass");
-export const disableUser = action("people.disable");
-export const enableUser = action("people.enable");
-export const removeUser = action("people.remove");
-export const resetPassword = action("people.resetPassword");
-export const resetSecondFactor = action("people.resetSecondFactor");
-export const endSessions = action("people.endSessions");
-export const getSignInPolicy = action("people.signInPolicy");
-export const setSignInPolicy = action("people.setSignInPolicy");
-export const createToken = action("tokens.create");
-export const revokeToken = action("tokens.revoke");
+export const listUsers = createServerAction("people.list");
+export const createUser = createServerAction("people.create");
+export const setGrants = createServerAction("people.setGrants");
+export const setBreakGlass = createServerAction("people.setBreakGlass");
+export const disableUser = createServerAction("people.disable");
+export const enableUser = createServerAction("people.enable");
+export const removeUser = createServerAction("people.remove");
+export const resetPassword = createServerAction("people.resetPassword");
+export const resetSecondFactor = createServerAction("people.resetSecondFactor");
+export const endSessions = createServerAction("people.endSessions");
+export const getSignInPolicy = createServerAction("people.signInPolicy");
+export const setSignInPolicy = createServerAction("people.setSignInPolicy");
+export const createToken = createServerAction("tokens.create");
+export const revokeToken = createServerAction("tokens.revoke");

@@ -9,7 +9,7 @@ import { RolesMatrix } from "./_components/roles-matrix.tsx";
 import { SignInFacts } from "./_components/sign-in-facts.tsx";
 import { TokensView } from "./_components/tokens-view.tsx";
 import { UsersView } from "./_components/users-view.tsx";
-import { grantableBy } from "./_lib/grantable.ts";
+import { listGrantableRoles } from "./_lib/grantable.ts";
 import { policyQuery, tokensQuery, usersQuery } from "./queries.ts";
 
 export const metadata: Metadata = { title: "Access" };
@@ -29,7 +29,7 @@ export default async function AccessPage({ searchParams }: Props) {
     case "tokens":
       return (
         <Prefetch queries={[tokensQuery, clustersQuery]}>
-          <TokensView grantable={grantableBy(viewer.grants)} />
+          <TokensView grantable={listGrantableRoles(viewer.grants)} />
         </Prefetch>
       );
     case "roles":

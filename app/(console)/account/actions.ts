@@ -1,18 +1,18 @@
 "use server";
 
-import { action } from "#app/_server/action.ts";
+import { createServerAction } from "#app/_server/action.ts";
 
-export const getAccount = action("account.get");
-export const changePassword = action("account.changePassword");
-export const listSessions = action("account.sessions");
-export const endSession = action("account.endSession");
-export const endOtherSessions = action("account.endOtherSessions");
-export const beginTotp = action("account.beginTotp");
-export const confirmTotp = action("account.confirmTotp");
-export const disableTotp = action("account.disableTotp");
-export const newRecoveryCodes = action("account.newRecoveryCodes");
-export const listPasskeys = action("account.passkeys");
-export const beginPasskey = action("account.beginPasskey");
-export const finishPasskey = action("account.finishPasskey");
-export const renamePasskey = action("account.renamePasskey");
-export const removePasskey = action("account.removePasskey");
+export const getAccount = createServerAction("account.get");
+export const changePassword = createServerAction("account.changePassword");
+export const listSessions = createServerAction("account.sessions");
+export const endSession = createServerAction("account.endSession");
+export const endOtherSessions = createServerAction("account.endOtherSessions");
+export const beginTotp = createServerAction("account.beginTotp");
+export const confirmTotp = createServerAction("account.confirmTotp");
+export const disableTotp = createServerAction("account.disableTotp");
+export const newRecoveryCodes = createServerAction("account.newRecoveryCodes");
+export const listPasskeys = createServerAction("account.passkeys");
+export const beginPasskey = createServerAction("account.beginPasskey");
+export const finishPasskey = createServerAction("account.finishPasskey");
+export const renamePasskey = createServerAction("account.renamePasskey");
+export const removePasskey = createServerAction("account.removePasskey");

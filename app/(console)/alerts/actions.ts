@@ -1,10 +1,10 @@
 "use server";
 
-import { action } from "#app/_server/action.ts";
+import { createServerAction } from "#app/_server/action.ts";
 
-export const saveChannel = action("alerts.saveChannel");
-export const removeChannel = action("alerts.removeChannel");
-export const testChannel = action("alerts.test");
-export const tryChannel = action("alerts.tryChannel");
-export const createSilence = action("silences.create");
-export const endSilence = action("silences.end");
+export const saveChannel = createServerAction("alerts.saveChannel");
+export const removeChannel = createServerAction("alerts.removeChannel");
+export const testChannel = createServerAction("alerts.test");
+export const tryChannel = createServerAction("alerts.tryChannel");
+export const createSilence = createServerAction("silences.create");
+export const endSilence = createServerAction("silences.end");

@@ -50,7 +50,7 @@ export default async function ApiReferencePage() {
           tag,
           endpoints: endpoints.map((endpoint) => ({
             id: endpoint.id,
-            words: wordsOf(endpoint),
+            words: toSearchText(endpoint),
             node: <Endpoint key={endpoint.id} endpoint={endpoint} />,
           })),
         }))}
@@ -59,6 +59,6 @@ export default async function ApiReferencePage() {
   );
 }
 
-function wordsOf({ method, path, summary, permission }: EndpointView): string {
+function toSearchText({ method, path, summary, permission }: EndpointView): string {
   return `${method} ${path} ${summary} ${permission ?? ""}`.toLowerCase();
 }

@@ -1,7 +1,7 @@
 "use server";
 
-import { action } from "#app/_server/action.ts";
+import { createServerAction } from "#app/_server/action.ts";
 
-export const verifyChain = action("audit.verify");
-export const makeEvidence = action("evidence.report");
-export const exportEntries = action("audit.export");
+export const verifyChain = createServerAction("audit.verify");
+export const makeEvidence = createServerAction("evidence.report");
+export const exportEntries = createServerAction("audit.export");

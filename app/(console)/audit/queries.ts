@@ -1,5 +1,5 @@
 import { apiListQuery, apiQuery } from "#app/_client/api-query.ts";
-import { pollInterval } from "#app/_client/changes.ts";
+import { choosePollInterval } from "#app/_client/changes.ts";
 import type {
   AuditEntryDetail,
   AuditFacets,
@@ -26,6 +26,6 @@ export const chainQuery = apiQuery<LastChainReport>("audit", "/audit/chain", {
   every: (chain) => {
     if (chain?.isChecking === true) return 1_000;
     // The server rests after a long check.
-    return chain !== undefined && chain.unchecked > 0 ? 10_000 : pollInterval(30_000);
+    return chain !== undefined && chain.unchecked > 0 ? 10_000 : choosePollInterval(30_000);
   },
 });

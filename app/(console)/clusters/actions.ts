@@ -1,10 +1,10 @@
 "use server";
 
-import { action } from "#app/_server/action.ts";
+import { createServerAction } from "#app/_server/action.ts";
 
-export const createCluster = action("clusters.create");
-export const updateCluster = action("clusters.update");
-export const removeCluster = action("clusters.remove");
-export const removeDatacenter = action("clusters.removeDatacenter");
-export const testConnection = action("clusters.test");
-export const dismissMove = action("clusters.dismissMove");
+export const createCluster = createServerAction("clusters.create");
+export const updateCluster = createServerAction("clusters.update");
+export const removeCluster = createServerAction("clusters.remove");
+export const removeDatacenter = createServerAction("clusters.removeDatacenter");
+export const testConnection = createServerAction("clusters.test");
+export const dismissMove = createServerAction("clusters.dismissMove");

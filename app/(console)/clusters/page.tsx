@@ -1,15 +1,15 @@
 import type { Metadata } from "next";
 import { alertsQuery } from "#app/_client/alert-queries.ts";
 import { clustersQuery } from "#app/_client/cluster-queries.ts";
-import { Prefetch, prefetched } from "#app/_server/prefetch.tsx";
+import { Prefetch, prefetchResult } from "#app/_server/prefetch.tsx";
 import { approvalsQuery } from "../schedules/index.ts";
 import { ClustersView } from "./_components/clusters-view.tsx";
 import { folderCheckQuery } from "./queries.ts";
 
 export const metadata: Metadata = { title: "Clusters" };
 
-async function folderQueries() {
-  const clusters = (await prefetched(clustersQuery))?.clusters ?? [];
+async function loadFolderCheckQueries() {
+  const clusters = (await prefetchResult(clustersQuery))?.clusters ?? [];
   return clusters
     .filter(({ watchedFolders }) => watchedFolders.length > 0)
     .map(({ id, watchedFolders }) => folderCheckQuery(id, watchedFolders.join("\n")));
@@ -17,7 +17,7 @@ async function folderQueries() {
 
 export default function ClustersPage() {
   return (
-    <Prefetch queries={[clustersQuery, approvalsQuery, alertsQuery, folderQueries()]}>
+    <Prefetch queries={[clustersQuery, approvalsQuery, alertsQuery, loadFolderCheckQueries()]}>
       <ClustersView />
     </Prefetch>
   );

@@ -1,2 +1,2 @@
-export { differencesHref } from "#app/_client/restore-url.ts";
+export { buildDifferencesHref } from "#app/_client/restore-url.ts";
 export { SnapshotDifferences } from "./_components/snapshot-differences.tsx";

@@ -14,7 +14,8 @@ import type {
 const pollMs = { running: 500, ready: 5 * 60_000, failed: false } as const;
 
 /** Suggestions for the other side of a comparison. */
-export const othersQuery = (side: Origin | null) => snapshotListQuery({ ...sameDatacenter(side), limit: 12 });
+export const otherSideSnapshotsQuery = (side: Origin | null) =>
+  snapshotListQuery({ ...toSameDatacenterFilter(side), limit: 12 });
 
 /**
  * Polled often while it runs. A finished comparison never changes, but the server keeps it only while it is requested.
@@ -37,7 +38,7 @@ export const folderRowsQuery = ({ id, ...input }: OutlineInput & { folder: strin
   ...neverRefetch,
 });
 
-export const restorableQuery = (id: string, focus: DifferenceFocus) => ({
+export const restorableDifferencesQuery = (id: string, focus: DifferenceFocus) => ({
   ...apiQuery<DifferenceList>("comparisons", apiPath`/comparisons/${id}/restorable`, {
     input: focus,
     every: false,
@@ -45,7 +46,7 @@ export const restorableQuery = (id: string, focus: DifferenceFocus) => ({
   ...neverRefetch,
 });
 
-export const valueQuery = (id: string, keyId: string) => ({
+export const valueDifferenceQuery = (id: string, keyId: string) => ({
   ...apiQuery<ValueDifference>("comparisons", apiPath`/comparisons/${id}/value`, {
     input: { keyId, masked: true },
     every: false,
@@ -53,7 +54,7 @@ export const valueQuery = (id: string, keyId: string) => ({
   ...neverRefetch,
 });
 
-export const recordQuery = (id: string, kind: string, identity: string, identityNow?: string) => ({
+export const recordDifferenceQuery = (id: string, kind: string, identity: string, identityNow?: string) => ({
   ...apiQuery<RecordDifference>("comparisons", apiPath`/comparisons/${id}/record`, {
     input: { kind, identity, identityNow, masked: true },
     every: false,
@@ -62,7 +63,7 @@ export const recordQuery = (id: string, kind: string, identity: string, identity
 });
 
 /** The filter for the snapshots of a side's datacenter. Another cluster can have one with the same name. */
-export const sameDatacenter = (side: Origin | null) => ({
+export const toSameDatacenterFilter = (side: Origin | null) => ({
   ...(side?.datacenter ? { datacenter: side.datacenter } : {}),
   ...(side?.datacenter && side.clusterId ? { clusterId: side.clusterId } : {}),
 });

@@ -1,11 +1,11 @@
 "use server";
 
-import { action } from "#app/_server/action.ts";
+import { createServerAction } from "#app/_server/action.ts";
 
-export const planPart = action("recoveries.plan");
-export const runDrill = action("drills.start");
-export const markIntended = action("losses.markIntended");
-export const markNotNeeded = action("protection.markNotNeeded");
-export const markNeeded = action("protection.markNeeded");
-export const testDestination = action("copies.test");
-export const dismissOffer = action("datacenters.dismissOffer");
+export const planPart = createServerAction("recoveries.plan");
+export const runDrill = createServerAction("drills.start");
+export const markIntended = createServerAction("losses.markIntended");
+export const markNotNeeded = createServerAction("protection.markNotNeeded");
+export const markNeeded = createServerAction("protection.markNeeded");
+export const testDestination = createServerAction("copies.test");
+export const dismissOffer = createServerAction("datacenters.dismissOffer");

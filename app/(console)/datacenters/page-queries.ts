@@ -1,23 +1,26 @@
 import "server-only";
 import type { DatacenterUrl } from "#app/_client/datacenter-url.ts";
 import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
-import { prefetched, prefetchedPage } from "#app/_server/prefetch.tsx";
+import { prefetchFirstPage, prefetchResult } from "#app/_server/prefetch.tsx";
 import { requestZone } from "#app/_server/request.ts";
 import { silencesQuery } from "#app/(console)/alerts/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import { pickedIdOf } from "./_lib/picked-id.ts";
+import { chooseShownSnapshotId } from "./_lib/picked-id.ts";
 import { liveKeyQuery, pickQuery, timelineQuery } from "./queries.ts";
 
 /** Everything that the page of a datacenter shows. */
-export async function datacenterQueries(dc: Datacenter, url: DatacenterUrl) {
+export async function loadDatacenterQueries(dc: Datacenter, url: DatacenterUrl) {
   const [page, timeline] = [datacenterPageQuery(dc), timelineQuery(dc, url, await requestZone())];
-  const id = pickedIdOf(url, ...(await Promise.all([prefetched(page), prefetchedPage(timeline)])));
+  const id = chooseShownSnapshotId(
+    url,
+    ...(await Promise.all([prefetchResult(page), prefetchFirstPage(timeline)])),
+  );
   return [page, timeline, silencesQuery, ...(id === null ? [] : [pickQuery(dc, id, url)])];
 }
 
 /** The first row of a key's history. The other queries don't wait for it, because Consul can be slow. */
 export async function listLiveKeyQueries(dc: Datacenter, url: DatacenterUrl) {
   if (url.key === "") return [];
-  const timeline = await prefetchedPage(timelineQuery(dc, url, await requestZone()));
+  const timeline = await prefetchFirstPage(timelineQuery(dc, url, await requestZone()));
   return timeline?.key?.versions === undefined ? [] : [liveKeyQuery(dc, url.key)];
 }

@@ -1,8 +1,8 @@
 import { infiniteQueryOptions, keepPreviousData } from "@tanstack/react-query";
 import { apiListQuery, apiPagesQuery, apiPath, apiQuery } from "#app/_client/api-query.ts";
-import { pollInterval } from "#app/_client/changes.ts";
+import { choosePollInterval } from "#app/_client/changes.ts";
 import { type DatacenterUrl, periods } from "#app/_client/datacenter-url.ts";
-import { datacenterPath } from "#app/_client/verdict-queries.ts";
+import { buildDatacenterApiPath } from "#app/_client/verdict-queries.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { CardList, LiveKey, PickedSnapshot, Timeline } from "#core/monitoring/datacenters/contract.ts";
 
@@ -14,7 +14,7 @@ export const timelineQuery = (
   cursor?: string,
 ) =>
   infiniteQueryOptions({
-    ...apiPagesQuery<Timeline>("verdicts", `${datacenterPath(dc)}/timeline`, {
+    ...apiPagesQuery<Timeline>("verdicts", `${buildDatacenterApiPath(dc)}/timeline`, {
       since: since ?? periods[0],
       only: only ?? undefined,
       key,
@@ -22,13 +22,16 @@ export const timelineQuery = (
       cursor,
     }),
     getNextPageParam: (last) => last.nextCursor ?? (cursor === undefined ? last.earlierCursor : null),
-    refetchInterval: () => pollInterval(5_000),
+    refetchInterval: () => choosePollInterval(5_000),
     placeholderData: keepPreviousData,
   });
 
 /** Snapkeep doesn't hear of a write to Consul, so this asks again even while the server reports changes. */
 export const liveKeyQuery = (dc: Datacenter, key: string) => ({
-  ...apiQuery<LiveKey>("verdicts", `${datacenterPath(dc)}/live-key`, { input: { key }, every: () => 15_000 }),
+  ...apiQuery<LiveKey>("verdicts", `${buildDatacenterApiPath(dc)}/live-key`, {
+    input: { key },
+    every: () => 15_000,
+  }),
   staleTime: 10_000,
 });
 
@@ -36,6 +39,10 @@ export const cardsQuery = (timeZone: string) =>
   apiListQuery<CardList>("verdicts", "/verdicts/cards", { input: { timeZone } });
 
 export const pickQuery = (dc: Datacenter, snapshotId: string, { key, row }: DatacenterUrl) =>
-  apiListQuery<PickedSnapshot>("verdicts", `${datacenterPath(dc)}${apiPath`/snapshots/${snapshotId}`}`, {
-    input: { key, rowId: row ?? undefined },
-  });
+  apiListQuery<PickedSnapshot>(
+    "verdicts",
+    `${buildDatacenterApiPath(dc)}${apiPath`/snapshots/${snapshotId}`}`,
+    {
+      input: { key, rowId: row ?? undefined },
+    },
+  );

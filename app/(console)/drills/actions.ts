@@ -1,7 +1,7 @@
 "use server";
 
-import { action } from "#app/_server/action.ts";
+import { createServerAction } from "#app/_server/action.ts";
 
-export const startDrill = action("drills.start");
-export const cancelDrill = action("drills.cancel");
-export const removeDrillSchedule = action("drills.removeSchedule");
+export const startDrill = createServerAction("drills.start");
+export const cancelDrill = createServerAction("drills.cancel");
+export const removeDrillSchedule = createServerAction("drills.removeSchedule");

@@ -3,4 +3,10 @@ export { DrillProgress } from "./_components/drill-progress.tsx";
 export { RemoveDrillScheduleDialog } from "./_components/later.ts";
 export { DrillScheduleCell } from "./_components/schedule-cell.tsx";
 export { type Proof, useProof } from "./_lib/use-proof.ts";
-export { drillAbilityQuery, drillListQuery, drillQuery, drillSchedulesQuery, drillsOf } from "./queries.ts";
+export {
+  drillAbilityQuery,
+  drillListQuery,
+  drillQuery,
+  drillSchedulesQuery,
+  toSnapshotDrillsInput,
+} from "./queries.ts";

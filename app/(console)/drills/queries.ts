@@ -1,5 +1,5 @@
 import { apiListQuery, apiPath, apiQuery } from "#app/_client/api-query.ts";
-import { pollInterval } from "#app/_client/changes.ts";
+import { choosePollInterval } from "#app/_client/changes.ts";
 import type {
   DrillAbility,
   DrillListInput,
@@ -18,11 +18,11 @@ const isRunning = (row: DrillRow): boolean => row.state === "running";
 export const drillListQuery = (input: DrillListInput) =>
   apiListQuery<DrillPage>("drills", "/drills", {
     input,
-    every: (page) => (page?.rows.some(isRunning) ? busyMs : pollInterval(calmMs)),
+    every: (page) => (page?.rows.some(isRunning) ? busyMs : choosePollInterval(calmMs)),
   });
 
 /** The latest drills of one snapshot, for its page. */
-export const drillsOf = (snapshotId: string): DrillListInput => ({ snapshotId, limit: 5 });
+export const toSnapshotDrillsInput = (snapshotId: string): DrillListInput => ({ snapshotId, limit: 5 });
 
 /** A drill that has ended never changes. */
 export const drillQuery = (id: string) =>

@@ -1,8 +1,8 @@
 import { redirect } from "next/navigation";
-import { formerHref, formerParams } from "#app/_client/datacenter-url.ts";
+import { formerParams, resolveLegacyHref } from "#app/_client/datacenter-url.ts";
 import { readUrl, type Search } from "#app/_server/read-url.ts";
 
 /** The history of a key is in the timeline of its datacenter. Tickets and chats still link to this address. */
 export default async function KeysPage(props: Search) {
-  redirect(formerHref(await readUrl(formerParams, props)));
+  redirect(resolveLegacyHref(await readUrl(formerParams, props)));
 }

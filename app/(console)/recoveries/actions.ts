@@ -1,12 +1,12 @@
 "use server";
 
-import { action } from "#app/_server/action.ts";
+import { createServerAction } from "#app/_server/action.ts";
 
-export const planPartialRestore = action("recoveries.plan");
-export const applyPartialRestore = action("recoveries.apply");
-export const requestPartialRestore = action("recoveries.request");
-export const approvePartialRestore = action("approvals.agree");
-export const declinePartialRestore = action("approvals.decline");
-export const undoPartialRestore = action("recoveries.undo");
-export const planWithFolders = action("recoveries.addFolders");
-export const revealPlannedValue = action("recoveries.reveal");
+export const planPartialRestore = createServerAction("recoveries.plan");
+export const applyPartialRestore = createServerAction("recoveries.apply");
+export const requestPartialRestore = createServerAction("recoveries.request");
+export const approvePartialRestore = createServerAction("approvals.agree");
+export const declinePartialRestore = createServerAction("approvals.decline");
+export const undoPartialRestore = createServerAction("recoveries.undo");
+export const planWithFolders = createServerAction("recoveries.addFolders");
+export const revealPlannedValue = createServerAction("recoveries.reveal");

@@ -1,5 +1,5 @@
 import { apiListQuery, apiPagesQuery, apiPath, apiQuery } from "#app/_client/api-query.ts";
-import { pollInterval } from "#app/_client/changes.ts";
+import { choosePollInterval } from "#app/_client/changes.ts";
 import { neverRefetch } from "#app/_client/never-refetch.ts";
 import type {
   ItemValues,
@@ -18,12 +18,12 @@ const quietMs = 15_000;
 export const partialRestoreListQuery = (input: PartialRestoreListInput) =>
   apiListQuery<PartialRestorePage>("recoveries", "/recoveries", {
     input,
-    every: (page) => (page?.rows.some(isMoving) ? busyMs : pollInterval(calmMs)),
+    every: (page) => (page?.rows.some(isMoving) ? busyMs : choosePollInterval(calmMs)),
   });
 
 export const partialRestoreQuery = (id: string) =>
   apiQuery<PartialRestoreDetail>("recoveries", apiPath`/recoveries/${id}`, {
-    every: (row) => (row === undefined || isMoving(row) ? busyMs : pollInterval(quietMs)),
+    every: (row) => (row === undefined || isMoving(row) ? busyMs : choosePollInterval(quietMs)),
   });
 
 /** Asked again when a snapshot is taken. */

@@ -1,5 +1,5 @@
 import { apiPath, apiQuery } from "#app/_client/api-query.ts";
-import { pollInterval } from "#app/_client/changes.ts";
+import { choosePollInterval } from "#app/_client/changes.ts";
 import { neverRefetch } from "#app/_client/never-refetch.ts";
 import { isMoving, isWatched } from "#app/_client/restore-facts.ts";
 import type { ValueDifference } from "#core/inspect/comparisons/contract.ts";
@@ -12,21 +12,21 @@ const quietMs = 15_000;
 
 /** Polled often, because users wait for it. The server takes samples only as often as this polls. */
 export const restoreDetailQuery = (id: string) =>
-  apiQuery<RestoreDetail>("restores", apiPath`/restores/${id}`, { every: detailIntervalMs });
+  apiQuery<RestoreDetail>("restores", apiPath`/restores/${id}`, { every: choosePollIntervalMs });
 
-function detailIntervalMs(row: RestoreDetail | undefined): number {
+function choosePollIntervalMs(row: RestoreDetail | undefined): number {
   if (row === undefined) return calmMs;
   if (isMoving(row)) return movingMs;
-  if (row.state === "waiting") return pollInterval(waitingMs);
-  return isWatched(row) ? calmMs : pollInterval(quietMs);
+  if (row.state === "waiting") return choosePollInterval(waitingMs);
+  return isWatched(row) ? calmMs : choosePollInterval(quietMs);
 }
 
 /** The server reports every new result. Only the progress bar of a long comparison is polled. */
 export const preflightQuery = (id: string) =>
   apiQuery<Preflight>("preflights", apiPath`/restores/preflights/${id}`, {
     every: (preflight) => {
-      if (preflight?.state !== "running") return pollInterval(quietMs);
-      return preflight.progress === null ? pollInterval(movingMs) : movingMs;
+      if (preflight?.state !== "running") return choosePollInterval(quietMs);
+      return preflight.progress === null ? choosePollInterval(movingMs) : movingMs;
     },
   });
 

@@ -1,11 +1,11 @@
 "use server";
 
-import { action } from "#app/_server/action.ts";
+import { createServerAction } from "#app/_server/action.ts";
 
-export const saveSchedule = action("schedules.save");
-export const saveRetention = action("retention.save");
-export const approveChange = action("approvals.agree");
-export const declineChange = action("approvals.decline");
-export const removeSchedule = action("schedules.remove");
-export const releaseSnapshots = action("retention.releaseKept");
-export const saveDrillSchedule = action("drills.saveSchedule");
+export const saveSchedule = createServerAction("schedules.save");
+export const saveRetention = createServerAction("retention.save");
+export const approveChange = createServerAction("approvals.agree");
+export const declineChange = createServerAction("approvals.decline");
+export const removeSchedule = createServerAction("schedules.remove");
+export const releaseSnapshots = createServerAction("retention.releaseKept");
+export const saveDrillSchedule = createServerAction("drills.saveSchedule");

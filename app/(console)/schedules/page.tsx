@@ -2,7 +2,7 @@ import type { Metadata } from "next";
 import { redirect } from "next/navigation";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
 import { textParam } from "#app/_client/url-params.ts";
-import { Prefetch, prefetched } from "#app/_server/prefetch.tsx";
+import { Prefetch, prefetchResult } from "#app/_server/prefetch.tsx";
 import { readUrl, type Search } from "#app/_server/read-url.ts";
 import { drillSchedulesQuery } from "#app/(console)/drills/index.ts";
 import { SchedulesView } from "./_components/schedules-view.tsx";
@@ -10,8 +10,8 @@ import {
   approvalsQuery,
   isForecastInView,
   keptQuery,
-  outlookQuery,
   recentQuery,
+  retentionOutlookQuery,
   retentionsQuery,
   storedQuery,
 } from "./queries.ts";
@@ -32,8 +32,8 @@ export default async function SchedulesPage(props: Search) {
   const { cursor } = await readUrl({ cursor: textParam }, props);
   // Old links: the runs were on this page before they had their own.
   if (cursor !== null) redirect(`/schedules/runs?${new URLSearchParams({ cursor })}`);
-  const forecast = prefetched(schedulesQuery).then((list) =>
-    isForecastInView(list) ? [outlookQuery(false)] : [],
+  const forecast = prefetchResult(schedulesQuery).then((list) =>
+    isForecastInView(list) ? [retentionOutlookQuery(false)] : [],
   );
   return (
     <Prefetch queries={[...queries, forecast]}>

@@ -18,14 +18,14 @@ import type { ApprovalList } from "#core/platform/approvals/contract.ts";
 import type { Target } from "./_lib/settings-draft.ts";
 
 /** All scheduled runs, newest first. */
-export const runsQuery = (input: RunListInput) =>
+export const scheduleRunsQuery = (input: RunListInput) =>
   apiListQuery<ScheduleRunPage>("schedules", "/schedules/runs", { input });
 
 /** The latest runs of each datacenter, and those that left no good snapshot. */
 export const recentQuery = apiQuery<RecentRuns>("schedules", "/schedules/recent");
 
 /** The snapshots that retention keeps and deletes next. Every new snapshot can change it. */
-export const outlookQuery = (isAll: boolean) =>
+export const retentionOutlookQuery = (isAll: boolean) =>
   apiListQuery<Outlook>("snapshots", "/retention/outlook", {
     input: { limit: isAll ? 200 : 4 },
     every: 15_000,

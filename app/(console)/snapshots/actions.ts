@@ -1,12 +1,12 @@
 "use server";
 
-import { action } from "#app/_server/action.ts";
+import { createServerAction } from "#app/_server/action.ts";
 
-export const takeSnapshot = action("snapshots.take");
-export const cancelTake = action("snapshots.cancel");
-export const pinSnapshot = action("snapshots.pin");
-export const noteSnapshot = action("snapshots.note");
-export const deleteSnapshot = action("snapshots.delete");
-export const fetchArchive = action("snapshots.fetch");
-export const createDownloadTicket = action("snapshots.download");
-export const beginUpload = action("snapshots.beginUpload");
+export const takeSnapshot = createServerAction("snapshots.take");
+export const cancelTake = createServerAction("snapshots.cancel");
+export const pinSnapshot = createServerAction("snapshots.pin");
+export const noteSnapshot = createServerAction("snapshots.note");
+export const deleteSnapshot = createServerAction("snapshots.delete");
+export const fetchArchive = createServerAction("snapshots.fetch");
+export const createDownloadTicket = createServerAction("snapshots.download");
+export const beginUpload = createServerAction("snapshots.beginUpload");

@@ -1,7 +1,7 @@
-export { contactOf, leaderOf } from "./_components/history/cells.tsx";
+export { renderSnapshotLeader, renderSnapshotStaleness } from "./_components/history/cells.tsx";
 export { LatestSnapshots } from "./_components/history/latest-snapshots.tsx";
 export { TakeHost } from "./_components/take/take-host.tsx";
-export { contactWords } from "./_lib/contact-words.ts";
+export { formatStalenessBadge } from "./_lib/contact-words.ts";
 export { openTake, showTakeProgress } from "./_lib/take-store.ts";
 export { openUpload } from "./_lib/upload-store.ts";
 export { usePin } from "./_lib/use-snapshot-acts.tsx";

@@ -15,7 +15,7 @@ export const whyKeptQuery = (id: string) =>
   apiQuery<WhyKept>("retention", apiPath`/snapshots/${id}/retention`, { every: false });
 
 /** Which of these snapshots an open loss or an offer needs. */
-export const neededQuery = (snapshotId: string) =>
+export const neededSnapshotsQuery = (snapshotId: string) =>
   apiQuery<NeededSnapshots>("verdicts", "/needed-snapshots", { input: { snapshotId }, every: false });
 
 /** Whether a file is from the datacenter of its label. */

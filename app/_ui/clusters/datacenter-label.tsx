@@ -1,11 +1,11 @@
 "use client";
 
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { Labelled } from "#core/kernel/datacenter-label.ts";
 
 /** A datacenter's label on one line. Without enough space it loses its start, because names differ at their end. */
 export function DatacenterLabel({ dc, className = "" }: { dc: Labelled; className?: string }) {
-  const label = datacenterLabel(dc);
+  const label = formatDatacenterLabel(dc);
   return (
     <span className={`trunc-start ${className}`} title={label}>
       <bdi>{label}</bdi>

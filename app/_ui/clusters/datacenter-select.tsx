@@ -5,7 +5,7 @@ import { IconChevronDown } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useId, useRef } from "react";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { type Scope, toScopeKey } from "#core/kernel/scope.ts";
 import { Optional } from "../controls/optional.tsx";
 import { hasSearch } from "../popups/has-search.ts";
@@ -17,7 +17,7 @@ import { LeaderText } from "./leader-text.tsx";
 export type DatacenterChoice = { clusterId: string; datacenter: string };
 
 /** The choice of a saved setting; null: every datacenter. */
-export const choiceOf = (
+export const toDatacenterChoice = (
   saved: { clusterId: string | null; datacenter: string | null } | null,
 ): DatacenterChoice | null =>
   saved === null || saved.clusterId === null || saved.datacenter === null
@@ -57,7 +57,7 @@ export function DatacenterSelect({
       .filter((dc) => except === undefined || toScopeKey(dc) !== toScopeKey(except))
       .map((dc) => ({
         value: toScopeKey(dc),
-        label: datacenterLabel(dc),
+        label: formatDatacenterLabel(dc),
         hint: <LeaderText one={dc} />,
       })),
   ];

@@ -41,7 +41,7 @@ export function PatternField({
     onChange(next);
   }
 
-  function change(next: string) {
+  function handleChange(next: string) {
     setText(next);
     clearTimeout(timer.current);
     timer.current = setTimeout(() => send(next), pauseMs);
@@ -73,7 +73,7 @@ export function PatternField({
         autoCapitalize="off"
         spellCheck={false}
         value={text}
-        onChange={(event) => change(event.currentTarget.value)}
+        onChange={(event) => handleChange(event.currentTarget.value)}
         onKeyDown={onKeyDown}
         data-filter-input
       />

@@ -58,17 +58,17 @@ export function PlainTextarea({ label, description, ...rest }: ComponentProps<"t
 }
 
 export function PlainPasswordField(props: Omit<FieldProps, "type">) {
-  const [shown, setShown] = useState(false);
+  const [isShown, setShown] = useState(false);
   return (
-    <PlainField {...props} type={shown ? "text" : "password"}>
+    <PlainField {...props} type={isShown ? "text" : "password"}>
       <button
         type="button"
         className={css.toggle}
         aria-label="Show password"
-        aria-pressed={shown}
-        onClick={() => setShown(!shown)}
+        aria-pressed={isShown}
+        onClick={() => setShown(!isShown)}
       >
-        {shown ? <IconEyeOff aria-hidden /> : <IconEye aria-hidden />}
+        {isShown ? <IconEyeOff aria-hidden /> : <IconEye aria-hidden />}
       </button>
     </PlainField>
   );

@@ -4,7 +4,7 @@ import { lazy, Suspense } from "react";
 import popup from "../popups/popup.module.css";
 import { PopupChip } from "../popups/popup-chip.tsx";
 import { useTimes } from "../text/time.tsx";
-import { calendarSpans, rangeWords, type TimeRange } from "../text/time-range.ts";
+import { describeTimeRange, listRecentCalendarSpans, type TimeRange } from "../text/time-range.ts";
 
 const RangeFields = lazy(() =>
   import("./range-fields.tsx").then((module) => ({ default: module.RangeFields })),
@@ -25,12 +25,12 @@ type Props = {
 /** A filter by time: a span up to now, or between two days or times. */
 export function RangeChip({ label, title, value, range, presets, onChange }: Props) {
   const times = useTimes();
-  const chosen = presets.find((one) => one.value === value);
+  const chosen = presets.find((preset) => preset.value === value);
   return (
     <PopupChip
       label={label}
       on={range !== null}
-      words={range === null ? "any" : (chosen?.label.toLowerCase() ?? rangeWords(range, times))}
+      words={range === null ? "any" : (chosen?.label.toLowerCase() ?? describeTimeRange(range, times))}
       popup={{ role: "dialog", label: title, width: 340 }}
       onClear={() => onChange(null)}
     >
@@ -41,7 +41,7 @@ export function RangeChip({ label, title, value, range, presets, onChange }: Pro
         };
         return (
           <>
-            {[...presets, ...calendarSpans(times)].map((preset) => (
+            {[...presets, ...listRecentCalendarSpans(times)].map((preset) => (
               <button
                 key={preset.value}
                 type="button"

@@ -1,7 +1,7 @@
 import type { KeyboardEvent } from "react";
 
 /** Handles the keys of a slider from 0 to `last`. @returns its new position, or null for another key */
-export function sliderStep(event: KeyboardEvent, at: number, last: number): number | null {
+export function handleSliderKey(event: KeyboardEvent, at: number, last: number): number | null {
   const positions: Record<string, number> = {
     ArrowLeft: at - 1,
     ArrowDown: at - 1,

@@ -2,7 +2,7 @@
 
 import { Button } from "@mantine/core";
 import type { ReactNode } from "react";
-import { formError } from "#app/_client/field-errors.ts";
+import { pickFormError } from "#app/_client/field-errors.ts";
 import { ErrorNote } from "../status/error-panel.tsx";
 import { ModalFooter } from "./modal-footer.tsx";
 
@@ -42,7 +42,7 @@ const showAtOnce = (note: HTMLElement | null): void => note?.scrollIntoView({ bl
 export function ActionForm(props: ActionFormProps) {
   const { act, onAct, onClose, verb, failed, hint, children } = props;
   const { blocked = null, fields = [], danger = false } = props;
-  const error = formError(act.error, fields);
+  const error = pickFormError(act.error, fields);
   const isSafeFirst = danger || blocked !== null;
   return (
     <form

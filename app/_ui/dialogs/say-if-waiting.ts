@@ -1,11 +1,11 @@
-import { toast } from "../status/toast.ts";
+import { showToast } from "../status/toast.ts";
 
 /** A dialog that only closes would look as if its change was saved. @returns whether it waits for approval. */
 export function sayIfWaiting(output: unknown): boolean {
   const isWaiting =
     typeof output === "object" && output !== null && "waiting" in output && output.waiting === true;
   if (isWaiting)
-    toast({
+    showToast({
       tone: "warn",
       title: "Nothing has changed yet.",
       message: "Someone else must approve this change.",

@@ -11,10 +11,10 @@ export type Dialog<T> = {
 
 /** The state for a `<DialogSlot>`. Closing returns the focus. */
 export function useDialog<T>(): Dialog<T> {
-  const [shown, setShown] = useState<Dialog<T>["shown"]>(null);
-  useReturnFocus(shown?.opened ?? false);
+  const [lastDialog, setShown] = useState<Dialog<T>["shown"]>(null);
+  useReturnFocus(lastDialog?.opened ?? false);
   return {
-    shown,
+    shown: lastDialog,
     open: (what) => setShown((was) => ({ what, opened: true, times: (was?.times ?? 0) + 1 })),
     close: () => setShown((was) => (was === null ? null : { ...was, opened: false })),
   };

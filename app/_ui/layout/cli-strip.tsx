@@ -11,7 +11,7 @@ export function CliStrip({ command, label = "Copy command" }: { command: string;
         <span className={css.prompt} aria-hidden>
           ${" "}
         </span>
-        {coloured(command)}
+        {highlightFlags(command)}
       </pre>
       <CopyButton text={command} label={label} />
     </div>
@@ -19,7 +19,7 @@ export function CliStrip({ command, label = "Copy command" }: { command: string;
 }
 
 /** Splits at flags, but not at a dash inside a word. */
-function coloured(command: string) {
+function highlightFlags(command: string) {
   return command.split(/((?<=^|\s)--?[A-Za-z][\w-]*)/).map((part, index) => {
     const key = `${index}-${part}`;
     return index % 2 === 1 ? (

@@ -11,8 +11,8 @@ type Props = { label?: string; commands: readonly CliCommand[] };
 /** The same action with `snapkeep`, `consul` and `curl`. List only commands that work. */
 export function CliTabs({ label = "Run from the command line", commands }: Props) {
   const [name, setName] = useState(commands[0]?.name ?? "");
-  const shown = commands.find((candidate) => candidate.name === name) ?? commands[0];
-  if (shown === undefined) return null;
+  const activeCommand = commands.find((candidate) => candidate.name === name) ?? commands[0];
+  if (activeCommand === undefined) return null;
   return (
     <div>
       <div className={css.head}>
@@ -21,13 +21,13 @@ export function CliTabs({ label = "Run from the command line", commands }: Props
           <SegmentedControl
             size="xs"
             aria-label={label}
-            value={shown.name}
+            value={activeCommand.name}
             onChange={setName}
             data={commands.map((candidate) => candidate.name)}
           />
         )}
       </div>
-      <CliStrip command={shown.command} label={`Copy ${shown.name} command`} />
+      <CliStrip command={activeCommand.command} label={`Copy ${activeCommand.name} command`} />
     </div>
   );
 }

@@ -23,12 +23,12 @@ export function Crumbs({ items }: { items: readonly Crumb[] }) {
     const names = (JSON.parse(key) as Crumb[]).slice(1).map(({ label }) => label);
     if (names.length === 0) return;
     const title = `${names.reverse().join(", ")} · Snapkeep`;
-    const name = () => {
+    const applyTitle = () => {
       if (document.title !== title) document.title = title;
     };
-    name();
+    applyTitle();
     // Next.js sets the title once more after hydration.
-    const watcher = new MutationObserver(name);
+    const watcher = new MutationObserver(applyTitle);
     watcher.observe(document.head, { childList: true, subtree: true, characterData: true });
     return () => watcher.disconnect();
   }, [key]);

@@ -46,7 +46,7 @@ export function LazyContent({ fallback = null, children }: ContentProps) {
           disabled
           {...frameProps}
           onClickCapture={({ currentTarget, target }) => {
-            clicked.current = wayTo(currentTarget, target);
+            clicked.current = findChildIndexPath(currentTarget, target);
           }}
           suppressHydrationWarning
           // biome-ignore lint/security/noDangerouslySetInnerHtml: nothing is set, so that React keeps what is there.
@@ -87,20 +87,20 @@ function Arrived({ onArrival, children }: ArrivedProps) {
 /** A fold works before any script runs, so there may be no click to repeat. */
 function keepFoldsOpen(sent: HTMLElement, frame: HTMLElement): void {
   for (const fold of sent.querySelectorAll("details[open]")) {
-    const same = follow(frame, wayTo(sent, fold));
+    const same = follow(frame, findChildIndexPath(sent, fold));
     if (same instanceof HTMLDetailsElement) same.open = true;
   }
 }
 
 /** Which child of which child an element is. */
-function wayTo(frame: Element, target: EventTarget): number[] {
+function findChildIndexPath(frame: Element, target: EventTarget): number[] {
   const way: number[] = [];
-  let one = target instanceof Element ? target : null;
-  for (; one !== null && one !== frame; one = one.parentElement) {
-    way.unshift([...(one.parentElement?.children ?? [])].indexOf(one));
+  let element = target instanceof Element ? target : null;
+  for (; element !== null && element !== frame; element = element.parentElement) {
+    way.unshift([...(element.parentElement?.children ?? [])].indexOf(element));
   }
   return way;
 }
 
 const follow = (frame: HTMLElement, way: readonly number[]): HTMLElement | null =>
-  way.reduce<Element | null>((one, at) => one?.children[at] ?? null, frame) as HTMLElement | null;
+  way.reduce<Element | null>((element, at) => element?.children[at] ?? null, frame) as HTMLElement | null;

@@ -1,8 +1,8 @@
 import type { ComponentProps, ReactNode } from "react";
 import css from "./panel.module.css";
 
-function join(own: string | undefined, given: string | undefined): string {
-  return [own, given].filter(Boolean).join(" ");
+function join(baseClass: string | undefined, extraClass: string | undefined): string {
+  return [baseClass, extraClass].filter(Boolean).join(" ");
 }
 
 /** A section with a border. Give it an `aria-labelledby` or a PanelHeader. */

@@ -5,11 +5,11 @@ import type { Shown } from "../status/states.ts";
 import type { Column } from "../table/column.ts";
 import { Ago, Time, useTimes } from "../text/time.tsx";
 
-export function stateColumn<Row>(shown: (row: Row) => Shown): Column<Row> {
+export function createStateColumn<Row>(toBadge: (row: Row) => Shown): Column<Row> {
   return {
     head: "State",
     phone: "value",
-    cell: (row) => <StateText state={shown(row).name} word={shown(row).word} />,
+    cell: (row) => <StateText state={toBadge(row).name} word={toBadge(row).word} />,
   };
 }
 

@@ -2,7 +2,7 @@
 import { IconCheck } from "@tabler/icons-react";
 import { type KeyboardEvent, type ReactNode, useState } from "react";
 import { filterRows } from "../table/arrange.ts";
-import { inSentence } from "../text/format.ts";
+import { toMidSentenceCase } from "../text/format.ts";
 import { hasSearch } from "./has-search.ts";
 import popup from "./popup.module.css";
 
@@ -23,7 +23,7 @@ export function OptionList({ label, role, options, value, onPick, close }: Props
   const [query, setQuery] = useState("");
   const withSearch = hasSearch(options);
   const matches = filterRows(options, query, (option) => option.label);
-  const searchLabel = `Search ${inSentence(label)}`;
+  const searchLabel = `Search ${toMidSentenceCase(label)}`;
   const pick = (option: ListOption) => {
     close();
     onPick(option.value);

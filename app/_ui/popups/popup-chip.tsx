@@ -2,7 +2,7 @@
 import { IconChevronDown, IconX } from "@tabler/icons-react";
 import { type ReactNode, useId, useRef } from "react";
 import css from "../controls/chip.module.css";
-import { inSentence } from "../text/format.ts";
+import { toMidSentenceCase } from "../text/format.ts";
 import { Popup } from "./popup.tsx";
 
 type Props = {
@@ -37,7 +37,7 @@ export function PopupChip({ label, on, words, popup, onClear, children }: Props)
         <button
           type="button"
           className={css.clear}
-          aria-label={`Clear ${inSentence(label)}`}
+          aria-label={`Clear ${toMidSentenceCase(label)}`}
           onClick={() => {
             onClear();
             anchor.current?.focus();

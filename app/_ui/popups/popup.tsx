@@ -61,7 +61,7 @@ export function Popup({
   }, []);
   useEffect(() => {
     if (!opened) return;
-    const follow = () => position(popup.current, anchor.current, placement);
+    const follow = () => positionPopup(popup.current, anchor.current, placement);
     addEventListener("resize", follow);
     return () => removeEventListener("resize", follow);
   }, [opened, anchor, placement]);
@@ -112,12 +112,12 @@ function Loading({ onEnd }: { onEnd: () => void }) {
 
 function settle(popup: HTMLElement | null, anchor: HTMLElement | null, placement: Placement): void {
   if (popup === null) return;
-  position(popup, anchor, placement);
-  (popup.querySelector<HTMLElement>("[data-autofocus]") ?? items(popup)[0] ?? popup).focus();
+  positionPopup(popup, anchor, placement);
+  (popup.querySelector<HTMLElement>("[data-autofocus]") ?? listEnabledItems(popup)[0] ?? popup).focus();
 }
 
 /** Places the popup below the button, or above it if there is no room, and inside the window. */
-function position(popup: HTMLElement | null, anchor: HTMLElement | null, placement: Placement): void {
+function positionPopup(popup: HTMLElement | null, anchor: HTMLElement | null, placement: Placement): void {
   if (popup === null || anchor === null) return;
   const at = anchor.getBoundingClientRect();
   // At least as wide as the button, which can be a wide field.
@@ -135,7 +135,7 @@ function position(popup: HTMLElement | null, anchor: HTMLElement | null, placeme
 }
 
 /** The enabled items, for the arrow keys. */
-function items(popup: Element): HTMLElement[] {
+function listEnabledItems(popup: Element): HTMLElement[] {
   return [...popup.querySelectorAll<HTMLElement>("[data-popup-item]:not([aria-disabled='true'])")];
 }
 
@@ -144,19 +144,19 @@ function onMenuKey(event: KeyboardEvent<HTMLDivElement>, close: () => void): voi
     close();
     return;
   }
-  const list = items(event.currentTarget);
+  const list = listEnabledItems(event.currentTarget);
   const active = document.activeElement;
   const index = active instanceof HTMLElement ? list.indexOf(active) : -1;
   // Home and End belong to the text while a search field has the focus.
   const typing = active instanceof HTMLInputElement && active.type !== "radio";
-  const target = nextItem(event.key, index, list, typing);
+  const target = findItemForKey(event.key, index, list, typing);
   if (target === undefined) return;
   event.preventDefault();
   event.stopPropagation();
   target.focus();
 }
 
-function nextItem(
+function findItemForKey(
   key: string,
   index: number,
   list: readonly HTMLElement[],

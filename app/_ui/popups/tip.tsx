@@ -13,14 +13,14 @@ const openDelayMs = 300;
 
 /** A tooltip on hover and focus, based on the browser's popover. Mantine's adds 24 kB of code. */
 export function Tip({ text, children, className }: Props) {
-  const [shown, setShown] = useState(false);
+  const [isShown, setShown] = useState(false);
   const frame = useRef<HTMLSpanElement>(null);
   const bubble = useRef<HTMLSpanElement>(null);
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
   useEffect(() => () => clearTimeout(timer.current), []);
   useEffect(() => {
-    if (!shown) return;
-    position(bubble.current, frame.current);
+    if (!isShown) return;
+    positionTooltip(bubble.current, frame.current);
     const onKey = (event: KeyboardEvent) => event.key === "Escape" && setShown(false);
     const onScroll = () => setShown(false);
     window.addEventListener("keydown", onKey);
@@ -29,7 +29,7 @@ export function Tip({ text, children, className }: Props) {
       window.removeEventListener("keydown", onKey);
       window.removeEventListener("scroll", onScroll, { capture: true });
     };
-  }, [shown]);
+  }, [isShown]);
   const openSoon = () => {
     clearTimeout(timer.current);
     timer.current = setTimeout(() => setShown(true), openDelayMs);
@@ -49,7 +49,7 @@ export function Tip({ text, children, className }: Props) {
       onBlur={close}
     >
       {children}
-      {shown && (
+      {isShown && (
         <span ref={bubble} popover="manual" aria-hidden className={css.tip}>
           {text}
         </span>
@@ -62,7 +62,7 @@ const gapPx = 6;
 const edgePx = 8;
 
 /** Places the tooltip above the control, or below it if there is no room. */
-function position(bubble: HTMLElement | null, frame: HTMLElement | null): void {
+function positionTooltip(bubble: HTMLElement | null, frame: HTMLElement | null): void {
   if (bubble === null || frame === null) return;
   bubble.showPopover();
   const at = frame.getBoundingClientRect();

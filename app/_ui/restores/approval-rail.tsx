@@ -12,7 +12,7 @@ import { type Fact, Facts } from "../layout/facts.tsx";
 import { Panel, PanelHeader } from "../layout/panel.tsx";
 import { ErrorNote } from "../status/error-panel.tsx";
 import { Time, useNow } from "../text/time.tsx";
-import { timeLeft } from "./job-words.ts";
+import { formatTimeLeft } from "./job-words.ts";
 import layout from "./restore-page.module.css";
 
 const DeclineDialog = lazy(() =>
@@ -44,7 +44,7 @@ type Props = {
 /** The decision about a full or partial restore. Nothing in it takes the focus, because approving writes at once. */
 export function ApprovalRail(props: Props) {
   const { viewerRole, name, expiresAt, isExpired = false, facts = [], consequences, children } = props;
-  const left = timeLeft(expiresAt, useNow(10_000));
+  const left = formatTimeLeft(expiresAt, useNow(10_000));
   const expiry = (
     <>
       <Time at={expiresAt} as="short" />

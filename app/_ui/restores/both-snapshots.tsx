@@ -4,28 +4,28 @@ import { Button } from "@mantine/core";
 import type { OfferedSnapshot, SnapshotChoice } from "#core/restore/full/contract.ts";
 import { Link } from "../controls/link.tsx";
 import { useTimes } from "../text/time.tsx";
-import { pointInTime } from "./restore-words.ts";
+import { formatRestorePoint } from "./restore-words.ts";
 import { Way, Ways } from "./ways.tsx";
 
-type Props = { choice: SnapshotChoice; hrefOf: (snapshotId: string) => string };
+type Props = { choice: SnapshotChoice; buildSnapshotHref: (snapshotId: string) => string };
 
 /** The latest snapshot and the last complete one. Either loses something, so neither button stands out. */
-export function BothSnapshots({ choice: { latest, complete, reason }, hrefOf }: Props) {
+export function BothSnapshots({ choice: { latest, complete, reason }, buildSnapshotHref }: Props) {
   const times = useTimes();
-  const way = (name: string, { id, takenAt, countsText }: OfferedSnapshot, loses: string) => (
+  const renderOption = (name: string, { id, takenAt, countsText }: OfferedSnapshot, loses: string) => (
     <Way
-      title={`The ${name} snapshot (${pointInTime(takenAt, times)})`}
+      title={`The ${name} snapshot (${formatRestorePoint(takenAt, times)})`}
       text={`Contains ${countsText}. ${loses}`}
     >
-      <Button w={190} component={Link} href={hrefOf(id)}>
+      <Button w={190} component={Link} href={buildSnapshotHref(id)}>
         Use {name} snapshot
       </Button>
     </Way>
   );
   return (
     <Ways reason={`${reason} Snapkeep can't tell whether that was intended.`}>
-      {way("latest", latest, "A partial restore can add the missing records afterwards.")}
-      {complete !== null && way("complete", complete, "Anything written later isn't included.")}
+      {renderOption("latest", latest, "A partial restore can add the missing records afterwards.")}
+      {complete !== null && renderOption("complete", complete, "Anything written later isn't included.")}
     </Ways>
   );
 }

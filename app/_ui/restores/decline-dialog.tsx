@@ -4,7 +4,7 @@ import { useState } from "react";
 import type { ActionResult } from "#app/_client/action-result.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "../dialogs/action-dialog.tsx";
-import { missingReason, ReasonField } from "./reason-field.tsx";
+import { ReasonField, validateReason } from "./reason-field.tsx";
 
 type Props = {
   /** The datacenter. */
@@ -26,7 +26,7 @@ export function DeclineDialog({ name, requester, onDecline, ...common }: Props) 
       act={decline}
       verb="Decline"
       failed="Could not decline the request."
-      blocked={missingReason(reason)}
+      blocked={validateReason(reason)}
       onAct={() => decline.mutate(reason.trim())}
     >
       <p className="t2">Nothing is sent to Consul. {requester} can submit a new request.</p>

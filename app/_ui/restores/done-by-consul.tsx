@@ -1,6 +1,6 @@
 import { pluralize } from "#core/kernel/words.ts";
 import type { IdentityView } from "#core/restore/full/contract.ts";
-import { keyWords } from "../values/key-name.tsx";
+import { formatKeyName } from "../values/key-name.tsx";
 
 type Props = { done: IdentityView["byConsul"]; className?: string | undefined };
 
@@ -11,7 +11,8 @@ export function DoneByConsul({ done, className }: Props) {
     <ul className={className} aria-label="Automatic changes by Consul">
       {done.map(({ text, count, example }) => (
         <li key={text} className="fs12">
-          {text} <span className="t3">{count === 1 ? keyWords(example) : pluralize(count, "record")}</span>
+          {text}{" "}
+          <span className="t3">{count === 1 ? formatKeyName(example) : pluralize(count, "record")}</span>
         </li>
       ))}
     </ul>

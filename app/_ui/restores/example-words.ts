@@ -8,7 +8,7 @@ const predicates = new Map([
 ]);
 
 /** `key app/name differs` for `other kv app/name`, which is how a restore or drill stores a difference. */
-export function exampleWords(stored: string): string {
+export function describeStoredDifference(stored: string): string {
   const [, change = "", kind = "", name] = /^(\S+) (\S+) (.*)$/s.exec(stored) ?? [];
   const predicate = predicates.get(change);
   if (predicate === undefined) return stored;

@@ -1,13 +1,13 @@
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
 import { describeOriginSource } from "#core/restore/origin/names.ts";
 
 /** Where the data of a restore is from, such as `production/dc1`. null if that is the target, or wasn't recorded. */
-export const foreignSource = (origin: Origin | null | undefined): string | null =>
-  origin == null || origin.kind === "same" ? null : describeOriginSource(origin, datacenterLabel);
+export const describeForeignSource = (origin: Origin | null | undefined): string | null =>
+  origin == null || origin.kind === "same" ? null : describeOriginSource(origin, formatDatacenterLabel);
 
 /** The same as the end of a sentence about the restore. Empty if there is nothing to add. */
 export function withDataFrom(origin: Origin | null | undefined): string {
-  const source = foreignSource(origin);
+  const source = describeForeignSource(origin);
   return source === null ? "" : ` with data from ${source}`;
 }

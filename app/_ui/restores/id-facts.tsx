@@ -12,7 +12,7 @@ export function IdLink({ href, id }: { href: string; id: string }) {
 }
 
 /** The ID of the action in the audit log. */
-export function correlationFact(id: string): Fact {
+export function toCorrelationIdFact(id: string): Fact {
   return {
     label: "Correlation ID",
     value: (

@@ -1,10 +1,10 @@
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { isWatched } from "#app/_client/restore-facts.ts";
 import type { RestoreRow } from "#core/restore/full/contract.ts";
 import { formatAge } from "../text/format.ts";
 
 /** `8 min left`; empty if unknown or nearly over. */
-export function timeLeft(until: string | null, now: number): string {
+export function formatTimeLeft(until: string | null, now: number): string {
   const leftMs = until === null ? 0 : Date.parse(until) - now;
   return leftMs < 1_000 ? "" : `${formatAge(leftMs)} left`;
 }
@@ -15,17 +15,19 @@ type JobFacts = Pick<
 >;
 
 /** For the top bar: `Monitoring dc1, 8 min left`. */
-export function jobWords(row: JobFacts, now: number, percent: number | null): string {
-  if (row.state === "interrupted") return `Verifying ${datacenterLabel(row)}`;
+export function describeRestoreJob(row: JobFacts, now: number, percent: number | null): string {
+  if (row.state === "interrupted") return `Verifying ${formatDatacenterLabel(row)}`;
   if (isWatched(row)) {
-    return [`Monitoring ${datacenterLabel(row)}`, timeLeft(row.watchUntil, now)].filter(Boolean).join(", ");
+    return [`Monitoring ${formatDatacenterLabel(row)}`, formatTimeLeft(row.watchUntil, now)]
+      .filter(Boolean)
+      .join(", ");
   }
-  const doing = `${row.returnOf === null ? "Restoring" : "Rolling back"} ${datacenterLabel(row)}`;
+  const doing = `${row.returnOf === null ? "Restoring" : "Rolling back"} ${formatDatacenterLabel(row)}`;
   switch (row.phase) {
     case "sending":
       return `${doing}${percent === null ? "" : `, ${percent}%`}`;
     case "comparing":
-      return `Verifying ${datacenterLabel(row)}`;
+      return `Verifying ${formatDatacenterLabel(row)}`;
     case "waiting":
     case "checking":
     case "safety":

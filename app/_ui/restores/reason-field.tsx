@@ -1,7 +1,7 @@
 import { Textarea } from "@mantine/core";
 import { reasonCharsMax, reasonCharsMin } from "#core/restore/full/names.ts";
 
-export const missingReason = (reason: string): string | null =>
+export const validateReason = (reason: string): string | null =>
   reason.trim().length < reasonCharsMin ? "Enter a reason" : null;
 
 type Props = { value: string; onChange: (reason: string) => void };

@@ -5,20 +5,20 @@ import type { Times } from "../text/times.ts";
 export const restoreStages = ["Snapshot and target", "Review impact", "Restore", "Check result"] as const;
 
 /** Which of the four stages a restore is in. */
-export function stageOf(row: Pick<RestoreRow, "state" | "phase">): number {
+export function getRestoreStage(row: Pick<RestoreRow, "state" | "phase">): number {
   if (row.state === "waiting") return 1;
   return row.state === "running" && row.phase !== "comparing" ? 2 : 3;
 }
 
 /** `00:02:11 CEST`, with the date unless it is today: the time of the restored snapshot. */
-export function pointInTime(takenAt: string | null, times: Times): string {
+export function formatRestorePoint(takenAt: string | null, times: Times): string {
   if (takenAt === null) return "the snapshot";
   return times.exact(takenAt);
 }
 
 /** Describes the restore in one sentence, also used for the red button. */
-export function restoreSentence(datacenter: string, takenAt: string | null, times: Times): string {
-  return `Restore ${datacenter} to ${pointInTime(takenAt, times)}`;
+export function formatRestoreSentence(datacenter: string, takenAt: string | null, times: Times): string {
+  return `Restore ${datacenter} to ${formatRestorePoint(takenAt, times)}`;
 }
 
 const stateNames = {
@@ -35,10 +35,10 @@ const stateNames = {
 } as const satisfies Record<RestoreState, readonly [StateName, string]>;
 
 /** The state of a restore as shown in a row. "Refused" means that Consul rejected it before changing anything. */
-export function restoreState(state: RestoreState): Shown {
+export function toRestoreBadge(state: RestoreState): Shown {
   const [name, word] = stateNames[state];
   return { name, word, tone: states[name].tone };
 }
 
 /** A restore whose rollback has succeeded is no longer in force, however it had ended. */
-export const rolledBack: Shown = { ...restoreState("cancelled"), word: "Rolled back" };
+export const rolledBack: Shown = { ...toRestoreBadge("cancelled"), word: "Rolled back" };

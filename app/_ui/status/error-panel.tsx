@@ -26,8 +26,8 @@ type Props = {
 
 /** Replaces content that couldn't be loaded: shows the error, the request ID and the next step. */
 export function ErrorPanel({ title, error, onRetry, children, actions }: Props) {
-  const text = errorText(error);
-  const id = requestIdOf(error);
+  const text = getErrorMessage(error);
+  const id = getRequestId(error);
   if (isUpgradeError(error)) return <UpgradeNote error={error} />;
   // The title and the children would say that nothing has happened.
   const isLost = error instanceof AnswerLost;
@@ -54,7 +54,7 @@ export function ErrorPanel({ title, error, onRetry, children, actions }: Props) 
           </Button>
         )}
         {actions}
-        <ErrorManualLink code={codeOf(error)} />
+        <ErrorManualLink code={getServerErrorCode(error)} />
         {id !== null && <RequestId id={id} />}
       </div>
     </Panel>
@@ -71,7 +71,7 @@ export function ErrorNote({
   error: unknown;
   children?: ReactNode;
 }) {
-  const id = requestIdOf(error);
+  const id = getRequestId(error);
   if (isUpgradeError(error)) return <UpgradeNote error={error} />;
   // The title would say that the action has failed.
   if (error instanceof AnswerLost)
@@ -82,7 +82,7 @@ export function ErrorNote({
     );
   return (
     <Note tone="bad" role="alert" title={title}>
-      {errorText(error)} {children} <ErrorManualLink code={codeOf(error)} />{" "}
+      {getErrorMessage(error)} {children} <ErrorManualLink code={getServerErrorCode(error)} />{" "}
       {id !== null && <RequestId id={id} />}
     </Note>
   );
@@ -107,14 +107,14 @@ function RequestId({ id }: { id: string }) {
   );
 }
 
-export function errorText(error: unknown): string {
+export function getErrorMessage(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
 /** Only if Snapkeep has responded: otherwise, its manual wouldn't load either. */
-const codeOf = (error: unknown): string | null =>
+const getServerErrorCode = (error: unknown): string | null =>
   error instanceof ApiError && error.requestId !== "" ? error.code : null;
 
-function requestIdOf(error: unknown): string | null {
+function getRequestId(error: unknown): string | null {
   return error instanceof ApiError && error.requestId !== "" ? error.requestId : null;
 }

@@ -1,6 +1,6 @@
 "use client";
 import { type KeyboardEvent, type MouseEvent, useState } from "react";
-import { sliderStep } from "../controls/slider-step.ts";
+import { handleSliderKey } from "../controls/slider-step.ts";
 import { useTimes } from "../text/time.tsx";
 import css from "./outcome-strip.module.css";
 
@@ -29,18 +29,18 @@ type Props = {
  * fleet has thousands of cells, so they have no labels or handlers of their own.
  */
 export function OutcomeStrip({ cells, label, columns }: Props) {
-  const [shown, setShown] = useState<number | null>(null);
+  const [activeIndex, setShown] = useState<number | null>(null);
   const { short } = useTimes();
   const last = cells.length - 1;
-  const at = Math.min(shown ?? last, last);
+  const at = Math.min(activeIndex ?? last, last);
   const cell = cells[at];
   if (cell === undefined) return null;
   function move(event: KeyboardEvent): void {
     if (event.key === "Escape") setShown(null);
-    const next = sliderStep(event, at, last);
+    const next = handleSliderKey(event, at, last);
     if (next !== null) setShown(next);
   }
-  function point({ currentTarget, target }: MouseEvent): void {
+  function showHoveredCell({ currentTarget, target }: MouseEvent): void {
     const index = target instanceof Element ? [...currentTarget.children].indexOf(target) : -1;
     if (index >= 0) setShown(index);
   }
@@ -58,20 +58,20 @@ export function OutcomeStrip({ cells, label, columns }: Props) {
         aria-valuemax={last}
         aria-valuenow={at}
         aria-valuetext={`${short(cell.at)}: ${cell.text}`}
-        onMouseOver={point}
+        onMouseOver={showHoveredCell}
         onMouseLeave={() => setShown(null)}
         onFocus={() => setShown(at)}
         onBlur={() => setShown(null)}
         onKeyDown={move}
       >
         {cells.map(({ key, outcome }, index) => (
-          <i key={key} data-outcome={outcome} data-shown={index === shown || undefined}>
+          <i key={key} data-outcome={outcome} data-shown={index === activeIndex || undefined}>
             {outcome === "failed" && <Cross />}
           </i>
         ))}
       </div>
-      {shown !== null && (
-        <div role="tooltip" className={css.tip} style={tipPosition(at, columns ?? cells.length)}>
+      {activeIndex !== null && (
+        <div role="tooltip" className={css.tip} style={computeTipPosition(at, columns ?? cells.length)}>
           <b className="med">{short(cell.at)}</b> {cell.text}
         </div>
       )}
@@ -88,7 +88,7 @@ function Cross() {
 }
 
 /** Over its cell, but never past the ends of the strip. */
-function tipPosition(index: number, count: number) {
+function computeTipPosition(index: number, count: number) {
   const share = (index + 0.5) / count;
   return { left: `${share * 100}%`, transform: `translateX(-${share * 100}%)` };
 }

@@ -27,7 +27,7 @@ export function Phases({ phases }: { phases: readonly Phase[] }) {
   return (
     <ol className={css.phases}>
       {phases.map((phase) => {
-        const Picture = iconOf(phase);
+        const Picture = choosePhaseIcon(phase);
         return (
           <li
             key={phase.key}
@@ -51,7 +51,7 @@ export function Phases({ phases }: { phases: readonly Phase[] }) {
   );
 }
 
-function iconOf(phase: Phase): Icon {
+function choosePhaseIcon(phase: Phase): Icon {
   switch (phase.state) {
     case "done":
       return IconCheck;

@@ -1,6 +1,6 @@
 import { ApiError } from "#app/_client/api.ts";
 import { AnswerLost, answerLostTitle } from "#app/_client/sending.ts";
-import { toast } from "./toast.ts";
+import { showToast } from "./toast.ts";
 
 /** Shows the error of an action that has no form. Without a response, the title would claim too much. */
 export function sayFailed(title: string): (error: Error) => void {
@@ -8,7 +8,7 @@ export function sayFailed(title: string): (error: Error) => void {
     const id = error instanceof ApiError && error.requestId !== "" ? ` (${error.requestId})` : "";
     const message = `${error.message}${id}`;
     if (error instanceof AnswerLost)
-      toast({ tone: "warn", title: answerLostTitle, message, autoClose: false });
-    else toast({ tone: "bad", title, message });
+      showToast({ tone: "warn", title: answerLostTitle, message, autoClose: false });
+    else showToast({ tone: "bad", title, message });
   };
 }

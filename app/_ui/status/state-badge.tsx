@@ -1,12 +1,12 @@
 import type { ReactNode } from "react";
 import css from "./state.module.css";
-import { isRunning, type StateName, stateSpec } from "./states.ts";
+import { getStateSpec, isRunning, type StateName } from "./states.ts";
 
 type Props = { state: StateName; word?: ReactNode; size?: "md" | "lg"; className?: string };
 
 /** A state as a badge, only for problems and at most one per row. Page headers can use `lg` for good states. */
 export function StateBadge({ state, word, size = "md", className }: Props) {
-  const spec = stateSpec(state);
+  const spec = getStateSpec(state);
   return (
     <span
       className={className === undefined ? css.badge : `${css.badge} ${className}`}

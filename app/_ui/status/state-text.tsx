@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import css from "./state.module.css";
-import { isRunning, type StateName, stateSpec } from "./states.ts";
+import { getStateSpec, isRunning, type StateName } from "./states.ts";
 
 type Props = {
   state: StateName;
@@ -14,7 +14,7 @@ type Props = {
 
 /** A state as icon and colored text, for tables. */
 export function StateText({ state, word, detail, small = false, className }: Props) {
-  const spec = stateSpec(state);
+  const spec = getStateSpec(state);
   return (
     <span
       className={className === undefined ? css.text : `${css.text} ${className}`}
@@ -30,8 +30,8 @@ export function StateText({ state, word, detail, small = false, className }: Pro
 
 /** Only the icon of a state. Set `label` unless the text is beside it. */
 export function StateIcon({ state, size = 16, label }: { state: StateName; size?: number; label?: string }) {
-  const spec = stateSpec(state);
+  const spec = getStateSpec(state);
   const tone = spec.tone === "run" ? "c-run" : `c-${spec.tone}`;
-  const named = label === undefined ? { "aria-hidden": true } : { role: "img", "aria-label": label };
-  return <spec.icon {...named} size={size} className={isRunning(state) ? `${tone} spin` : tone} />;
+  const ariaProps = label === undefined ? { "aria-hidden": true } : { role: "img", "aria-label": label };
+  return <spec.icon {...ariaProps} size={size} className={isRunning(state) ? `${tone} spin` : tone} />;
 }

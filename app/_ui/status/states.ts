@@ -27,7 +27,7 @@ export type StateSpec = { word: string; icon: Icon; tone: Tone };
 
 /**
  * Text, icon and color of every state. All SnapshotState, RestoreState and AuditOutcome values are keys, so a row's
- * state can be passed unchanged. For snapshots, use `snapshotState`.
+ * state can be passed unchanged. For snapshots, use `toSnapshotStateName`.
  */
 export const states = {
   verified: { word: "Verified", icon: IconCircleCheck, tone: "good" },
@@ -67,17 +67,17 @@ export const states = {
 export type StateName = keyof typeof states;
 
 /** The state to show for a snapshot. The API calls a missing archive `corrupt`, too. */
-export function snapshotState(row: Pick<SnapshotRow, "state" | "failureCode">): StateName {
+export function toSnapshotStateName(row: Pick<SnapshotRow, "state" | "failureCode">): StateName {
   return isMissing(row) ? "archiveMissing" : row.state;
 }
 
-export function stateSpec(state: StateName): StateSpec {
+export function getStateSpec(state: StateName): StateSpec {
   return states[state];
 }
 
 /** Whether the state's icon turns, which only work in progress does. */
 export function isRunning(state: StateName): boolean {
-  return stateSpec(state).tone === "run";
+  return getStateSpec(state).tone === "run";
 }
 
 /** A state for a row. */

@@ -8,12 +8,12 @@ const icons = { good: IconCircleCheck, warn: IconAlertTriangle, bad: IconCircleX
 
 /** Shown at the bottom left, away from the headline and from the buttons of pages and dialogs. */
 export function ToastHost() {
-  const shown = toasts.useValue((all) => all);
-  if (shown.length === 0) return null;
+  const visibleToasts = toasts.useValue((currentToasts) => currentToasts);
+  if (visibleToasts.length === 0) return null;
   return (
     <section className={css.host} aria-label="Messages">
-      {shown.map((one) => (
-        <Message key={one.id} toast={one} />
+      {visibleToasts.map((entry) => (
+        <Message key={entry.id} toast={entry} />
       ))}
     </section>
   );
@@ -21,13 +21,13 @@ export function ToastHost() {
 
 /** It stays while the user points at it or has the focus in it. A resting pointer that it appears under doesn't count. */
 function Message({ toast }: { toast: Toast & { id: string } }) {
-  const [held, setHeld] = useState(false);
+  const [isPaused, setHeld] = useState(false);
   const { id, tone, title, message, autoClose = tone === "bad" ? 20_000 : 6_000 } = toast;
   useEffect(() => {
-    if (held || autoClose === false) return;
+    if (isPaused || autoClose === false) return;
     const timer = setTimeout(() => hideToast(id), autoClose);
     return () => clearTimeout(timer);
-  }, [id, held, autoClose]);
+  }, [id, isPaused, autoClose]);
   const Picture = icons[tone];
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the events only pause the timer.

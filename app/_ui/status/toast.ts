@@ -16,12 +16,12 @@ export const toasts = createStore<readonly (Toast & { id: string })[]>([]);
 let count = 0;
 
 /** Shows a message at the bottom of the window. */
-export function toast(given: Toast): void {
+export function showToast(newToast: Toast): void {
   count += 1;
-  const id = given.id ?? `toast-${count}`;
-  toasts.set([...toasts.get().filter((one) => one.id !== id), { ...given, id }]);
+  const id = newToast.id ?? `toast-${count}`;
+  toasts.set([...toasts.get().filter((entry) => entry.id !== id), { ...newToast, id }]);
 }
 
 export function hideToast(id: string): void {
-  toasts.set(toasts.get().filter((one) => one.id !== id));
+  toasts.set(toasts.get().filter((entry) => entry.id !== id));
 }

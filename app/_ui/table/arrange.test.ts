@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { filterRows, nextSort, readSort, sortRows } from "./arrange.ts";
+import { filterRows, readSort, sortRows, toNextSortParam } from "./arrange.ts";
 import type { Column } from "./column.ts";
 
 type Row = { name: string; keys: number | null };
@@ -28,7 +28,8 @@ test.each([
 });
 
 test("a heading sorts in its default direction first, and then reverses the order", () => {
-  const after = (text: string) => [name, keys].map((column) => nextSort(column, readSort(columns, text)));
+  const after = (text: string) =>
+    [name, keys].map((column) => toNextSortParam(column, readSort(columns, text)));
   expect(after("")).toEqual(["name", "-kv-keys"]);
   expect(after("name")).toEqual(["-name", "-kv-keys"]);
   expect(after("-kv-keys")).toEqual(["name", "kv-keys"]);

@@ -1,18 +1,20 @@
 import { compareNames } from "#core/kernel/compare-names.ts";
-import { type Column, columnId, type Direction } from "./column.ts";
+import { type Column, type Direction, getColumnId } from "./column.ts";
 
 export type Sort<Row> = { column: Column<Row>; direction: Direction };
 
 /** Reads `name` or `-name`. An address can name a column that doesn't exist or doesn't sort. */
 export function readSort<Row>(columns: readonly Column<Row>[], text: string | undefined): Sort<Row> | null {
-  const column = columns.find((one) => one.sortBy && columnId(one) === text?.replace(/^-/, ""));
+  const column = columns.find(
+    (candidate) => candidate.sortBy && getColumnId(candidate) === text?.replace(/^-/, ""),
+  );
   return column ? { column, direction: text?.startsWith("-") ? "descending" : "ascending" } : null;
 }
 
 /** What a click on the heading writes to the address. */
-export function nextSort<Row>(column: Column<Row>, now: Sort<Row> | null): string {
+export function toNextSortParam<Row>(column: Column<Row>, now: Sort<Row> | null): string {
   const descends = now?.column === column ? now.direction === "ascending" : column.sortFirst === "descending";
-  return `${descends ? "-" : ""}${columnId(column)}`;
+  return `${descends ? "-" : ""}${getColumnId(column)}`;
 }
 
 /** Equal rows keep their order. */
@@ -31,7 +33,7 @@ export function sortRows<Row>(rows: readonly Row[], sort: Sort<Row> | null): rea
 }
 
 /** Without case, accents and invisible characters, which pasted text can have. */
-export const plainText = (text: string): string =>
+export const normalizeForSearch = (text: string): string =>
   text
     .normalize("NFKD")
     .replace(/[\p{Mn}\p{Cf}]/gu, "")
@@ -43,10 +45,10 @@ export function filterRows<Row>(
   filter: string,
   textOf: (row: Row) => string,
 ): readonly Row[] {
-  const words = plainText(filter).match(/\S+/g);
+  const words = normalizeForSearch(filter).match(/\S+/g);
   if (words === null) return rows;
   return rows.filter((row) => {
-    const text = plainText(textOf(row));
+    const text = normalizeForSearch(textOf(row));
     return words.every((word) => text.includes(word));
   });
 }

@@ -42,5 +42,5 @@ export type Column<Row> = {
   sortFirst?: Direction;
 };
 
-export const columnId = ({ id, head }: { id?: string; head: string }): string =>
+export const getColumnId = ({ id, head }: { id?: string; head: string }): string =>
   id ?? head.toLowerCase().replaceAll(" ", "-");

@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import type { Column } from "./column.ts";
 import css from "./table.module.css";
 import { TableFrame } from "./table-frame.tsx";
-import { classes, phoneSlot, type RowLook, TableRow } from "./table-row.tsx";
+import { getPhoneSlot, joinClassNames, type RowLook, TableRow } from "./table-row.tsx";
 
 export type TableProps<Row> = {
   /** The accessible name: "API tokens". */
@@ -44,7 +44,7 @@ export function DataTable<Row>(props: Props<Row>) {
   return (
     <TableFrame>
       <table
-        className={classes(css.table, !narrow && css.cards, density && css[density], className)}
+        className={joinClassNames(css.table, !narrow && css.cards, density && css[density], className)}
         aria-label={label}
         aria-busy={stale}
         // The keyboard can only scroll a frame in which something takes the focus.
@@ -79,9 +79,9 @@ export function DataTable<Row>(props: Props<Row>) {
   );
 }
 
-const edgeProps = <Row,>(column: Column<Row>, at: number) => ({
-  className: classes(column.numeric && css.num, column.columnClass),
-  "data-phone": phoneSlot(column, at),
+const buildSharedCellProps = <Row,>(column: Column<Row>, at: number) => ({
+  className: joinClassNames(column.numeric && css.num, column.columnClass),
+  "data-phone": getPhoneSlot(column, at),
 });
 
 function Head<Row>({ columns, hasActions }: { columns: readonly Column<Row>[]; hasActions: boolean }) {
@@ -89,7 +89,12 @@ function Head<Row>({ columns, hasActions }: { columns: readonly Column<Row>[]; h
     <thead>
       <tr>
         {columns.map((column, at) => (
-          <th key={column.id ?? column.head} scope="col" aria-sort={column.sorted} {...edgeProps(column, at)}>
+          <th
+            key={column.id ?? column.head}
+            scope="col"
+            aria-sort={column.sorted}
+            {...buildSharedCellProps(column, at)}
+          >
             {column.heading ?? <span className={css.heading}>{column.head}</span>}
             {column.afterHead}
           </th>
@@ -109,7 +114,7 @@ function Foot<Row>({ columns }: { columns: readonly Column<Row>[] }) {
     <tfoot>
       <tr>
         {columns.map((column, at) => (
-          <td key={column.id ?? column.head} {...edgeProps(column, at)}>
+          <td key={column.id ?? column.head} {...buildSharedCellProps(column, at)}>
             {column.foot}
           </td>
         ))}

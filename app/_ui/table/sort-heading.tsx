@@ -1,4 +1,4 @@
-import { nextSort } from "./arrange.ts";
+import { toNextSortParam } from "./arrange.ts";
 import type { Column, Direction } from "./column.ts";
 import css from "./table.module.css";
 
@@ -12,7 +12,7 @@ export function withSortHeading<Row>(
   sorted: Direction | undefined,
   onSort: (sort: string) => void,
 ): Column<Row> {
-  const next = nextSort(column, sorted === undefined ? null : { column, direction: sorted });
+  const next = toNextSortParam(column, sorted === undefined ? null : { column, direction: sorted });
   const heading = (
     <button key="sort" type="button" className={css.heading} onClick={() => onSort(next)}>
       {column.head}

@@ -10,10 +10,11 @@ export type RowLook = {
   className?: string | undefined;
 };
 
-export const classes = (...names: (string | false | undefined)[]): string | undefined =>
+export const joinClassNames = (...names: (string | false | undefined)[]): string | undefined =>
   names.filter(Boolean).join(" ") || undefined;
 
-export const phoneSlot = <Row,>({ phone }: Column<Row>, at: number) => phone ?? (at === 0 ? "title" : "fact");
+export const getPhoneSlot = <Row,>({ phone }: Column<Row>, at: number) =>
+  phone ?? (at === 0 ? "title" : "fact");
 
 type Props<Row> = RowLook & {
   id: string | number;
@@ -31,13 +32,13 @@ function Cells<Row>({ row, columns }: Pick<Props<Row>, "row" | "columns">) {
     next = at + span;
     const Cell = column.rowHead ? "th" : "td";
     const content = column.cell(row);
-    const phone = span > 1 && at > 0 ? "line" : phoneSlot(column, at);
+    const phone = span > 1 && at > 0 ? "line" : getPhoneSlot(column, at);
     return (
       <Cell
         key={column.id ?? column.head}
         scope={column.rowHead ? "row" : undefined}
         colSpan={span > 1 ? span : undefined}
-        className={classes(
+        className={joinClassNames(
           column.numeric && css.num,
           column.wraps && css.wraps,
           column.className,
@@ -58,7 +59,7 @@ function PlainRow<Row>({ id, row, columns, actions, below, selected, tone, class
   return (
     <>
       <tr
-        className={classes(css.row, className)}
+        className={joinClassNames(css.row, className)}
         data-row-id={id}
         data-selected={selected}
         data-tone={tone}

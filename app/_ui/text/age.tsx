@@ -2,11 +2,11 @@
 
 import { formatElapsedTime } from "./age-words.ts";
 import { useTicking } from "./time.tsx";
-import { ageMs } from "./times.ts";
+import { computeAgeMs } from "./times.ts";
 
 /** A ticking age with hours and minutes: `1 h 52 min`. */
 export function Age({ at, suffix = "" }: { at: string; suffix?: string }) {
-  const words = useTicking((now) => formatElapsedTime(ageMs(at, now) ?? 0));
+  const words = useTicking((now) => formatElapsedTime(computeAgeMs(at, now) ?? 0));
   return (
     <time dateTime={at}>
       {words}

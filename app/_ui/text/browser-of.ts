@@ -16,11 +16,11 @@ const systems: readonly [pattern: RegExp, name: string][] = [
 ];
 
 /** The browser with this user agent, or null for another program. `on` is " on Linux", or empty. */
-export function browserOf(userAgent: string): { name: string; version: string; on: string } | null {
+export function parseBrowser(userAgent: string): { name: string; version: string; on: string } | null {
   for (const [pattern, name] of browsers) {
     const version = pattern.exec(userAgent)?.[1];
     if (version === undefined) continue;
-    const system = systems.find(([known]) => known.test(userAgent))?.[1];
+    const system = systems.find(([systemPattern]) => systemPattern.test(userAgent))?.[1];
     return { name, version, on: system === undefined ? "" : ` on ${system}` };
   }
   return null;

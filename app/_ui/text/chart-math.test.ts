@@ -1,19 +1,19 @@
 import { describe, expect, it } from "vitest";
 import { createZone } from "#core/kernel/zone.ts";
-import { linearScale, linePath, nearest, timeTicks } from "./chart-math.ts";
+import { buildLinePath, computeTimeTicks, createLinearScale, findNearestMark } from "./chart-math.ts";
 
 const hour = 3_600_000;
 const berlin = createZone("Europe/Berlin");
 
 describe("scales", () => {
   it("map a domain onto pixels, and a domain without width onto the middle", () => {
-    expect(linearScale([0, 10], [0, 100])(5)).toBe(50);
-    expect(linearScale([7, 7], [0, 100])(7)).toBe(50);
+    expect(createLinearScale([0, 10], [0, 100])(5)).toBe(50);
+    expect(createLinearScale([7, 7], [0, 100])(7)).toBe(50);
   });
   it("turn points into a path with a tenth of a pixel", () => {
     const plain = (value: number) => value;
     expect(
-      linePath(
+      buildLinePath(
         [
           { atMs: 1, value: 2 },
           { atMs: 3.14, value: 4 },
@@ -28,10 +28,10 @@ describe("scales", () => {
 describe("ticks", () => {
   it("are at the zone's midnights for two weeks, and at full hours for one day", () => {
     const day = 24 * hour;
-    const weeks = timeTicks(0.5 * day, 14.5 * day, 5, berlin);
+    const weeks = computeTimeTicks(0.5 * day, 14.5 * day, 5, berlin);
     expect(weeks.at.every((at) => (at + hour) % day === 0)).toBe(true);
     expect(weeks.at.length).toBeLessThanOrEqual(5);
-    expect(timeTicks(0, day, 6, berlin).stepMs).toBe(4 * hour);
+    expect(computeTimeTicks(0, day, 6, berlin).stepMs).toBe(4 * hour);
   });
 });
 
@@ -41,6 +41,6 @@ it("a pointer finds a peak beside a low, and otherwise the mark below it", () =>
     { x: 2, y: 100 },
     { x: 40, y: 100 },
   ];
-  expect(nearest(marks, { x: 2, y: 5 })).toBe(marks[0]);
-  expect(nearest(marks, { x: 38, y: 5 })).toBe(marks[2]);
+  expect(findNearestMark(marks, { x: 2, y: 5 })).toBe(marks[0]);
+  expect(findNearestMark(marks, { x: 38, y: 5 })).toBe(marks[2]);
 });

@@ -7,7 +7,10 @@ export type Point = { atMs: number; value: number };
 export type Scale = (value: number) => number;
 
 /** Maps a domain to pixels. A domain without width maps to the middle, so a single point is still drawn. */
-export function linearScale(domain: readonly [number, number], range: readonly [number, number]): Scale {
+export function createLinearScale(
+  domain: readonly [number, number],
+  range: readonly [number, number],
+): Scale {
   const [d0, d1] = domain;
   const [r0, r1] = range;
   if (d1 === d0) return () => (r0 + r1) / 2;
@@ -15,13 +18,13 @@ export function linearScale(domain: readonly [number, number], range: readonly [
 }
 
 /** Draws an SVG path through the points. One decimal is precise enough and keeps the markup small. */
-export function linePath(points: readonly Point[], x: Scale, y: Scale): string {
+export function buildLinePath(points: readonly Point[], x: Scale, y: Scale): string {
   return points
     .map((point, i) => `${i === 0 ? "M" : "L"}${x(point.atMs).toFixed(1)} ${y(point.value).toFixed(1)}`)
     .join("");
 }
 
-export function extent(values: readonly number[]): [number, number] {
+export function findMinMax(values: readonly number[]): [number, number] {
   let low = Number.POSITIVE_INFINITY;
   let high = Number.NEGATIVE_INFINITY;
   for (const value of values) {
@@ -32,7 +35,7 @@ export function extent(values: readonly number[]): [number, number] {
 }
 
 /** The smallest of 1, 2, 5, 10, 20 … that is at least `least`. */
-export function roundStep(least: number): number {
+export function roundUpToNiceStep(least: number): number {
   const power = 10 ** Math.floor(Math.log10(Math.max(1, least)));
   return power * ([1, 2, 5].find((factor) => factor * power >= least) ?? 10);
 }
@@ -61,7 +64,7 @@ export const tickSteps = [
 const yearMs = 365 * dayMs;
 
 /** Round times of the zone for the axis, about `most` at the most. */
-export function timeTicks(
+export function computeTimeTicks(
   fromMs: number,
   toMs: number,
   most: number,
@@ -69,13 +72,13 @@ export function timeTicks(
 ): { stepMs: number; at: number[] } {
   const stepMs =
     tickSteps.find((step) => (toMs - fromMs) / step <= most) ??
-    roundStep((toMs - fromMs) / most / yearMs) * yearMs;
+    roundUpToNiceStep((toMs - fromMs) / most / yearMs) * yearMs;
   const at: number[] = [];
   const last = zone.toLocal(toMs);
   for (let tick = Math.ceil(zone.toLocal(fromMs) / stepMs) * stepMs; tick <= last; tick += stepMs)
     at.push(
       ...toUtcMoments(zone, tick)
-        .filter((one) => one >= fromMs && one <= toMs)
+        .filter((tickMs) => tickMs >= fromMs && tickMs <= toMs)
         .slice(0, 1),
     );
   return { stepMs, at };
@@ -84,7 +87,10 @@ export function timeTicks(
 type Pixel = { x: number; y: number };
 
 /** The mark that a pointer means. Height counts less, so that a pointer can follow a line from above it. */
-export function nearest<Mark extends Pixel>(marks: readonly Mark[], pointer: Pixel): Mark | undefined {
-  const distanceOf = ({ x, y }: Pixel): number => Math.hypot(x - pointer.x, (y - pointer.y) / 4);
-  return marks.toSorted((a, b) => distanceOf(a) - distanceOf(b))[0];
+export function findNearestMark<Mark extends Pixel>(
+  marks: readonly Mark[],
+  pointer: Pixel,
+): Mark | undefined {
+  const measureDistance = ({ x, y }: Pixel): number => Math.hypot(x - pointer.x, (y - pointer.y) / 4);
+  return marks.toSorted((a, b) => measureDistance(a) - measureDistance(b))[0];
 }

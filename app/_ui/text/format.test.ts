@@ -9,8 +9,8 @@ import {
   formatDuration,
   formatNumber,
   formatObjective,
-  inSentence,
-  percentOf,
+  toMidSentenceCase,
+  toWholePercent,
 } from "./format.ts";
 
 const minute = 60_000;
@@ -29,10 +29,10 @@ describe("numbers", () => {
     expect(pluralize(1204, "snapshot")).toBe("1,204 snapshots");
   });
   it("turn into whole percent, rounded down and inside 0 to 100", () => {
-    expect(percentOf(141, 212)).toBe(66);
-    expect(percentOf(300, 212)).toBe(100);
-    expect(percentOf(1, null)).toBeNull();
-    expect(percentOf(1, 0)).toBeNull();
+    expect(toWholePercent(141, 212)).toBe(66);
+    expect(toWholePercent(300, 212)).toBe(100);
+    expect(toWholePercent(1, null)).toBeNull();
+    expect(toWholePercent(1, 0)).toBeNull();
   });
 });
 
@@ -87,13 +87,9 @@ describe("durations and ages", () => {
 
 describe("a label in a sentence", () => {
   it("begins in lower case, unless it begins with an abbreviation", () => {
-    expect(["Config entries", "ACL tokens", "CA roots", "Legacy ACL tokens", "ID"].map(inSentence)).toEqual([
-      "config entries",
-      "ACL tokens",
-      "CA roots",
-      "legacy ACL tokens",
-      "ID",
-    ]);
+    expect(
+      ["Config entries", "ACL tokens", "CA roots", "Legacy ACL tokens", "ID"].map(toMidSentenceCase),
+    ).toEqual(["config entries", "ACL tokens", "CA roots", "legacy ACL tokens", "ID"]);
   });
 });
 

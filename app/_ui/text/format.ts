@@ -72,12 +72,12 @@ export function formatDigest(digest: string | null | undefined): string {
 }
 
 /** A label in the middle of a sentence: `config entries`, but `ACL tokens` and `ID`. */
-export function inSentence(label: string): string {
+export function toMidSentenceCase(label: string): string {
   return label.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase());
 }
 
 /** `3 of 4` as whole percent, 0 to 100; null when the whole isn't known. */
-export function percentOf(done: number, whole: number | null | undefined): number | null {
+export function toWholePercent(done: number, whole: number | null | undefined): number | null {
   if (whole === null || whole === undefined || whole <= 0) return null;
   return Math.min(100, Math.max(0, Math.floor((done / whole) * 100)));
 }

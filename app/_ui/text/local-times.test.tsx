@@ -1,7 +1,7 @@
 import { renderToString } from "react-dom/server";
 import { expect, it } from "vitest";
 import { LocalTimes, WrittenAt } from "./local-times.tsx";
-import { markUtcIn } from "./server-times.ts";
+import { markUtcInPhrase } from "./server-times.ts";
 import { TimeProvider } from "./time.tsx";
 
 const nowMs = Date.parse("2026-10-27T23:59:00Z");
@@ -14,7 +14,7 @@ it.each(["starts at 14:00 UTC", "starts at 14:00", "14:00 UTC"])("the key %j kee
   const html = renderToString(
     <TimeProvider nowMs={nowMs} timeZone="America/New_York">
       <WrittenAt value={nowMs}>
-        <LocalTimes text={markUtcIn(phrase)} />
+        <LocalTimes text={markUtcInPhrase(phrase)} />
       </WrittenAt>
     </TimeProvider>,
   );

@@ -17,7 +17,7 @@ const bareTime = new RegExp(`${lead}(?:${date})?${clock}(?=[.,]?(?:$| (?!UTC)))`
 /** Adds the zone where the server leaves it out. Not for what users wrote, whose zone is unknown. */
 export const markUtc = (text: string): string => text.replace(bareTime, "$& UTC");
 
-export const markUtcIn = (phrase: Phrase): Phrase =>
+export const markUtcInPhrase = (phrase: Phrase): Phrase =>
   phrase.map((part) => (part.isName ? part : { ...part, text: markUtc(part.text) }));
 
 /**
@@ -27,7 +27,7 @@ export const markUtcIn = (phrase: Phrase): Phrase =>
 export function toLocalTimes(text: string, times: Times, writtenAt: number | null): string {
   return text.replace(markedTime, (whole: string, ...parts: (string | undefined)[]) => {
     const [isoDay, weekday, day, month, year, time = ""] = parts;
-    const dayKey = isoDay ?? (writtenAt === null ? "" : dayKeyOf(day, month, year, writtenAt));
+    const dayKey = isoDay ?? (writtenAt === null ? "" : toDayKey(day, month, year, writtenAt));
     const at = new Date(`${dayKey}T${time}Z`);
     const isOtherYear = weekday !== undefined && weekday !== weekdays[at.getUTCDay()];
     if (Number.isNaN(at.getTime()) || isOtherYear) return whole;
@@ -37,7 +37,7 @@ export function toLocalTimes(text: string, times: Times, writtenAt: number | nul
 
 type Part = string | undefined;
 
-function dayKeyOf(day: Part, month: Part, year: Part, writtenAt: number): string {
+function toDayKey(day: Part, month: Part, year: Part, writtenAt: number): string {
   if (month === undefined) return toUtcDayKey(writtenAt);
   const fullYear = Number(year ?? new Date(writtenAt).getUTCFullYear());
   return toUtcDayKey(Date.UTC(fullYear, months.indexOf(month), Number(day)));

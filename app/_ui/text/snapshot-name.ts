@@ -1,4 +1,4 @@
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { isTakenForLoss, lossCheckLabel, type SnapshotSource } from "#core/backup/snapshots/names.ts";
 import type { Times } from "./times.ts";
@@ -7,18 +7,20 @@ type Origin = Pick<SnapshotRow, "clusterName" | "datacenter"> & { clusterId?: st
 type Named = Origin & Pick<SnapshotRow, "takenAt">;
 
 /** The datacenter, or a text for an upload of unknown origin. */
-export function datacenterOf({ clusterId = null, clusterName, datacenter }: Origin): string {
-  return datacenter === null ? "unknown datacenter" : datacenterLabel({ clusterId, clusterName, datacenter });
+export function formatSnapshotDatacenter({ clusterId = null, clusterName, datacenter }: Origin): string {
+  return datacenter === null
+    ? "unknown datacenter"
+    : formatDatacenterLabel({ clusterId, clusterName, datacenter });
 }
 
 /** `dc1 00:02 CEST`, or `dc1 22 Jul 00:02 CEST` on another day, for lists. */
-export function shortName(row: Named, times: Times): string {
-  return `${datacenterOf(row)} ${times.short(row.takenAt)}`;
+export function formatShortSnapshotName(row: Named, times: Times): string {
+  return `${formatSnapshotDatacenter(row)} ${times.short(row.takenAt)}`;
 }
 
 /** `dc1 00:02:11 CEST`, for buttons and sentences about one snapshot. */
-export function exactName(row: Named, times: Times): string {
-  return `${datacenterOf(row)} ${times.exact(row.takenAt)}`;
+export function formatExactSnapshotName(row: Named, times: Times): string {
+  return `${formatSnapshotDatacenter(row)} ${times.exact(row.takenAt)}`;
 }
 
 /** How a snapshot was created. */
@@ -30,7 +32,7 @@ export const sourceWords: Record<SnapshotSource, string> = {
   safety: "Safety snapshot",
 };
 
-export function sourceOf(row: Pick<SnapshotRow, "source" | "byName" | "isFoundCopy">): string {
+export function describeSnapshotSource(row: Pick<SnapshotRow, "source" | "byName" | "isFoundCopy">): string {
   if (row.isFoundCopy) return "Found copy";
   return isTakenForLoss(row) ? lossCheckLabel : sourceWords[row.source];
 }

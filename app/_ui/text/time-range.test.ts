@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
-import { calendarSpans, rangeWords, readRange, writeRange } from "./time-range.ts";
+import { describeTimeRange, listRecentCalendarSpans, readRange, writeRange } from "./time-range.ts";
 import { createTimes } from "./times.ts";
 import { parseTypedRange, toRangeTexts } from "./typed-range.ts";
 
 const berlin = createTimes("Europe/Berlin", Date.parse("2026-10-29T12:00:00Z"));
 
 it("the current and previous month and quarter are offered as date ranges, also in January", () => {
-  expect(calendarSpans(createTimes("UTC", Date.parse("2027-01-15T12:00:00Z")))).toEqual([
+  expect(listRecentCalendarSpans(createTimes("UTC", Date.parse("2027-01-15T12:00:00Z")))).toEqual([
     { value: "2027-01-01..2027-01-31", label: "January 2027" },
     { value: "2026-12-01..2026-12-31", label: "December 2026" },
     { value: "2027-01-01..2027-03-31", label: "Q1 2027" },
@@ -24,7 +24,7 @@ it.each([
   ["2026-10-02", "2026-10-31", "2026-10-01T22:00:00Z..2026-10-31T23:00:00Z", "2 Oct to 31 Oct"],
 ])("from %j to %j is %s in the address, and the fields show it again", (from, to, address, words) => {
   const { range } = parseTypedRange({ from, to }, berlin);
-  expect(range && [writeRange(range), rangeWords(range, berlin)]).toEqual([address, words]);
+  expect(range && [writeRange(range), describeTimeRange(range, berlin)]).toEqual([address, words]);
   expect(readRange(address)).toEqual(range);
   expect(parseTypedRange(toRangeTexts(range, berlin), berlin).range).toEqual(range);
 });

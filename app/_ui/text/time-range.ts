@@ -23,17 +23,17 @@ export function readRange(text: string): TimeRange | null {
 export function writeRange({ fromMs, toMs }: TimeRange): string {
   const write = (ms: number | null, backMs: number): string => {
     if (ms === null) return "";
-    return ms % dayMs === 0 ? iso(ms - backMs).slice(0, 10) : iso(ms).replace(".000", "");
+    return ms % dayMs === 0 ? toIsoString(ms - backMs).slice(0, 10) : toIsoString(ms).replace(".000", "");
   };
   return `${write(fromMs, 0)}..${write(toMs, dayMs)}`;
 }
 
-const iso = (ms: number): string => new Date(ms).toISOString();
+const toIsoString = (ms: number): string => new Date(ms).toISOString();
 
 /** The range as a filter of the API. */
-export const rangeInput = (range: TimeRange | null): { from?: string; to?: string } => ({
-  ...(range?.fromMs == null ? {} : { from: iso(range.fromMs) }),
-  ...(range?.toMs == null ? {} : { to: iso(range.toMs) }),
+export const toTimeRangeFilter = (range: TimeRange | null): { from?: string; to?: string } => ({
+  ...(range?.fromMs == null ? {} : { from: toIsoString(range.fromMs) }),
+  ...(range?.toMs == null ? {} : { to: toIsoString(range.toMs) }),
 });
 
 export const isDayStart = (ms: number, times: Times): boolean => times.dayKey(ms - 1) !== times.dayKey(ms);
@@ -42,7 +42,7 @@ export const isDayStart = (ms: number, times: Times): boolean => times.dayKey(ms
 type CalendarSpan = { value: string; label: string };
 
 /** The month or quarter around a time, or the one that is `back` before it. */
-function spanAt(atMs: number, months: 1 | 3, back: number, { zone }: Times): CalendarSpan {
+function buildCalendarSpan(atMs: number, months: 1 | 3, back: number, { zone }: Times): CalendarSpan {
   const at = new Date(zone.toLocal(atMs));
   const month = at.getUTCMonth() - (at.getUTCMonth() % months) - back * months;
   const from = new Date(Date.UTC(at.getUTCFullYear(), month));
@@ -58,18 +58,19 @@ function spanAt(atMs: number, months: 1 | 3, back: number, { zone }: Times): Cal
 const spanMonths = [1, 3] as const;
 
 /** This and the last month, this and the last quarter: the usual periods of an audit. */
-export const calendarSpans = (times: Times): CalendarSpan[] =>
-  spanMonths.flatMap((months) => [0, 1].map((back) => spanAt(times.now, months, back, times)));
+export const listRecentCalendarSpans = (times: Times): CalendarSpan[] =>
+  spanMonths.flatMap((months) => [0, 1].map((back) => buildCalendarSpan(times.now, months, back, times)));
 
 /** `before 22 Jul 14:00 CEST`, `9 Jul to 23 Jul` or `Q4 2026`. */
-export function rangeWords(range: TimeRange, times: Times): string {
+export function describeTimeRange(range: TimeRange, times: Times): string {
   const { fromMs, toMs } = range;
-  const time = (ms: number | null) => ((ms ?? 0) % minuteMs === 0 ? times.short(ms) : times.exact(ms));
-  if (fromMs === null) return `before ${time(toMs)}`;
-  if (toMs === null) return `since ${time(fromMs)}`;
-  if (!isDayStart(fromMs, times) || !isDayStart(toMs, times)) return `${time(fromMs)} to ${time(toMs)}`;
+  const formatTime = (ms: number | null) => ((ms ?? 0) % minuteMs === 0 ? times.short(ms) : times.exact(ms));
+  if (fromMs === null) return `before ${formatTime(toMs)}`;
+  if (toMs === null) return `since ${formatTime(fromMs)}`;
+  if (!isDayStart(fromMs, times) || !isDayStart(toMs, times))
+    return `${formatTime(fromMs)} to ${formatTime(toMs)}`;
   const span = spanMonths
-    .map((months) => spanAt(fromMs, months, 0, times))
+    .map((months) => buildCalendarSpan(fromMs, months, 0, times))
     .find(({ value }) => value === writeRange(range));
   return span?.label ?? [...new Set([times.date(fromMs), times.date(toMs - 1)])].join(" to ");
 }

@@ -4,7 +4,7 @@ import { noteServerTime, toServerMs } from "#app/_client/server-clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import type { Moment } from "#core/kernel/time-words.ts";
 import { formatAge, formatDuration } from "./format.ts";
-import { ageMs, createTimes, type Times } from "./times.ts";
+import { computeAgeMs, createTimes, type Times } from "./times.ts";
 import { useZoneChoice } from "./zone-choice.ts";
 
 // One timer for the whole page, so that all times change together. It stops if no component needs it.
@@ -69,7 +69,7 @@ export function useNow(stepMs = 1_000): number {
   return Number(useTicking((now) => String(Math.floor(now / stepMs) * stepMs)));
 }
 
-function iso(at: Moment): string | undefined {
+function toIsoString(at: Moment): string | undefined {
   return at === null || at === undefined || at === "" ? undefined : new Date(at).toISOString();
 }
 
@@ -77,10 +77,10 @@ type AgoProps = { at: Moment; units?: 1 | 2; suffix?: string; className?: string
 
 /** The current age: `42 min`. Use `suffix=" ago"` unless the time itself is beside it. */
 export function Ago({ at, units = 1, suffix = "", className }: AgoProps) {
-  const text = useTicking((now) => formatAge(ageMs(at, now), { units }));
+  const text = useTicking((now) => formatAge(computeAgeMs(at, now), { units }));
   const times = useTimes();
   return (
-    <time dateTime={iso(at)} title={times.title(at)} className={className}>
+    <time dateTime={toIsoString(at)} title={times.title(at)} className={className}>
       {text}
       {suffix}
     </time>
@@ -103,7 +103,7 @@ type TimeProps = {
 
 /** A moment in the page's zone. The tooltip has it in UTC, as logs and notifications do. */
 export function Time({ at, as = "exact", className }: TimeProps) {
-  const dateTime = iso(at);
+  const dateTime = toIsoString(at);
   return (
     <time
       dateTime={dateTime}

@@ -20,16 +20,18 @@ export function createTimes(timeZone: string, now: number) {
   const zone = createZone(timeZone);
   const today = zone.toLocal(now);
   /** `local` is the time on the zone's clocks, which the functions for UTC can write. */
-  const form =
+  const createFormatter =
     (write: (local: number, atMs: number) => string) =>
     (at: Moment): string => {
       const atMs = toDate(at)?.getTime();
       return atMs === undefined ? unknownText : write(zone.toLocal(atMs), atMs);
     };
-  const zoneName = form((local, at) => nameOf(timeZone, at, local - at));
-  const day = form((local) => `${weekdays[new Date(local).getUTCDay()]} ${formatUtcDate(local, today)}`);
+  const zoneName = createFormatter((local, at) => formatZoneName(timeZone, at, local - at));
+  const day = createFormatter(
+    (local) => `${weekdays[new Date(local).getUTCDay()]} ${formatUtcDate(local, today)}`,
+  );
   const withoutZone = (write: (local: number) => string) =>
-    form((local, at) =>
+    createFormatter((local, at) =>
       toUtcMoments(zone, local).length > 1 ? `${write(local)} ${zoneName(at)}` : write(local),
     );
   return {
@@ -41,23 +43,23 @@ export function createTimes(timeZone: string, now: number) {
     /** `CEST` */
     zoneName,
     /** `02:32 CEST`, or `22 Jul 23:32 CEST` on another day. */
-    short: form((local, at) => `${formatUtcShort(local, today)} ${zoneName(at)}`),
+    short: createFormatter((local, at) => `${formatUtcShort(local, today)} ${zoneName(at)}`),
     /** The same with seconds. */
-    exact: form((local, at) => `${formatUtcShort(local, today, formatUtcTime)} ${zoneName(at)}`),
+    exact: createFormatter((local, at) => `${formatUtcShort(local, today, formatUtcTime)} ${zoneName(at)}`),
     /** `Thu 23 Jul 02:32:04 CEST` */
-    title: form((local, at) => `${day(at)} ${formatUtcTime(local)} ${zoneName(at)}`),
+    title: createFormatter((local, at) => `${day(at)} ${formatUtcTime(local)} ${zoneName(at)}`),
     /** `02:32:04`, below a heading that names the zone. Only the hour that the clocks repeat names it, too. */
     time: withoutZone(formatUtcTime),
     /** The same without seconds. */
     minute: withoutZone(formatUtcMinute),
     /** `23 Jul` */
-    date: form((local) => formatUtcDate(local, today)),
+    date: createFormatter((local) => formatUtcDate(local, today)),
     /** `Thu 23 Jul` */
     day,
     /** `2026-07-23` */
-    dayKey: form(toUtcDayKey),
+    dayKey: createFormatter(toUtcDayKey),
     /** `Today, Thu 23 Jul (CEST)`, or `Sun 25 Oct (CEST, then CET)`: the heading of a day's rows. */
-    dayHeading: form((local, at) => {
+    dayHeading: createFormatter((local, at) => {
       const midnight = Math.floor(local / dayMs) * dayMs;
       const ends = [midnight, midnight + dayMs - 1].flatMap((end) => toUtcMoments(zone, end));
       const names = [...new Set(ends.map(zoneName))].join(", then ");
@@ -69,25 +71,25 @@ export function createTimes(timeZone: string, now: number) {
 const knownNames = new Map<string, string>();
 
 /** The usual abbreviation in Europe and North America, and otherwise the offset: `UTC+5:30`. */
-function nameOf(timeZone: string, atMs: number, offsetMs: number): string {
+function formatZoneName(timeZone: string, atMs: number, offsetMs: number): string {
   if (offsetMs === 0) return timeZone === "UTC" ? "UTC" : "GMT";
   const key = `${timeZone} ${offsetMs}`;
-  const name = knownNames.get(key) ?? abbreviationOf(timeZone, atMs) ?? offsetName(offsetMs);
+  const name = knownNames.get(key) ?? findZoneAbbreviation(timeZone, atMs) ?? formatUtcOffset(offsetMs);
   knownNames.set(key, name);
   return name;
 }
 
-function abbreviationOf(timeZone: string, atMs: number): string | undefined {
+function findZoneAbbreviation(timeZone: string, atMs: number): string | undefined {
   const locale = timeZone.startsWith("America/") ? "en-US" : "en-GB";
   return /[A-Z]{3,4}$/.exec(new Date(atMs).toLocaleString(locale, { timeZone, timeZoneName: "short" }))?.[0];
 }
 
-function offsetName(offsetMs: number): string {
+function formatUtcOffset(offsetMs: number): string {
   return `UTC${offsetMs < 0 ? "-" : "+"}${formatUtcMinute(Math.abs(offsetMs)).replace(/^0|:00$/g, "")}`;
 }
 
 /** Milliseconds from `at` to `now`; null for an unknown time. */
-export function ageMs(at: Moment, now: number): number | null {
+export function computeAgeMs(at: Moment, now: number): number | null {
   const date = toDate(at);
   return date === null ? null : now - date.getTime();
 }

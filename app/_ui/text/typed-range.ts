@@ -28,9 +28,11 @@ export function parseTypedRange(texts: RangeTexts, times: Times): { range: TimeR
     if (text === "") continue;
     const read = parseTypedTime(text, times, "past", range.fromMs);
     if (read.kind === "invalid")
-      return refused(`Enter a time like Tuesday 14:00 or ${times.dayKey(times.now)} 14:00.`);
+      return rejectWithHint(`Enter a time like Tuesday 14:00 or ${times.dayKey(times.now)} 14:00.`);
     if (read.kind === "skipped")
-      return refused(`${text} doesn't exist because of a clock change. Enter an earlier or later time.`);
+      return rejectWithHint(
+        `${text} doesn't exist because of a clock change. Enter an earlier or later time.`,
+      );
     const atMs = end === "to" && read.kind === "day" ? read.endMs : read.atMs;
     range[`${end}Ms`] = atMs;
     hints.push(`${end === "from" ? "Since" : "Before"} ${times.title(atMs)}.`);
@@ -39,9 +41,10 @@ export function parseTypedRange(texts: RangeTexts, times: Times): { range: TimeR
         `This time occurs twice because of a clock change. Add ${times.zoneName(read.againMs)} for the second occurrence.`,
       );
   }
-  if (hints.length === 0) return refused("Enter a day or a time. One field is enough.");
-  if (range.toMs !== null && (range.fromMs ?? 0) >= range.toMs) return refused("From must be before To.");
+  if (hints.length === 0) return rejectWithHint("Enter a day or a time. One field is enough.");
+  if (range.toMs !== null && (range.fromMs ?? 0) >= range.toMs)
+    return rejectWithHint("From must be before To.");
   return { range, hint: hints.join(" ") };
 }
 
-const refused = (hint: string) => ({ range: null, hint });
+const rejectWithHint = (hint: string) => ({ range: null, hint });

@@ -1,7 +1,7 @@
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { months, toUtcDayKey } from "#core/kernel/time-words.ts";
 import { startOfDay, toUtcMoments } from "#core/kernel/zone.ts";
-import { plainText } from "../table/arrange.ts";
+import { normalizeForSearch } from "../table/arrange.ts";
 import { type Times, weekdays } from "./times.ts";
 
 export type TypedTime =
@@ -28,20 +28,20 @@ export function parseTypedTime(
   direction: Direction,
   afterMs: number | null = null,
 ): TypedTime {
-  const text = plainText(typed)
+  const text = normalizeForSearch(typed)
     .replace(/[\p{Pd}−]/gu, "-")
     .replace(/[\s,]+/g, " ")
     .trim();
   if (text === "") return invalid;
   const clock = clockPattern.exec(text);
   const [, hour, minute, second = 0, half, zoneText = ""] = clock ?? [];
-  const offsetMs = offsetOf(zoneText);
+  const offsetMs = parseUtcOffset(zoneText);
   const toLocal = (ms: number) => (offsetMs === null ? times.zone.toLocal(ms) : ms + offsetMs);
   const dayText = text.slice(0, clock?.index);
-  const repeatMs = repeatOf(dayText);
+  const repeatMs = getRepeatIntervalMs(dayText);
   const startMs = repeatMs === 0 ? null : afterMs;
   const today = Math.floor(toLocal(startMs ?? times.now) / dayMs) * dayMs;
-  const day = dayOf(dayText, today, startMs === null ? direction : "future");
+  const day = parseDay(dayText, today, startMs === null ? direction : "future");
   if (day === null) return invalid;
   if (clock === null)
     return { kind: "day", atMs: startOfDay(times.zone, day), endMs: startOfDay(times.zone, day + dayMs) };
@@ -49,7 +49,7 @@ export function parseTypedTime(
   if (Number(hour) > (half === undefined ? 23 : 12)) return invalid;
   const hours = half === undefined ? Number(hour) : (Number(hour) % 12) + (half === "pm" ? 12 : 0);
   const local = day + hours * hourMs + Number(minute) * minuteMs + Math.round(Number(second) * 1_000);
-  const momentsAt = (wall: number) =>
+  const toUtcTimes = (wall: number) =>
     offsetMs !== null
       ? [wall - offsetMs]
       : toUtcMoments(times.zone, wall).filter((at) =>
@@ -59,22 +59,22 @@ export function parseTypedTime(
   const isAfter = (ms: number, at: number | undefined) => (at === undefined ? local > toLocal(ms) : at > ms);
   let meant = local;
   if (startMs !== null) {
-    if (!isAfter(startMs, momentsAt(local).at(-1))) meant += repeatMs;
-  } else if (direction === "past" && isAfter(times.now + minuteMs - 1, momentsAt(local)[0]))
+    if (!isAfter(startMs, toUtcTimes(local).at(-1))) meant += repeatMs;
+  } else if (direction === "past" && isAfter(times.now + minuteMs - 1, toUtcTimes(local)[0]))
     meant -= repeatMs;
-  const [atMs, againMs = null] = momentsAt(meant).filter((at) => startMs === null || at > startMs);
+  const [atMs, againMs = null] = toUtcTimes(meant).filter((at) => startMs === null || at > startMs);
   if (atMs !== undefined) return { kind: "time", atMs, againMs };
   return toUtcMoments(times.zone, meant).length === 0 ? { kind: "skipped" } : invalid;
 }
 
 /** A time alone comes again every day, and one with a weekday every week. 0: the text names one day. */
-function repeatOf(dayText: string): number {
+function getRepeatIntervalMs(dayText: string): number {
   if (dayText === "") return dayMs;
   return dayText.replace(weekdayPattern, "") === "" ? 7 * dayMs : 0;
 }
 
 /** `z`, `utc`, `+02:00` or `utc+2`; null for other text. */
-function offsetOf(text: string): number | null {
+function parseUtcOffset(text: string): number | null {
   if (/^(?:z|utc|gmt)$/.test(text)) return 0;
   const [, sign, hours, minutes = 0] = /^(?:utc|gmt)?([+-])(0?\d|1[0-4])(?::?([0-5]\d))?$/.exec(text) ?? [];
   if (sign === undefined) return null;
@@ -95,25 +95,29 @@ const datePatterns = [
   /^(?<month>[a-z]{3,9}) (?<day>\d\d?)(?: (?<year>\d{4}))?$/,
 ];
 
-const indexIn = (names: readonly string[], text: string): number =>
+const findNameIndex = (names: readonly string[], text: string): number =>
   names.findIndex((name) => text.startsWith(name.toLowerCase()));
 
 /** Midnight of the day on the zone's clocks, or null. */
-function dayOf(text: string, today: number, direction: Direction): number | null {
+function parseDay(text: string, today: number, direction: Direction): number | null {
   const near = nearDays.get(text);
   if (near !== undefined) return today + near * dayMs;
   const sign = direction === "past" ? -1 : 1;
   const date = text.replace(weekdayPattern, "");
   if (date === "") {
-    const days = (sign * (indexIn(weekdays, text) - new Date(today).getUTCDay()) + 7) % 7;
+    const days = (sign * (findNameIndex(weekdays, text) - new Date(today).getUTCDay()) + 7) % 7;
     return today + sign * days * dayMs;
   }
-  const { year, month = "", day } = datePatterns.map((one) => one.exec(date)?.groups).find(Boolean) ?? {};
-  const monthIndex = /^\d/.test(month) ? Number(month) - 1 : indexIn(months, month);
-  const inYear = (one: number) => Date.UTC(one, monthIndex, Number(day));
+  const {
+    year,
+    month = "",
+    day,
+  } = datePatterns.map((pattern) => pattern.exec(date)?.groups).find(Boolean) ?? {};
+  const monthIndex = /^\d/.test(month) ? Number(month) - 1 : findNameIndex(months, month);
+  const toMidnightInYear = (fullYear: number) => Date.UTC(fullYear, monthIndex, Number(day));
   const thisYear = new Date(today).getUTCFullYear();
-  const nearestYear = sign * (inYear(thisYear) - today) < 0 ? thisYear + sign : thisYear;
-  const midnight = inYear(Number(year ?? nearestYear));
+  const nearestYear = sign * (toMidnightInYear(thisYear) - today) < 0 ? thisYear + sign : thisYear;
+  const midnight = toMidnightInYear(Number(year ?? nearestYear));
   // JavaScript would turn 30 February into a day in March.
   return new Date(midnight).getUTCMonth() === monthIndex && /^(?:19[7-9]|2)/.test(toUtcDayKey(midnight))
     ? midnight

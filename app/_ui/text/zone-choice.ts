@@ -11,11 +11,11 @@ const yearSeconds = 365 * 86_400;
 export function useZoneChoice() {
   const [isUtc, setUtc] = useStored("snapkeep.utc", Boolean);
   const isHydrated = useHydrated();
-  const own = useMemo(
+  const browserZone = useMemo(
     () => (isHydrated ? normalizeTimeZone(new Intl.DateTimeFormat().resolvedOptions().timeZone) : null),
     [isHydrated],
   );
-  return { own, shown: isUtc ? "UTC" : own, toggle: () => setUtc(!isUtc) };
+  return { own: browserZone, shown: isUtc ? "UTC" : browserZone, toggle: () => setUtc(!isUtc) };
 }
 
 /** The sign-in page has it, too, so that the first page of the console arrives in the right zone. */

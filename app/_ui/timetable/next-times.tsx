@@ -34,7 +34,7 @@ export function NextTimes({ table }: { table: Timetable }) {
             <Until at={at} />
           </span>
           {table.timeZone !== times.timeZone && (
-            <span className="t3 fs12">{localTime(at, table.timeZone)}</span>
+            <span className="t3 fs12">{formatTimeInZone(at, table.timeZone)}</span>
           )}
         </li>
       ))}
@@ -43,7 +43,7 @@ export function NextTimes({ table }: { table: Timetable }) {
 }
 
 /** `05:32 in Berlin`. If this browser doesn't know the time zone, the server's text is used. */
-function localTime(at: string, timeZone: string): string {
+function formatTimeInZone(at: string, timeZone: string): string {
   try {
     const time = new Date(at).toLocaleTimeString("en-GB", { timeZone, hour: "2-digit", minute: "2-digit" });
     return `${time} in ${timeZone.split("/").at(-1)?.replaceAll("_", " ")}`;

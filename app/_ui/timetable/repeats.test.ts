@@ -1,5 +1,12 @@
 import { expect, it } from "vitest";
-import { describeDays, type Repeat, repeatOf, repeats, repeatWords, withRepeat } from "./repeats.ts";
+import {
+  describeCronRepeat,
+  describeDays,
+  detectCronRepeat,
+  type Repeat,
+  repeats,
+  withRepeat,
+} from "./repeats.ts";
 
 it.each([
   ["*/15 * * * *", "quarter"],
@@ -10,13 +17,13 @@ it.each([
   ["32 4 1 * *", null],
   ["", null],
 ])("%j is %s", (cron, repeat) => {
-  expect(repeatOf(cron)).toBe(repeat);
+  expect(detectCronRepeat(cron)).toBe(repeat);
 });
 
 it("each preset is recognized from its cron expression, and choosing it keeps the time where it can", () => {
   for (const repeat of Object.keys(repeats) as Repeat[]) {
-    expect(repeatOf(withRepeat("32 5 * * 1", repeat))).toBe(repeat);
-    expect(repeatOf(withRepeat("no cron", repeat))).toBe(repeat);
+    expect(detectCronRepeat(withRepeat("32 5 * * 1", repeat))).toBe(repeat);
+    expect(detectCronRepeat(withRepeat("no cron", repeat))).toBe(repeat);
   }
   expect(withRepeat(withRepeat("32 5 * * 1", "hourly"), "daily")).toBe("32 4 * * *");
   expect(withRepeat("32 5 * * 1", "daily")).toBe("32 5 * * *");
@@ -24,7 +31,7 @@ it("each preset is recognized from its cron expression, and choosing it keeps th
 
 it("presets have their own description, and other cron expressions use the server's", () => {
   const words = ["*/15 * * * *", "5 * * * *", "32 4 * * *", "0 16 * * 0", "0 4 1 * *"].map((cron) =>
-    repeatWords(cron, "On day 1"),
+    describeCronRepeat(cron, "On day 1"),
   );
   expect(words).toEqual([
     "Every 15 minutes",
@@ -41,7 +48,7 @@ it.each([
   ["0 */5 * * *", "The server's text"],
   ["0 */6 * * 1", "The server's text"],
 ])("%j reads %j", (cron, text) => {
-  expect(repeatWords(cron, "The server's text")).toBe(text);
+  expect(describeCronRepeat(cron, "The server's text")).toBe(text);
 });
 
 it("a schedule's days are one word", () => {

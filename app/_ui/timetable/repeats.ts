@@ -19,29 +19,29 @@ export type RepeatTime = { minute: number; hour: number; weekday: number };
 type Preset = { label: string; fits: RegExp; toCron: (time: RepeatTime) => string };
 export type Repeat = keyof typeof repeats;
 
-const fieldsOf = (cron: string): string[] => cron.trim().split(/\s+/);
+const splitCronFields = (cron: string): string[] => cron.trim().split(/\s+/);
 
 /** The common schedule that a cron expression matches; null for others. */
-export function repeatOf(cron: string): Repeat | null {
-  const text = fieldsOf(cron).join(" ");
-  const found = Object.entries(repeats).find(([, { fits }]) => fits.test(text));
-  return found === undefined ? null : (found[0] as Repeat);
+export function detectCronRepeat(cron: string): Repeat | null {
+  const text = splitCronFields(cron).join(" ");
+  const match = Object.entries(repeats).find(([, { fits }]) => fits.test(text));
+  return match === undefined ? null : (match[0] as Repeat);
 }
 
 /** The time of a cron expression, with usual values where it names no single one. */
-export function timeOf(cron: string): RepeatTime {
-  const [minute, hour, , , weekday] = fieldsOf(cron);
+export function parseCronTime(cron: string): RepeatTime {
+  const [minute, hour, , , weekday] = splitCronFields(cron);
   return {
-    minute: numberIn(minute, 59, 0),
-    hour: numberIn(hour, 23, 4),
-    weekday: numberIn(weekday, 7, 1) % 7,
+    minute: parseCronNumber(minute, 59, 0),
+    hour: parseCronNumber(hour, 23, 4),
+    weekday: parseCronNumber(weekday, 7, 1) % 7,
   };
 }
 
 export const withRepeat = (cron: string, repeat: Repeat, change: Partial<RepeatTime> = {}): string =>
-  repeats[repeat].toCron({ ...timeOf(cron), ...change });
+  repeats[repeat].toCron({ ...parseCronTime(cron), ...change });
 
-function numberIn(text: string | undefined, max: number, otherwise: number): number {
+function parseCronNumber(text: string | undefined, max: number, otherwise: number): number {
   const value = /^\d{1,2}$/.test(text ?? "") ? Number(text) : otherwise;
   return value <= max ? value : otherwise;
 }
@@ -49,9 +49,11 @@ function numberIn(text: string | undefined, max: number, otherwise: number): num
 export const weekdays = ["Sundays", "Mondays", "Tuesdays", "Wednesdays", "Thursdays", "Fridays", "Saturdays"];
 
 /** Describes a common schedule briefly: `Hourly at :32`, `Mondays at 04:00`. @param otherwise the text for others */
-export function repeatWords(cron: string, otherwise: string): string {
-  const repeat = repeatOf(cron);
-  const [minute = "", hour = "", , , weekday = ""] = fieldsOf(cron).map((field) => field.padStart(2, "0"));
+export function describeCronRepeat(cron: string, otherwise: string): string {
+  const repeat = detectCronRepeat(cron);
+  const [minute = "", hour = "", , , weekday = ""] = splitCronFields(cron).map((field) =>
+    field.padStart(2, "0"),
+  );
   switch (repeat) {
     case null:
       return describeHourSteps(cron) ?? otherwise;
@@ -70,20 +72,24 @@ export function repeatWords(cron: string, otherwise: string): string {
 
 /** `Every 6 hours at :32`. A step that doesn't divide the day leaves a shorter gap at midnight, so it has no such text. */
 function describeHourSteps(cron: string): string | null {
-  const [, minute, hours] = /^(\d+) \*\/(2|3|4|6|8|12) \* \* \*$/.exec(fieldsOf(cron).join(" ")) ?? [];
+  const [, minute, hours] = /^(\d+) \*\/(2|3|4|6|8|12) \* \* \*$/.exec(splitCronFields(cron).join(" ")) ?? [];
   if (minute === undefined) return null;
   return `Every ${hours} hours${Number(minute) === 0 ? "" : ` at :${minute.padStart(2, "0")}`}`;
 }
 
 /** The same for a saved schedule. A time of day has the schedule's zone, which can differ from the page's. */
-export function scheduleWords(schedule: { cron: string; words: string; timeZone: string }): string {
-  const words = repeatWords(schedule.cron, schedule.words);
+export function describeScheduleWithZone(schedule: {
+  cron: string;
+  words: string;
+  timeZone: string;
+}): string {
+  const words = describeCronRepeat(schedule.cron, schedule.words);
   return /:\d/.test(words) ? `${words} ${schedule.timeZone}` : words;
 }
 
 /** Only the days of a schedule: `Daily`, `Mondays`. */
 export function describeDays(cron: string): string {
-  const repeat = repeatOf(cron);
-  if (repeat === "weekly") return weekdays[timeOf(cron).weekday] ?? repeats.weekly.label;
+  const repeat = detectCronRepeat(cron);
+  if (repeat === "weekly") return weekdays[parseCronTime(cron).weekday] ?? repeats.weekly.label;
   return repeat === "daily" ? repeats.daily.label : "Custom";
 }

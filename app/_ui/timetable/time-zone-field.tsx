@@ -36,12 +36,12 @@ export function TimeZoneField({ value, onChange, description }: Props) {
 }
 
 const none: readonly string[] = [];
-let known: readonly string[] | undefined;
+let cachedTimeZones: readonly string[] | undefined;
 
 /** Suggests the time zones that this browser knows. The server may accept more, and reports invalid ones. */
 const useTimeZones = (): readonly string[] =>
   useSyncExternalStore(
     () => () => undefined,
-    () => (known ??= ["UTC", ...Intl.supportedValuesOf("timeZone")]),
+    () => (cachedTimeZones ??= ["UTC", ...Intl.supportedValuesOf("timeZone")]),
     () => none,
   );

@@ -3,7 +3,7 @@ import { SegmentedControl, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { type Timetable, useTimetable } from "#app/_client/use-timetable.ts";
 import { RepeatTimeFields } from "./repeat-time-fields.tsx";
-import { type Repeat, repeatOf, repeats, timeOf, withRepeat } from "./repeats.ts";
+import { detectCronRepeat, parseCronTime, type Repeat, repeats, withRepeat } from "./repeats.ts";
 import css from "./timetable.module.css";
 
 type Props = {
@@ -18,7 +18,7 @@ export function TimetableFields({ value, onChange, choices }: Props) {
   const data = useTimetable(value);
   // An expression can look like a common schedule while it is being typed.
   const [isCustom, setCustom] = useState(false);
-  const repeat = isCustom ? undefined : choices.find((choice) => choice === repeatOf(value.cron));
+  const repeat = isCustom ? undefined : choices.find((choice) => choice === detectCronRepeat(value.cron));
   const set = (cron: string, custom: boolean) => {
     setCustom(custom);
     onChange({ ...value, cron });
@@ -50,7 +50,7 @@ export function TimetableFields({ value, onChange, choices }: Props) {
       ) : (
         <RepeatTimeFields
           repeat={repeat}
-          value={timeOf(value.cron)}
+          value={parseCronTime(value.cron)}
           onChange={(change) => set(withRepeat(value.cron, repeat, change), false)}
         />
       )}

@@ -4,7 +4,7 @@ import { chooseForm, type ReadableValue, toDisplayText } from "./display-text.ts
 import { describeLineEnds, dropCarriageReturns, findLineEnds, type LineEnds } from "./line-ends.ts";
 import type { TextDiffLine } from "./text-diff-rows.ts";
 import { isSameValue, type ShownValue, type ValuePair } from "./value-pair.ts";
-import { fromBase64, prettyJson } from "./value-view-text.ts";
+import { fromBase64, indentJson } from "./value-view-text.ts";
 import { markWholeMasks } from "./whole-masks.ts";
 
 type Comparison = {
@@ -43,7 +43,7 @@ function compareContents(before: ShownValue, after: ShownValue): Comparison {
   const sizeNote = `Binary values differ (${from === to ? `${to} each` : `${from} and ${to}`}).`;
   // A mask shifts the bytes after it.
   if (a.state === "masked" || b.state === "masked") return withoutLines(sizeNote);
-  const offset = firstDifference(fromBase64(a.base64), fromBase64(b.base64));
+  const offset = findFirstDifference(fromBase64(a.base64), fromBase64(b.base64));
   return withoutLines(sizeNote, `The first difference is at offset 0x${offset.toString(16)}.`);
 }
 
@@ -58,16 +58,16 @@ function toComparableTexts(before: ReadableValue, after: ReadableValue): [string
 function compareTexts(before: ReadableValue, after: ReadableValue): Comparison {
   const [a, b] = toComparableTexts(before, after);
   if (a === b) return withoutLines(onlyLineEndsNote);
-  const spacing = spacingNote(a, b);
+  const spacing = describeWhitespaceChange(a, b);
   const isJson = before.form === "json" && after.form === "json";
   const notes = spacing !== null ? [spacing] : isJson && isSameJson(a, b) ? [sameJsonNote] : [];
   if (isJson && notes.length === 0 && [a, b].some((text) => !text.trim().includes("\n"))) {
-    const lines = diffLines(prettyJson(a), prettyJson(b));
+    const lines = diffLines(indentJson(a), indentJson(b));
     if (lines !== null) return { notes: ["The JSON is indented to show the changes."], lines };
   }
   const lines = diffLines(a, b);
   if (lines !== null) return { notes, lines: spacing === null ? lines : lines.map(showSpaces) };
-  const line = formatNumber(firstDifference(a.split("\n"), b.split("\n")) + 1);
+  const line = formatNumber(findFirstDifference(a.split("\n"), b.split("\n")) + 1);
   return withoutLines(
     ...notes,
     `There are too many lines to compare. The first difference is in line ${line}.`,
@@ -89,7 +89,7 @@ function diffLines(before: string, after: string): TextDiffLine[] | null {
     }));
 }
 
-function spacingNote(a: string, b: string): string | null {
+function describeWhitespaceChange(a: string, b: string): string | null {
   const isSameWithout = (pattern: RegExp): boolean => a.replace(pattern, "") === b.replace(pattern, "");
   // JavaScript counts a byte order mark as a space.
   if (!isSameWithout(/[^\S\ufeff]/g)) return null;
@@ -106,7 +106,7 @@ const isSameJson = (a: string, b: string): boolean =>
 
 const showSpaces = (line: TextDiffLine): TextDiffLine => ({ ...line, showsSpaces: line.kind !== "same" });
 
-function firstDifference<Item>(a: ArrayLike<Item>, b: ArrayLike<Item>): number {
+function findFirstDifference<Item>(a: ArrayLike<Item>, b: ArrayLike<Item>): number {
   let at = 0;
   while (at < a.length && a[at] === b[at]) at += 1;
   return at;

@@ -32,14 +32,16 @@ function readSelected(node: Node, range: Range): string {
     const start = node === range.startContainer ? range.startOffset : 0;
     return node.data.slice(start, node === range.endContainer ? range.endOffset : undefined);
   }
-  const shown = [...node.childNodes].map((child) => readSelected(child, range)).join("");
+  const selectedText = [...node.childNodes].map((child) => readSelected(child, range)).join("");
   const original = node instanceof HTMLElement ? node.dataset.copy : undefined;
-  if (original === undefined || shown === "") return shown;
+  if (original === undefined || selectedText === "") return selectedText;
   // A run of spaces has one symbol for each, and can be selected in part.
-  return /^[ \t\u00a0]+$/.test(original) ? slicePart(original, node, range, shown.length) : original;
+  return /^[ \t\u00a0]+$/.test(original)
+    ? sliceSelectedPart(original, node, range, selectedText.length)
+    : original;
 }
 
-function slicePart(original: string, symbols: Node, range: Range, length: number): string {
+function sliceSelectedPart(original: string, symbols: Node, range: Range, length: number): string {
   const start = symbols.firstChild === range.startContainer ? range.startOffset : 0;
   return original.slice(start, start + length);
 }

@@ -9,7 +9,7 @@ import {
   toHexCells,
   toLines,
 } from "./display-text.ts";
-import { hexLine } from "./value-view-text.ts";
+import { formatHexLine } from "./value-view-text.ts";
 
 const open = (bytes: Buffer): ReadableValue => ({
   state: "open",
@@ -67,7 +67,7 @@ it("a text is cut into lines, and long lines into pieces with whole characters a
 });
 
 it("a hex dump doesn't show the bytes of a mask as the value's", () => {
-  expect(hexLine(toHexCells(masked), 0, 12)).toBe(
+  expect(formatHexLine(toHexCells(masked), 0, 12)).toBe(
     "000000  70 77 3d •• •• •• •• ••  •• •• •• 0a  pw=••••••••·",
   );
 });

@@ -16,14 +16,15 @@ type Props = {
 
 /** The different fields of a record, with automatic changes last. */
 export function FieldChanges({ fields, isRewritten = false }: Props) {
-  const [all, setAll] = useState(false);
+  const [isExpanded, setAll] = useState(false);
   const leaves = useMemo(() => toLeaves(fields), [fields]);
-  const told = leaves.filter((field) => !field.churn);
+  const significantFields = leaves.filter((field) => !field.churn);
   const churn = leaves.filter((field) => field.churn);
-  const shown = all || told.length === 0 ? [...told, ...churn] : told;
+  const visibleFields =
+    isExpanded || significantFields.length === 0 ? [...significantFields, ...churn] : significantFields;
   return (
     <>
-      {told.length === 0 && (
+      {significantFields.length === 0 && (
         <p className={`${classes.said} t2`}>
           {isRewritten || churn.length > 0
             ? "Only fields that Consul updates automatically changed."
@@ -31,13 +32,18 @@ export function FieldChanges({ fields, isRewritten = false }: Props) {
         </p>
       )}
       <dl className={classes.fields}>
-        {shown.map((field) => (
+        {visibleFields.map((field) => (
           <Field key={field.path} field={field} />
         ))}
       </dl>
-      {told.length > 0 && churn.length > 0 && (
-        <button type="button" className={classes.moreFields} aria-expanded={all} onClick={() => setAll(!all)}>
-          {all ? "Hide" : "Show"} {pluralize(churn.length, "field")} that Consul updates automatically
+      {significantFields.length > 0 && churn.length > 0 && (
+        <button
+          type="button"
+          className={classes.moreFields}
+          aria-expanded={isExpanded}
+          onClick={() => setAll(!isExpanded)}
+        >
+          {isExpanded ? "Hide" : "Show"} {pluralize(churn.length, "field")} that Consul updates automatically
         </button>
       )}
     </>

@@ -23,7 +23,7 @@ export function FieldValue({ value }: { value: Value }) {
       </>
     );
   }
-  const text = textOf(value);
+  const text = formatFieldValue(value);
   const cut = text.length > shownChars;
   const lines = (cut ? text.slice(0, shownChars) : text).split("\n").map(showUnseenInLine).join("\n");
   return (
@@ -37,14 +37,14 @@ export function FieldValue({ value }: { value: Value }) {
 /** Whether both values fit on one line with an arrow in between. */
 export function isShort(value: Value): boolean {
   if (isRedacted(value)) return true;
-  const text = textOf(value);
+  const text = formatFieldValue(value);
   return text.length <= shortChars && !text.includes("\n");
 }
 
 /** Texts are shown unchanged, all other values as JSON. */
-function textOf(value: Value): string {
+function formatFieldValue(value: Value): string {
   if (typeof value === "string") return value === "" ? '""' : value;
-  if (isBytes(value)) return bytesText(value.base64);
+  if (isBytes(value)) return describeBinaryValue(value.base64);
   const compact = JSON.stringify(value);
   return compact.length <= shortChars ? compact : JSON.stringify(value, null, 2);
 }
@@ -52,7 +52,7 @@ function textOf(value: Value): string {
 const digestBytesMax = 64;
 
 /** A virtual IP as its address, a digest by its first and last digits; of anything longer only the length. */
-function bytesText(base64: string): string {
+function describeBinaryValue(base64: string): string {
   const bytes = fromBase64(base64);
   if (bytes.length > digestBytesMax) return `${formatBytes(bytes.length)} of binary data`;
   const address = decodeVirtualIp(bytes);

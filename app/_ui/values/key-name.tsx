@@ -5,12 +5,14 @@ import { VisibleText } from "./visible-text.tsx";
 const titleCharsMax = 1_000;
 
 /** Makes the name of a key readable: control characters and the spaces around its parts become symbols, and long names lose their middle. */
-export function keyWords(text: string, charsMax = 160): string {
-  const shown = showOuterSpaces(showUnseen(text.length > charsMax ? shortened(text, charsMax) : text));
-  return shown.length > charsMax * 2 ? shortened(shown, charsMax) : shown;
+export function formatKeyName(text: string, charsMax = 160): string {
+  const readableText = showOuterSpaces(
+    showUnseen(text.length > charsMax ? truncateMiddle(text, charsMax) : text),
+  );
+  return readableText.length > charsMax * 2 ? truncateMiddle(readableText, charsMax) : readableText;
 }
 
-function shortened(text: string, charsMax: number): string {
+function truncateMiddle(text: string, charsMax: number): string {
   const letters = [...text];
   if (letters.length <= charsMax) return text;
   const end = Math.floor((charsMax - 1) / 3);
@@ -27,8 +29,8 @@ export function KeyName({
   className = "trunc",
   dimsFolder = false,
 }: Props) {
-  const words = keyWords(text, charsMax);
-  const whole = keyWords(text, titleCharsMax);
+  const words = formatKeyName(text, charsMax);
+  const whole = formatKeyName(text, titleCharsMax);
   const nameAt = dimsFolder ? words.lastIndexOf("/", words.length - 2) + 1 : 0;
   return (
     <>

@@ -10,7 +10,7 @@ type Shown<T> = { value: T; untilMs: number };
  * result, and not in a page that the browser keeps for the Back button.
  */
 export function useReveal<T>(reveal: (reason: string) => Promise<T>) {
-  const [shown, setShown] = useState<Shown<T> | null>(null);
+  const [revealed, setShown] = useState<Shown<T> | null>(null);
   const [secondsLeft, setSecondsLeft] = useState<number>(revealSeconds);
   const mutation = useMutation({
     gcTime: 0,
@@ -21,10 +21,10 @@ export function useReveal<T>(reveal: (reason: string) => Promise<T>) {
     },
   });
   useEffect(() => {
-    if (shown === null) return;
+    if (revealed === null) return;
     const hide = () => setShown(null);
     const timer = setInterval(() => {
-      const left = Math.ceil((shown.untilMs - Date.now()) / 1_000);
+      const left = Math.ceil((revealed.untilMs - Date.now()) / 1_000);
       if (left <= 0) hide();
       else setSecondsLeft(left);
     }, 250);
@@ -33,10 +33,10 @@ export function useReveal<T>(reveal: (reason: string) => Promise<T>) {
       clearInterval(timer);
       window.removeEventListener("pagehide", hide);
     };
-  }, [shown]);
+  }, [revealed]);
   return {
     /** null while hidden. */
-    value: shown?.value ?? null,
+    value: revealed?.value ?? null,
     secondsLeft,
     hide: () => setShown(null),
     reveal: (reason: string) => mutation.mutate(reason),

@@ -4,7 +4,7 @@ import { IconEye } from "@tabler/icons-react";
 import type { ComponentProps, ReactNode } from "react";
 import { pluralize } from "#core/kernel/words.ts";
 import { RevealForm } from "./reveal-form.tsx";
-import { countSecrets, redactionRule, type ValuePair } from "./value-pair.ts";
+import { countSecrets, findRedactionRule, type ValuePair } from "./value-pair.ts";
 import css from "./value-view.module.css";
 
 type Props = { values: ValuePair; isOpen: boolean; onOpen: () => void } & Omit<
@@ -35,7 +35,7 @@ export function RevealOffer({ values, isOpen, onOpen, ...form }: Props) {
 }
 
 function describeRedaction(values: ValuePair): ReactNode {
-  const rule = redactionRule(values);
+  const rule = findRedactionRule(values);
   if (rule !== null) {
     return (
       <>

@@ -6,13 +6,13 @@ import type { RevealedValue } from "#core/inspect/contents/contract.ts";
 import { CopyButton } from "../controls/copy-button.tsx";
 import { saveFile } from "../controls/save-file.ts";
 import { formatBytes } from "../text/format.ts";
-import { fileNameOf, fromBase64, prettyJson, toText } from "./value-view-text.ts";
+import { fromBase64, indentJson, toSafeFileName, toText } from "./value-view-text.ts";
 
 type Props = { name: string; value: RevealedValue; isIndented: boolean };
 
 export function SaveButtons({ name, value, isIndented }: Props) {
   const bytes = useMemo(() => fromBase64(value.base64), [value]);
-  const text = useMemo(() => (isIndented ? prettyJson(toText(bytes)) : toText(bytes)), [bytes, isIndented]);
+  const text = useMemo(() => (isIndented ? indentJson(toText(bytes)) : toText(bytes)), [bytes, isIndented]);
   return (
     <>
       {value.form === "binary" ? (
@@ -22,7 +22,7 @@ export function SaveButtons({ name, value, isIndented }: Props) {
       )}
       <IconButton
         label={value.isCut ? `Download the first ${formatBytes(bytes.length)}` : "Download value"}
-        onClick={() => saveFile(bytes, fileNameOf(name))}
+        onClick={() => saveFile(bytes, toSafeFileName(name))}
       >
         <IconDownload size={14} aria-hidden />
       </IconButton>

@@ -8,20 +8,20 @@ export const unseenInLines = new RegExp(
 
 /** Shows control characters as symbols (`␀ ␉ ␊`) and deceptive ones by number (`[U+202E]`). */
 export function showUnseen(text: string): string {
-  return text.replace(unseen, picture);
+  return text.replace(unseen, toVisibleSymbol);
 }
 
 /** The same for a line of a value, where tabs stay. */
 export function showUnseenInLine(text: string): string {
-  return text.replace(unseenInLines, picture);
+  return text.replace(unseenInLines, toVisibleSymbol);
 }
 
 /** Shows the spaces at the start and the end of each part of a name, as in `shop /db_host `. */
 export function showOuterSpaces(name: string): string {
-  return name.replace(/(?<=^|\/)\s+|\s+(?=\/|$)/g, (spaces) => spaces.replace(/\s/g, picture));
+  return name.replace(/(?<=^|\/)\s+|\s+(?=\/|$)/g, (spaces) => spaces.replace(/\s/g, toVisibleSymbol));
 }
 
-function picture(character: string): string {
+function toVisibleSymbol(character: string): string {
   const code = character.charCodeAt(0);
   if (code <= 0x20) return String.fromCharCode(0x2400 + code);
   if (code === 0x7f) return "␡";

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import {
+  countHiddenLinesBefore,
   cutMiddle,
-  firstLines,
   foldLines,
-  linesBefore,
+  limitHunkLines,
   type TextDiffLine,
   toSplitRows,
 } from "./text-diff-rows.ts";
@@ -43,20 +43,20 @@ describe("the lines that are left out", () => {
   it("are those before the first and between two hunks", () => {
     const first = { lines: [same(8, 8), removed(9), added(9)] };
     const second = { lines: [same(30, 30), added(31)] };
-    expect(linesBefore(first, undefined)).toBe(7);
-    expect(linesBefore(second, first)).toBe(20);
+    expect(countHiddenLinesBefore(first, undefined)).toBe(7);
+    expect(countHiddenLinesBefore(second, first)).toBe(20);
   });
 
   it("are none where a text is only on one side", () => {
-    expect(linesBefore({ lines: [added(1)] }, undefined)).toBe(0);
+    expect(countHiddenLinesBefore({ lines: [added(1)] }, undefined)).toBe(0);
   });
 });
 
 describe("long texts", () => {
   it("are limited by the number of lines in all hunks", () => {
     const hunks = [{ lines: [same(1, 1), same(2, 2)] }, { lines: [same(9, 9), same(10, 10)] }];
-    expect(firstLines(hunks, 3).map(({ lines }) => lines.length)).toEqual([2, 1]);
-    expect(firstLines(hunks, 2).map(({ lines }) => lines.length)).toEqual([2]);
+    expect(limitHunkLines(hunks, 3).map(({ lines }) => lines.length)).toEqual([2, 1]);
+    expect(limitHunkLines(hunks, 2).map(({ lines }) => lines.length)).toEqual([2]);
   });
 
   it("are folded to the lines around each change", () => {

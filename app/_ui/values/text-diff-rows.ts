@@ -41,7 +41,7 @@ export function toSplitRows(lines: readonly TextDiffLine[]): SplitRow[] {
 }
 
 /** The number of equal lines hidden before this hunk. */
-export function linesBefore(hunk: TextDiffHunk, previous: TextDiffHunk | undefined): number {
+export function countHiddenLinesBefore(hunk: TextDiffHunk, previous: TextDiffHunk | undefined): number {
   const [first] = hunk.lines;
   const start = first?.beforeLine ?? first?.afterLine ?? 1;
   const side = first?.beforeLine === null ? "afterLine" : "beforeLine";
@@ -50,15 +50,15 @@ export function linesBefore(hunk: TextDiffHunk, previous: TextDiffHunk | undefin
 }
 
 /** The first `linesMax` lines of all hunks, because the layout of many thousand rows takes seconds. */
-export function firstLines(hunks: readonly TextDiffHunk[], linesMax: number): readonly TextDiffHunk[] {
-  const shown: TextDiffHunk[] = [];
+export function limitHunkLines(hunks: readonly TextDiffHunk[], linesMax: number): readonly TextDiffHunk[] {
+  const limitedHunks: TextDiffHunk[] = [];
   let left = linesMax;
   for (const hunk of hunks) {
     if (left <= 0) break;
-    shown.push(hunk.lines.length <= left ? hunk : { lines: hunk.lines.slice(0, left) });
+    limitedHunks.push(hunk.lines.length <= left ? hunk : { lines: hunk.lines.slice(0, left) });
     left -= hunk.lines.length;
   }
-  return shown;
+  return limitedHunks;
 }
 
 /** Equal lines, by their numbers in the later text. */

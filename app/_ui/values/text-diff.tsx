@@ -5,11 +5,11 @@ import { copySelectedLines } from "./copy-selected-lines.ts";
 import { toCopiedText } from "./display-text.ts";
 import css from "./text-diff.module.css";
 import {
+  countHiddenLinesBefore,
   cutMiddle,
-  firstLines,
   foldLines,
   type LineRange,
-  linesBefore,
+  limitHunkLines,
   type TextDiffHunk,
   type TextDiffLine,
   toSplitRows,
@@ -42,7 +42,7 @@ export function TextDiff({ hunks, view, label, contextLines }: Props) {
   const folded =
     contextLines === undefined ? hunks : hunks.flatMap((hunk) => foldLines(hunk, contextLines, unfolded));
   const beyondLimit = folded.reduce((sum, hunk) => sum + hunk.lines.length, 0) - limit;
-  const shown = firstLines(folded, limit);
+  const visibleHunks = limitHunkLines(folded, limit);
   useEffect(() => scrollToFirstChange(frame.current), []);
   function showMore(count: number): void {
     setLimit(limit + count);
@@ -64,12 +64,12 @@ export function TextDiff({ hunks, view, label, contextLines }: Props) {
       aria-label={`Diff of ${label}`}
       onCopy={copySelectedLines}
     >
-      {shown.map((hunk, index) => (
+      {visibleHunks.map((hunk, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: hunks have no other name
         <div key={index} className={css.hunk}>
           <Gap
-            first={findLastNumber(shown[index - 1]) + 1}
-            count={linesBefore(hunk, shown[index - 1])}
+            first={findLastNumber(visibleHunks[index - 1]) + 1}
+            count={countHiddenLinesBefore(hunk, visibleHunks[index - 1])}
             onUnfold={onUnfold}
           />
           {view === "split" ? <Split lines={hunk.lines} /> : <Unified lines={hunk.lines} view={view} />}

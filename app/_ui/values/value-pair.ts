@@ -7,7 +7,7 @@ export type ShownValue = { entry: Pick<KeyEntry, "valueBytes" | "flags">; value:
 export type ValuePair = { before: ShownValue | null; after: ShownValue | null };
 
 /** The name pattern that redacts one side, and with it both. null if neither is redacted. */
-export function redactionRule({ before, after }: ValuePair): string | null {
+export function findRedactionRule({ before, after }: ValuePair): string | null {
   for (const side of [after, before]) if (side?.value.state === "closed") return side.value.rule;
   return null;
 }

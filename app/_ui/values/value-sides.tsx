@@ -1,5 +1,5 @@
 import { formatBytes } from "../text/format.ts";
-import { isSameValue, redactionRule, type ValuePair } from "./value-pair.ts";
+import { findRedactionRule, isSameValue, type ValuePair } from "./value-pair.ts";
 import css from "./value-view.module.css";
 import { ValueLines } from "./value-view-lines.tsx";
 
@@ -26,7 +26,7 @@ type Props = { values: ValuePair; headings: SideWords; absent: SideWords };
 
 /** Two values next to each other, if they have no lines to compare. */
 export function ValueSides({ values, headings, absent }: Props) {
-  const isRedacted = redactionRule(values) !== null;
+  const isRedacted = findRedactionRule(values) !== null;
   const isSame = isSameValue(values);
   const sides = [
     { kind: "removed", shown: values.before, heading: headings[0], absence: absent[0] },

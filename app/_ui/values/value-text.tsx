@@ -39,10 +39,10 @@ function TextSymbol({ text }: { text: string }) {
       </span>
     );
   }
-  const shown = showUnseenInLine(text).replace(/\s/g, (space) => spaceSymbols[space] ?? space);
+  const visibleText = showUnseenInLine(text).replace(/\s/g, (space) => spaceSymbols[space] ?? space);
   return (
     <span data-copy={text}>
-      <VisibleText text={shown} />
+      <VisibleText text={visibleText} />
     </span>
   );
 }

@@ -7,7 +7,7 @@ import { RevealedBar } from "./reveal-form.tsx";
 import { useReveal } from "./reveal-form-timer.ts";
 import { RevealOffer } from "./reveal-offer.tsx";
 import { TextDiff, type TextDiffView } from "./text-diff.tsx";
-import { redactionRule, type ValuePair } from "./value-pair.ts";
+import { findRedactionRule, type ValuePair } from "./value-pair.ts";
 import { SideHeadings, type SideWords, ValueSides } from "./value-sides.tsx";
 import css from "./value-view.module.css";
 import { WholeValue } from "./whole-value.tsx";
@@ -47,9 +47,14 @@ export function ValueViewBody({
   const { before, after } = reveal.value ?? values;
   const { notes, lines } = useMemo(() => compareValues({ before, after }), [before, after]);
   const view = !useWide() && layout === "split" ? "unified" : layout;
-  const rule = redactionRule({ before, after });
+  const rule = findRedactionRule({ before, after });
   const diff = lines && (
-    <TextDiff hunks={[{ lines }]} view={view} label={name} contextLines={contextOf(view, lines.length)} />
+    <TextDiff
+      hunks={[{ lines }]}
+      view={view}
+      label={name}
+      contextLines={chooseContextLineCount(view, lines.length)}
+    />
   );
   const offer = (
     <RevealOffer
@@ -95,6 +100,6 @@ export function ValueViewBody({
 const unfoldedLinesMax = 200;
 
 /** A long value is folded in every layout, or its changes would be hard to find. */
-function contextOf(view: TextDiffView, lineCount: number): number {
+function chooseContextLineCount(view: TextDiffView, lineCount: number): number {
   return view === "whole" && lineCount <= unfoldedLinesMax ? lineCount : 3;
 }

@@ -10,7 +10,7 @@ import { dropCarriageReturns } from "./line-ends.ts";
 import type { ShownValue } from "./value-pair.ts";
 import { ValueText } from "./value-text.tsx";
 import css from "./value-view.module.css";
-import { hexLine, prettyJson, type ValueForm } from "./value-view-text.ts";
+import { formatHexLine, indentJson, type ValueForm } from "./value-view-text.ts";
 
 const lineHeightPx = 22;
 /** Up to here a text is laid out as a whole, and its long lines wrap. Beyond, only the visible lines exist. */
@@ -61,7 +61,7 @@ export function ValueLines({ shown: { entry, value }, isRedacted, form }: Props)
 function ReadableLines({ value, form }: { value: ReadableValue; form: ValueForm | undefined }) {
   const text = useMemo(() => {
     if ((form ?? chooseForm(value)) === "binary") return null;
-    return form === "json" ? prettyJson(toDisplayText(value)) : dropCarriageReturns(toDisplayText(value));
+    return form === "json" ? indentJson(toDisplayText(value)) : dropCarriageReturns(toDisplayText(value));
   }, [value, form]);
   return text === null ? <HexLines value={value} /> : <TextLines key={form} text={text} />;
 }
@@ -111,7 +111,7 @@ function HexLines({ value }: { value: ReadableValue }) {
       {value.state === "masked" && (
         <p className={css.note}>The offsets count each redacted part as eight bytes.</p>
       )}
-      <Lines count={Math.ceil(bytes.length / width)}>{(at) => hexLine(bytes, at * width, width)}</Lines>
+      <Lines count={Math.ceil(bytes.length / width)}>{(at) => formatHexLine(bytes, at * width, width)}</Lines>
     </div>
   );
 }

@@ -13,7 +13,7 @@ export function toText(bytes: Uint8Array): string {
 }
 
 /** Indents JSON by changing only white space. JSON.parse would lose digits of numbers and repeated names. */
-export function prettyJson(text: string): string {
+export function indentJson(text: string): string {
   const tokens = text.match(/"(?:[^"\\]|\\.)*"|[{}[\],:]|[^\s{}[\],:"]+/g) ?? [];
   let depth = 0;
   let pretty = "";
@@ -21,10 +21,10 @@ export function prettyJson(text: string): string {
   for (const [at, token] of tokens.entries()) {
     if (token === "{" || token === "[") {
       depth += 1;
-      pretty += closes(tokens[at + 1]) ? token : token + newLine();
-    } else if (closes(token)) {
+      pretty += isClosingBracket(tokens[at + 1]) ? token : token + newLine();
+    } else if (isClosingBracket(token)) {
       depth -= 1;
-      pretty += opens(tokens[at - 1]) ? token : newLine() + token;
+      pretty += isOpeningBracket(tokens[at - 1]) ? token : newLine() + token;
     } else if (token === ",") pretty += token + newLine();
     else pretty += token === ":" ? ": " : token;
   }
@@ -33,11 +33,11 @@ export function prettyJson(text: string): string {
 
 /** Deeper levels aren't indented further, in case a value contains thousands of them. */
 const indentsMax = 100;
-const opens = (token: string | undefined) => token === "{" || token === "[";
-const closes = (token: string | undefined) => token === "}" || token === "]";
+const isOpeningBracket = (token: string | undefined) => token === "{" || token === "[";
+const isClosingBracket = (token: string | undefined) => token === "}" || token === "]";
 
 /** `00000010  7b 22 61 22 …  |{"a"…|` of the bytes from `offset` on. A negative byte is masked. */
-export function hexLine(bytes: Uint8Array | Int16Array, offset: number, width: number): string {
+export function formatHexLine(bytes: Uint8Array | Int16Array, offset: number, width: number): string {
   const row = bytes.subarray(offset, offset + width);
   let hex = "";
   let text = "";
@@ -52,7 +52,7 @@ export function hexLine(bytes: Uint8Array | Int16Array, offset: number, width: n
 }
 
 /** The last part of a key as a safe file name: no path separators and no hidden extension. */
-export function fileNameOf(text: string): string {
+export function toSafeFileName(text: string): string {
   const last = text.split(/[/\\]/).findLast((part) => part !== "") ?? "";
   const safe = last.replace(/[^\p{L}\p{N}._ -]/gu, "_").replace(/^[. ]+/, "_");
   return safe.slice(0, 100) || "value";

@@ -41,7 +41,7 @@ export function WholeValue({ name, shown, isRedacted, diff, footer, onReveal, ch
   }
   const forms: Tab[] = form === "json" ? ["json", "text", "binary"] : ["text", "binary"];
   const tabs: Tab[] = diff === null ? forms : ["diff", ...forms];
-  const tab = tabs.find((one) => one === (chosen ?? "diff")) ?? form;
+  const tab = tabs.find((tabName) => tabName === (chosen ?? "diff")) ?? form;
   return (
     <>
       <div role="tabpanel" id={`${id}-panel`} aria-labelledby={`${id}-${tab}`} className={css.body}>
@@ -74,19 +74,19 @@ function Tabs({ id, tabs, tab, onTab }: TabsProps) {
   }
   return (
     <div role="tablist" aria-label="Show as" className={css.tabs}>
-      {tabs.map((one) => (
+      {tabs.map((tabName) => (
         <button
-          key={one}
+          key={tabName}
           type="button"
           role="tab"
-          id={`${id}-${one}`}
-          aria-selected={one === tab}
+          id={`${id}-${tabName}`}
+          aria-selected={tabName === tab}
           aria-controls={`${id}-panel`}
-          tabIndex={one === tab ? 0 : -1}
-          onClick={() => onTab(one)}
+          tabIndex={tabName === tab ? 0 : -1}
+          onClick={() => onTab(tabName)}
           onKeyDown={onKeyDown}
         >
-          {tabWords[one]}
+          {tabWords[tabName]}
         </button>
       ))}
     </div>

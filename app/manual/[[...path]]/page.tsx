@@ -2,7 +2,7 @@ import type { Metadata } from "next";
 import { notFound, redirect } from "next/navigation";
 import { cache } from "react";
 import { fieldParam } from "#app/_client/url-params.ts";
-import { manualRoot } from "#app/_server/manual-root.ts";
+import { getManualRoot } from "#app/_server/manual-root.ts";
 import { readUrl, type Search } from "#app/_server/read-url.ts";
 import { searchCharsMax } from "#app/_ui/text/manual-sections.ts";
 import { ManualFrame } from "../_components/manual-frame.tsx";
@@ -12,17 +12,17 @@ import { topics } from "../_lib/topics.ts";
 
 type Props = Search & { params: Promise<{ path?: string[] }> };
 
-const hrefIn = async ({ params }: Props) => ["/manual", ...((await params).path ?? [])].join("/");
-const manual = cache(() => openManual(manualRoot()));
+const readPageHref = async ({ params }: Props) => ["/manual", ...((await params).path ?? [])].join("/");
+const manual = cache(() => openManual(getManualRoot()));
 const pageAt = cache((href: string) => manual().page(href));
 
 export async function generateMetadata(props: Props): Promise<Metadata> {
-  return { title: pageAt(await hrefIn(props))?.title ?? "Docs" };
+  return { title: pageAt(await readPageHref(props))?.title ?? "Docs" };
 }
 
 /** Needs no sign-in and no database, because it also explains what to do when those fail. */
 export default async function ManualPage(props: Props) {
-  const href = await hrefIn(props);
+  const href = await readPageHref(props);
   const section = topics.get(href);
   if (section !== undefined) redirect(section);
   const page = pageAt(href);

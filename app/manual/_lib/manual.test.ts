@@ -9,7 +9,7 @@ import { preflightNames } from "#core/restore/full/names.ts";
 import { partialRestore } from "#core/restore/partial/contract.ts";
 import { formerAnchors, formerPages } from "./former-anchors.ts";
 import { guides, openManual } from "./manual.ts";
-import { hrefOf, render } from "./render.ts";
+import { render, toManualHref } from "./render.ts";
 import { topics } from "./topics.ts";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
@@ -62,7 +62,7 @@ it("every address of the manual in the code has its heading", () => {
 
 it("the former addresses of renamed and moved headings and pages still lead to a section", () => {
   const links = Object.entries(formerAnchors).flatMap(([section, names]) =>
-    names.map((name) => `${hrefOf(section.replace(/#.*/, ""))}#${name}`),
+    names.map((name) => `${toManualHref(section.replace(/#.*/, ""))}#${name}`),
   );
   expect(links).toContain("/manual/disaster-recovery#6-tokens");
   expect([...links, ...Object.keys(formerPages)].filter(isBroken)).toEqual([]);

@@ -7,17 +7,18 @@ export type Heading = { id: string; html: string; text: string; depth: number };
 export type Rendered = { html: string; headings: Heading[] };
 
 /** `docs/alerts.md` is `/manual/alerts`, and `deploy/nginx.conf` is `/manual/files/deploy/nginx.conf`. */
-export const hrefOf = (file: string): string =>
+export const toManualHref = (file: string): string =>
   `/manual/${file.replace(/^(?!docs\/)/, "files/").replace(/^docs\/|\.md$|\/$/g, "")}`;
 
-const escaped = (text: string): string => text.replaceAll(/[&<>"]/g, (one) => `&#${one.charCodeAt(0)};`);
-const textOf = (html: string): string => html.replaceAll(/<[^>]*>|&#?\w+;/g, "");
+const escapeHtml = (text: string): string =>
+  text.replaceAll(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+const stripHtml = (html: string): string => html.replaceAll(/<[^>]*>|&#?\w+;/g, "");
 
 /** Turns a link between files into one between pages. */
-function pageLink(file: string, link: string): string {
+function toPageLink(file: string, link: string): string {
   if (/^(?:[a-z]+:|#)/.test(link)) return link;
   const [target = "", anchor] = link.split("#");
-  const href = hrefOf(path.posix.join(path.posix.dirname(file), target));
+  const href = toManualHref(path.posix.join(path.posix.dirname(file), target));
   return anchor === undefined ? href : `${href}#${anchor}`;
 }
 
@@ -28,7 +29,7 @@ export function render(file: string, markdown: string): Rendered {
   const renderer: RendererObject = {
     heading({ tokens, text, depth }) {
       const html = this.parser.parseInline(tokens);
-      const id = slugger.slug(textOf(html));
+      const id = slugger.slug(stripHtml(html));
       headings.push({ id, html, text: text.replaceAll(/[`*]/g, ""), depth });
       const former = (formerAnchors[`${file}#${id}`] ?? []).map((name) => `<span id="${name}"></span>`);
       return `<h${depth} id="${id}">${former.join("")}<a href="#${id}">${html}</a></h${depth}>\n`;
@@ -44,14 +45,14 @@ export function render(file: string, markdown: string): Rendered {
     },
     // A screenshot is too small to read on a phone, so it links to its full size.
     image: ({ href, text }) =>
-      `<a href="${escaped(href)}"><img src="${escaped(href)}" alt="${escaped(text)}"></a>`,
-    code: ({ text }) => `<pre tabindex="0"><code>${escaped(text)}</code></pre>\n`,
-    html: ({ text }) => escaped(text),
+      `<a href="${escapeHtml(href)}"><img src="${escapeHtml(href)}" alt="${escapeHtml(text)}"></a>`,
+    code: ({ text }) => `<pre tabindex="0"><code>${escapeHtml(text)}</code></pre>\n`,
+    html: ({ text }) => escapeHtml(text),
   };
   const html = new Marked({ renderer }).parse(markdown, {
     async: false,
     walkTokens(token) {
-      if (token.type === "link") token.href = pageLink(file, token.href);
+      if (token.type === "link") token.href = toPageLink(file, token.href);
       // Next serves the folder public at the root.
       if (token.type === "image") token.href = token.href.replace(/^\.\.\/public\//, "/");
     },

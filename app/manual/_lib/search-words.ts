@@ -1,4 +1,4 @@
-import { plainText } from "#app/_ui/table/arrange.ts";
+import { normalizeForSearch } from "#app/_ui/table/arrange.ts";
 import { searchCharsMax } from "#app/_ui/text/manual-sections.ts";
 
 /** Each word is one pass over the manual, for a visitor who hasn't signed in. */
@@ -22,20 +22,20 @@ const synonyms = new Map([
 ]);
 
 /** A pattern for each word. Only letters and digits of the input become part of it, so it can't be slow or invalid. */
-export function wordPatterns(typed: string): RegExp[] {
-  const words = plainText(typed.slice(0, searchCharsMax))
+export function buildSearchPatterns(typed: string): RegExp[] {
+  const words = normalizeForSearch(typed.slice(0, searchCharsMax))
     .split(/\s+/)
     .map((word) => word.match(/[\p{L}\p{N}]+/gu)?.join("-") ?? "")
     .filter((word) => word !== "");
   const telling = words.filter((word) => !fillers.has(word));
   return [...new Set(telling.length > 0 ? telling : words)].slice(0, wordsMax).map((word) => {
-    const spellings = [word, synonyms.get(word) ?? []].flat().flatMap(spellingsOf);
+    const spellings = [word, synonyms.get(word) ?? []].flat().flatMap(buildSpellingPatterns);
     return new RegExp(`(?<![a-z0-9])(?:${spellings.join("|")})`, "gi");
   });
 }
 
 /** `restoring` finds "restored", `peers.json` finds itself, and `rollback` also finds "roll back". */
-function spellingsOf(word: string): string[] {
+function buildSpellingPatterns(word: string): string[] {
   // Too many words start with `no`.
   if (word.length <= 2) return [`${word}(?![a-z0-9])`];
   const stem = word.replace(/(?<=[a-z]{4})(?:ing|ed)$|(?<=[a-z]{3})(?:ies|s|y)$/, "");

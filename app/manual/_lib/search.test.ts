@@ -3,8 +3,8 @@ import { expect, it } from "vitest";
 import { formerAnchors } from "./former-anchors.ts";
 import { openManual } from "./manual.ts";
 import { resultsMax, searchSections } from "./search.ts";
-import { wordPatterns } from "./search-words.ts";
-import { sectionsOf } from "./sections.ts";
+import { buildSearchPatterns } from "./search-words.ts";
+import { splitIntoSections } from "./sections.ts";
 
 const manual = openManual(fileURLToPath(new URL("../../..", import.meta.url))).sections();
 
@@ -56,7 +56,7 @@ it.each([
   expect(hrefs.slice(0, 4).some(isAnswer), hrefs.join("\n")).toBe(true);
 });
 
-const sample = sectionsOf(
+const sample = splitIntoSections(
   "docs/sample.md",
   `# Sample
 
@@ -105,7 +105,7 @@ it.each(["hidden", "peers.json nowhere", "ollback", "ro", "", " ", "(.*)+\\", "æ
 
 it("the work for a visitor without a session is bounded", () => {
   const manyWords = Array.from({ length: 5_000 }, (_, at) => `w${at}`).join(" ");
-  expect(wordPatterns(manyWords)).toHaveLength(8);
-  expect(wordPatterns("x".repeat(16_000))[0]?.source.length).toBeLessThan(300);
+  expect(buildSearchPatterns(manyWords)).toHaveLength(8);
+  expect(buildSearchPatterns("x".repeat(16_000))[0]?.source.length).toBeLessThan(300);
   expect(searchSections(manual, "snapshot")).toHaveLength(resultsMax);
 });

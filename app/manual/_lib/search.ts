@@ -1,6 +1,6 @@
 import type { ManualSection, MarkedText } from "#app/_ui/text/manual-sections.ts";
-import { wordPatterns } from "./search-words.ts";
-import { linesOf, type Section } from "./sections.ts";
+import { buildSearchPatterns } from "./search-words.ts";
+import { listSectionLines, type Section } from "./sections.ts";
 
 export const resultsMax = 20;
 const lineCharsMax = 160;
@@ -8,14 +8,14 @@ const lineCharsMax = 160;
 const leadChars = 40;
 
 const has = (text: string, word: RegExp): boolean => text.search(word) >= 0;
-const countIn = (text: string, word: RegExp): number => text.match(word)?.length ?? 0;
+const countMatches = (text: string, word: RegExp): number => text.match(word)?.length ?? 0;
 
 /**
  * The sections that have all words: first those with all of them in the heading, then the others by how much they say
  * about them. There is no index, so an idle server keeps nothing in memory.
  */
 export function searchSections(sections: readonly Section[], typed: string): ManualSection[] {
-  const words = wordPatterns(typed);
+  const words = buildSearchPatterns(typed);
   if (words.length === 0) return [];
   return sections
     .filter(({ heading, page, text }) =>
@@ -25,47 +25,48 @@ export function searchSections(sections: readonly Section[], typed: string): Man
     .map((section) => ({
       section,
       isInHeading: words.every((word) => has(section.heading, word)),
-      score: scoreOf(section, words),
+      score: scoreSection(section, words),
     }))
     .sort((a, b) => Number(b.isInHeading) - Number(a.isInHeading) || b.score - a.score)
     .slice(0, resultsMax)
     .map(({ section }) => {
       const { href, heading, page } = section;
-      return { href, heading, page, line: bestLine(section, words) };
+      return { href, heading, page, line: findBestLine(section, words) };
     });
 }
 
-const phraseOf = (words: readonly RegExp[]): RegExp =>
+const buildPhrasePattern = (words: readonly RegExp[]): RegExp =>
   new RegExp(words.map(({ source }) => source).join("[^a-z0-9]{1,4}"), "gi");
 
 /**
  * Repeating a word counts less each time, and less in a long text. Words that follow each other count more. A table's
  * row that starts with them explains them, as it does for a setting or an error message.
  */
-function scoreOf({ heading, page, text }: Section, words: readonly RegExp[]): number {
-  const phrase = phraseOf(words);
+function scoreSection({ heading, page, text }: Section, words: readonly RegExp[]): number {
+  const phrase = buildPhrasePattern(words);
   const hasOwnRow = has(text, new RegExp(`^\\| [\`*]*${phrase.source}`, "im"));
-  const inText = (word: RegExp): number => {
-    const count = countIn(text, word);
+  const scoreInText = (word: RegExp): number => {
+    const count = countMatches(text, word);
     return count / (count + 1 + text.length / 2_000);
   };
-  const inHeading = (word: RegExp): number => (has(heading, word) ? 0.5 + 1 / heading.split(" ").length : 0);
-  const scores = words.map((word) => inHeading(word) + (has(page, word) ? 0.3 : 0) + inText(word));
-  return scores.reduce((sum, score) => sum + score, 0) + 2 * inText(phrase) + (hasOwnRow ? 1 : 0);
+  const scoreInHeading = (word: RegExp): number =>
+    has(heading, word) ? 0.5 + 1 / heading.split(" ").length : 0;
+  const scores = words.map((word) => scoreInHeading(word) + (has(page, word) ? 0.3 : 0) + scoreInText(word));
+  return scores.reduce((sum, score) => sum + score, 0) + 2 * scoreInText(phrase) + (hasOwnRow ? 1 : 0);
 }
 
 /** The first line with the most words. If only the heading has them, that is the start of the section. */
-function bestLine(section: Section, words: readonly RegExp[]): MarkedText {
-  const lines = linesOf(section);
-  const wanted = [...words, phraseOf(words)];
+function findBestLine(section: Section, words: readonly RegExp[]): MarkedText {
+  const lines = listSectionLines(section);
+  const wanted = [...words, buildPhrasePattern(words)];
   const counts = lines.map((line) => wanted.filter((word) => has(line, word)).length);
   const line = lines[counts.indexOf(Math.max(...counts))] ?? "";
   const anyWord = new RegExp(`(${words.map(({ source }) => source).join("|")})`, "i");
-  return shortened(line, line.search(anyWord)).split(anyWord);
+  return truncateAroundMatch(line, line.search(anyWord)).split(anyWord);
 }
 
 /** Cuts between words, around the match at `at`. */
-function shortened(line: string, at: number): string {
+function truncateAroundMatch(line: string, at: number): string {
   const from = Math.min(at - leadChars, line.length - lineCharsMax);
   const rest = from > 0 ? `… ${line.slice(line.lastIndexOf(" ", from) + 1)}` : line;
   const end = rest.indexOf(" ", lineCharsMax);

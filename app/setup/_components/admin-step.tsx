@@ -2,9 +2,9 @@
 import { Button, PasswordInput, Switch, TextInput } from "@mantine/core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { type FormEvent, useEffect, useRef } from "react";
-import { unwrapped } from "#app/_client/action-result.ts";
+import { unwrapAsync } from "#app/_client/action-result.ts";
 import { ApiError } from "#app/_client/api.ts";
-import { fieldErrors, formError } from "#app/_client/field-errors.ts";
+import { pickFieldErrors, pickFormError } from "#app/_client/field-errors.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import type { SetupInput } from "#core/platform/access/contract.ts";
@@ -20,19 +20,19 @@ function useTokenOfLink() {
   const token = useRef<HTMLInputElement>(null);
   const username = useRef<HTMLInputElement>(null);
   useEffect(() => {
-    const fillIn = () => {
+    const fillTokenFromUrl = () => {
       const { hash, pathname, search } = window.location;
-      const found = new URLSearchParams(hash.slice(1)).get("token");
-      if (found === null || token.current === null) return;
-      token.current.value = found;
+      const urlToken = new URLSearchParams(hash.slice(1)).get("token");
+      if (urlToken === null || token.current === null) return;
+      token.current.value = urlToken;
       username.current?.focus();
       // Next's router has to learn the new address, or it would bring back the old one. It listens after this effect.
       queueMicrotask(() => window.history.replaceState(null, "", `${pathname}${search}`));
     };
-    fillIn();
+    fillTokenFromUrl();
     // A link that is pasted into an open setup page doesn't load it again.
-    window.addEventListener("hashchange", fillIn);
-    return () => window.removeEventListener("hashchange", fillIn);
+    window.addEventListener("hashchange", fillTokenFromUrl);
+    return () => window.removeEventListener("hashchange", fillTokenFromUrl);
   }, []);
   return { token, username };
 }
@@ -43,21 +43,21 @@ export function AdminStep() {
   const queries = useQueryClient();
   const create = useMutation({
     mutationFn: ({ withPolicy, ...input }: SetupInput & { withPolicy: boolean }) =>
-      unwrapped(createFirstAdmin(input, withPolicy)),
+      unwrapAsync(createFirstAdmin(input, withPolicy)),
     // With the policy, loading the page again leads through the setup of two-factor authentication.
     onSuccess: (_, { withPolicy }) =>
       withPolicy ? window.location.reload() : queries.invalidateQueries({ queryKey: sessionQuery.queryKey }),
   });
-  const errors = fieldErrors(create.error, fields);
-  const error = formError(create.error, fields);
+  const errors = pickFieldErrors(create.error, fields);
+  const error = pickFormError(create.error, fields);
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     const data = new FormData(event.currentTarget);
-    const text = (name: string) => String(data.get(name) ?? "");
+    const getFormText = (name: string) => String(data.get(name) ?? "");
     create.mutate({
-      setupToken: text("setupToken"),
-      username: text("username"),
-      password: text("password"),
+      setupToken: getFormText("setupToken"),
+      username: getFormText("username"),
+      password: getFormText("password"),
       withPolicy: data.has("withPolicy"),
     });
   };

@@ -9,7 +9,7 @@ import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import {
   ConnectionFields,
   ConnectionTest,
-  testInputOf,
+  toSavedClusterTestInput,
   useClusterForm,
   useConnectionTest,
 } from "#app/(console)/clusters/index.ts";
@@ -48,7 +48,7 @@ function KnownCluster({
 }: Props & { cluster: ClusterView; onAnother: () => void }) {
   const { run, report, pending, error } = useConnectionTest();
   useEffect(() => {
-    run(testInputOf(cluster)).catch(() => undefined);
+    run(toSavedClusterTestInput(cluster)).catch(() => undefined);
   }, [run, cluster]);
   const origin =
     cluster.source === "environment"
@@ -68,7 +68,7 @@ function KnownCluster({
         report={report}
         pending={pending}
         error={error}
-        onTest={() => void run(testInputOf(cluster)).catch(() => undefined)}
+        onTest={() => void run(toSavedClusterTestInput(cluster)).catch(() => undefined)}
       />
       <StepActions left={<SkipAll />}>
         <Button onClick={onAnother}>Connect another cluster</Button>

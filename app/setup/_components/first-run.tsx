@@ -30,7 +30,7 @@ export function FirstRun({ brand, viewer: atStart }: { brand: ReactNode; viewer:
   const isSignedIn = viewer !== null;
   useEffect(() => (isSignedIn ? watchActivity() : undefined), [isSignedIn]);
   const current = viewer === null ? 1 : cluster === null ? 2 : 3;
-  const stateOf = (number: number): StepState =>
+  const toStepState = (number: number): StepState =>
     number < current ? "done" : number === current ? "on" : "wait";
   return (
     <div className={css.wrap}>
@@ -59,7 +59,7 @@ export function FirstRun({ brand, viewer: atStart }: { brand: ReactNode; viewer:
           <ol className={css.list}>
             <Step
               number={1}
-              state={stateOf(1)}
+              state={toStepState(1)}
               title="Create an administrator"
               sub={viewer?.name ?? adminSub}
             >
@@ -67,7 +67,7 @@ export function FirstRun({ brand, viewer: atStart }: { brand: ReactNode; viewer:
             </Step>
             <Step
               number={2}
-              state={stateOf(2)}
+              state={toStepState(2)}
               title="Connect a Consul cluster"
               sub={cluster?.name ?? clusterSub}
             >
@@ -75,7 +75,7 @@ export function FirstRun({ brand, viewer: atStart }: { brand: ReactNode; viewer:
                 <ClusterStep onDone={setCluster} />
               </LazyContent>
             </Step>
-            <Step number={3} state={stateOf(3)} title="Set up backups" sub={planSub}>
+            <Step number={3} state={toStepState(3)} title="Set up backups" sub={planSub}>
               {cluster !== null && (
                 <LazyContent>
                   <PlanStep cluster={cluster} onBack={() => setCluster(null)} />

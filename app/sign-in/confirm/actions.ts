@@ -1,6 +1,6 @@
 "use server";
 
-import { action } from "#app/_server/action.ts";
+import { createServerAction } from "#app/_server/action.ts";
 
-export const getConfirmation = action("account.confirmation");
-export const confirmIdentity = action("account.confirm");
+export const getConfirmation = createServerAction("account.confirmation");
+export const confirmIdentity = createServerAction("account.confirm");

@@ -3,7 +3,7 @@ import { Button } from "@mantine/core";
 import { IconIdBadge2 } from "@tabler/icons-react";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { useEffect } from "react";
-import { unwrapped } from "#app/_client/action-result.ts";
+import { unwrapAsync } from "#app/_client/action-result.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import type { ConfirmationView } from "#core/platform/access/contract.ts";
@@ -14,10 +14,10 @@ type Props = { ways: ConfirmationView; provider: string; onConfirmed: () => void
 
 /** The sign-in happens in another tab, so that this page keeps its input. It replaces the cookie of both tabs. */
 export function ConfirmAtProvider({ ways, provider, onConfirmed }: Props) {
-  const begin = useMutation({ mutationFn: leadToProvider });
+  const begin = useMutation({ mutationFn: redirectTabToProvider });
   const { data: now } = useQuery({
     queryKey: ["confirmation", "now"],
-    queryFn: () => unwrapped(getConfirmation({})),
+    queryFn: () => unwrapAsync(getConfirmation({})),
     enabled: begin.isSuccess,
     refetchInterval: 2_000,
     refetchOnWindowFocus: "always",
@@ -50,10 +50,10 @@ export function ConfirmAtProvider({ ways, provider, onConfirmed }: Props) {
   );
 }
 
-async function leadToProvider(tab: Window | null): Promise<void> {
+async function redirectTabToProvider(tab: Window | null): Promise<void> {
   if (tab === null) throw new Error("The browser blocked the new tab. Allow pop-ups for this site.");
   try {
-    tab.location.assign(await unwrapped(beginProviderAgain()));
+    tab.location.assign(await unwrapAsync(beginProviderAgain()));
   } catch (error) {
     tab.close();
     throw error;

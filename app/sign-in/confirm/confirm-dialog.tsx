@@ -1,7 +1,7 @@
 "use client";
 import { Button, Modal } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { unwrapped } from "#app/_client/action-result.ts";
+import { unwrapAsync } from "#app/_client/action-result.ts";
 import { endConfirmation } from "#app/_client/confirmation.ts";
 import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
@@ -14,7 +14,7 @@ export function ConfirmDialog() {
   // Read once for each opening, so that it stays the user who began the action.
   const { data, error } = useQuery({
     queryKey: ["confirmation"],
-    queryFn: () => unwrapped(getConfirmation({})),
+    queryFn: () => unwrapAsync(getConfirmation({})),
     staleTime: "static",
     gcTime: 0,
   });

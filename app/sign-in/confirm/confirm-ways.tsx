@@ -3,8 +3,8 @@ import { Button, PasswordInput, TextInput } from "@mantine/core";
 import { IconKey } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
-import { unwrapped } from "#app/_client/action-result.ts";
-import { fieldErrors, formError } from "#app/_client/field-errors.ts";
+import { unwrapAsync } from "#app/_client/action-result.ts";
+import { pickFieldErrors, pickFormError } from "#app/_client/field-errors.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import type { ConfirmationView, Proof } from "#core/platform/access/contract.ts";
@@ -38,7 +38,7 @@ function WithPasskey({ onConfirmed }: Props) {
     mutationFn: async () => {
       const response = await askForPasskey();
       if (response === null) return;
-      await unwrapped(confirmIdentity({ proof: { with: "passkey", response } }));
+      await unwrapAsync(confirmIdentity({ proof: { with: "passkey", response } }));
       onConfirmed();
     },
   });
@@ -86,19 +86,19 @@ function WithText({ ways, onConfirmed }: Props) {
   const confirm = useMutation({
     // Not cached, because the input is a secret.
     gcTime: 0,
-    mutationFn: (proof: Typed) => unwrapped(confirmIdentity({ proof })),
+    mutationFn: (proof: Typed) => unwrapAsync(confirmIdentity({ proof })),
     onSuccess: onConfirmed,
   });
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     confirm.mutate({ with: kind, text: String(new FormData(event.currentTarget).get("proof") ?? "") });
   };
-  const swap = () => {
+  const toggleCodeKind = () => {
     confirm.reset();
     setKind(kind === "code" ? "recovery code" : "code");
   };
   const Field = kind === "password" ? PasswordInput : TextInput;
-  const error = formError(confirm.error, ["proof"]);
+  const error = pickFormError(confirm.error, ["proof"]);
   return (
     <form method="post" onSubmit={submit} className="stack" style={{ gap: 12 }} noValidate>
       <Field
@@ -108,14 +108,14 @@ function WithText({ ways, onConfirmed }: Props) {
         required
         autoFocus={!ways.passkey}
         data-autofocus={!ways.passkey || undefined}
-        error={fieldErrors(confirm.error, ["proof"]).proof}
+        error={pickFieldErrors(confirm.error, ["proof"]).proof}
       />
       {error !== null && <ErrorNote title={failed} error={error} />}
       <Button type="submit" variant={ways.passkey ? "default" : "primary"} loading={confirm.isPending}>
         Confirm
       </Button>
       {ways.code && (
-        <Button variant="subtle" size="xs" onClick={swap}>
+        <Button variant="subtle" size="xs" onClick={toggleCodeKind}>
           {kind === "code" ? "Use a recovery code" : "Use authenticator app"}
         </Button>
       )}

@@ -1,6 +1,6 @@
 import type { Metadata } from "next";
 import { redirect } from "next/navigation";
-import { requestContext, requestNonce, requestZone } from "#app/_server/request.ts";
+import { readRequestContext, readRequestNonce, requestZone } from "#app/_server/request.ts";
 import { getRuntime } from "#app/_server/runtime.ts";
 import { currentCaller, lacksTwoFactor, withNext } from "#app/_server/session.ts";
 import { AuthFrame, authCard, Brand } from "#app/_ui/layout/auth-frame.tsx";
@@ -21,9 +21,9 @@ export default async function TwoFactorPage({ searchParams }: Props) {
   if (caller === null) redirect(withNext("/sign-in", next));
   if (!lacksTwoFactor(caller)) redirect(next);
   const { execute, sessions } = getRuntime();
-  const ways = await execute("account.confirmation", caller, {}, await requestContext("route"));
+  const ways = await execute("account.confirmation", caller, {}, await readRequestContext("route"));
   return (
-    <Providers nonce={await requestNonce()} nowMs={Date.now()} timeZone={await requestZone()}>
+    <Providers nonce={await readRequestNonce()} nowMs={Date.now()} timeZone={await requestZone()}>
       <AuthFrame foot={<TlsState />}>
         <Brand />
         <p className="t2" style={{ margin: "6px 0 20px" }}>

@@ -22,7 +22,7 @@ export function TwoFactorStep({ ways, hasPasskeys, next }: Props) {
       <h1 className="med" style={{ fontSize: 16 }}>
         Two-factor authentication is required
       </h1>
-      <p className="t2">{todoOf(ways)}</p>
+      <p className="t2">{describeNextStep(ways)}</p>
       {ways.lacks === "enrollment" ? (
         <Enroll name={ways.name} hasPasskeys={hasPasskeys} onClose={goOn} />
       ) : (
@@ -35,7 +35,7 @@ export function TwoFactorStep({ ways, hasPasskeys, next }: Props) {
   );
 }
 
-function todoOf({ lacks, provider }: ConfirmationView): string {
+function describeNextStep({ lacks, provider }: ConfirmationView): string {
   if (lacks === "enrollment") return "Set it up to continue. This takes about a minute.";
   if (provider === null) return "You signed in without two-factor authentication.";
   return describeUnreportedTwoFactor(provider);

@@ -28,7 +28,7 @@ export function createUserOperations(deps: { access: AccessService }) {
   const target = async (_: ActContext, input: { id: string }) => ({
     kind: "person",
     id: input.id,
-    label: await users.nameOf(input.id),
+    label: await users.readDisplayName(input.id),
     scopes,
   });
   /**

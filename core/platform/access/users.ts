@@ -72,7 +72,7 @@ export function createUsers(deps: {
 
   return {
     get,
-    nameOf: async (id: string) => getUserDisplayName(await get(id)),
+    readDisplayName: async (id: string) => getUserDisplayName(await get(id)),
 
     async list(callerId: string | null): Promise<UserView[]> {
       const users = await store.listUsers();

@@ -2,18 +2,18 @@
 
 import { IconChevronRight } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { whyNoArchive } from "#app/_client/snapshot-facts.ts";
+import { explainNoArchive } from "#app/_client/snapshot-facts.ts";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
-import { formatBytes, formatNumber, inSentence } from "#app/_ui/text/format.ts";
+import { formatBytes, formatNumber, toMidSentenceCase } from "#app/_ui/text/format.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { ContentsSummary } from "#core/inspect/contents/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { contentsSummaryQuery } from "../queries.ts";
 import css from "./contents.module.css";
-import { kindsOfType, kindWords, type TableKind } from "./kinds.ts";
+import { kindWords, listKindsForType, type TableKind } from "./kinds.ts";
 
 type Line = { type: number; name: string; count: number; bytes: number };
 type Props = { row: SnapshotDetail; onOpen: (kind: TableKind) => void };
@@ -29,20 +29,20 @@ const largeShare = 0.25;
 /** The number and size of the records per type. Types with a table open it. */
 export function ContentsPanel({ row, onOpen }: Props) {
   // Without the summary, the counts are from when the archive was stored, and no table can be opened.
-  const summary = useQuery({ ...contentsSummaryQuery(row.id), enabled: whyNoArchive(row) === null }).data;
+  const summary = useQuery({ ...contentsSummaryQuery(row.id), enabled: explainNoArchive(row) === null }).data;
   const records = [...(summary?.types ?? row.records)].sort((a, b) => b.bytes - a.bytes || b.count - a.count);
   if (records.length === 0) return null;
   const count = records.reduce((sum, record) => sum + record.count, 0);
   const bytes = records.reduce((sum, record) => sum + record.bytes, 0);
-  const leading = leadingTypes.flatMap((name) => records.filter((one) => one.name === name));
-  const others = records.filter((one) => !leading.includes(one));
-  const table = (label: string, lines: readonly Line[]) => (
+  const leading = leadingTypes.flatMap((name) => records.filter((record) => record.name === name));
+  const others = records.filter((record) => !leading.includes(record));
+  const renderTable = (label: string, lines: readonly Line[]) => (
     <DataTable
       label={label}
       density="compact"
       narrow
-      columns={columnsOf(bytes, onOpen)}
-      rows={lines.flatMap((record) => rowsOf(record, summary?.kinds ?? []))}
+      columns={buildColumns(bytes, onOpen)}
+      rows={lines.flatMap((record) => toTableRows(record, summary?.kinds ?? []))}
       rowKey={({ key }) => key}
       look={({ isPart }) => ({ className: isPart ? css.part : undefined })}
     />
@@ -50,14 +50,14 @@ export function ContentsPanel({ row, onOpen }: Props) {
   return (
     <Panel className={css.panel}>
       <PanelHeader title="Contents" sub={`${pluralize(count, "record")}, ${formatBytes(bytes)}`} />
-      {leading.length > 0 && table("Contents", leading)}
+      {leading.length > 0 && renderTable("Contents", leading)}
       {others.length > 0 && (
         <Fold
           look="foot"
           title={pluralize(others.length, "other record type")}
           mustOpen={leading.length === 0 || (bytes > 1e6 && (others[0]?.bytes ?? 0) > bytes * largeShare)}
         >
-          {table("Other record types", others)}
+          {renderTable("Other record types", others)}
         </Fold>
       )}
     </Panel>
@@ -74,10 +74,12 @@ type Row = {
 };
 
 /** A Register record is a node, a service or a check, and each has its own table. */
-function rowsOf(record: Line, kinds: ContentsSummary["kinds"]): Row[] {
-  const parts = kindsOfType(record.name).flatMap((kind) => {
-    const found = kinds.find((one) => one.kind === kind);
-    return found === undefined ? [] : [{ ...found, key: kind, name: kindWords[kind], kind, isPart: true }];
+function toTableRows(record: Line, kinds: ContentsSummary["kinds"]): Row[] {
+  const parts = listKindsForType(record.name).flatMap((kind) => {
+    const kindSummary = kinds.find((candidate) => candidate.kind === kind);
+    return kindSummary === undefined
+      ? []
+      : [{ ...kindSummary, key: kind, name: kindWords[kind], kind, isPart: true }];
   });
   const row = { ...record, key: `${record.type}-${record.name}`, kind: undefined, isPart: false };
   return parts.length > 1 ? [row, ...parts] : [{ ...row, kind: parts[0]?.kind }];
@@ -85,11 +87,11 @@ function rowsOf(record: Line, kinds: ContentsSummary["kinds"]): Row[] {
 
 const typeWords: Record<string, string> = { KVS: "Keys", Register: "Catalog" };
 
-const columnsOf = (totalBytes: number, onOpen: Props["onOpen"]): Column<Row>[] => [
+const buildColumns = (totalBytes: number, onOpen: Props["onOpen"]): Column<Row>[] => [
   {
     head: "Record type",
     cell: ({ name, kind, isPart }) => {
-      const [ofType = "unknown"] = kindsOfType(name);
+      const [ofType = "unknown"] = listKindsForType(name);
       const words = typeWords[name] ?? (isPart || ofType === "unknown" ? name : kindWords[ofType]);
       return (
         // Consul's own name, as in `consul snapshot inspect`.
@@ -100,7 +102,7 @@ const columnsOf = (totalBytes: number, onOpen: Props["onOpen"]): Column<Row>[] =
             <button
               type="button"
               className={css.open}
-              aria-label={`Show ${inSentence(words)}`}
+              aria-label={`Show ${toMidSentenceCase(words)}`}
               onClick={() => onOpen(kind)}
               data-opens
             >

@@ -1,8 +1,8 @@
-import { fieldParam, oneOf, textParam } from "#app/_client/url-params.ts";
+import { createEnumParam, fieldParam, textParam } from "#app/_client/url-params.ts";
 
 export const contentsParams = {
   /** `records` opens the fourth tab. */
-  tab: oneOf(["keys", "changes", "details"]),
+  tab: createEnumParam(["keys", "changes", "details"]),
   /** keyIds, since a key can hold any byte. */
   prefix: textParam,
   key: textParam,
@@ -14,5 +14,5 @@ export const contentsParams = {
 
 export type SnapshotTab = "keys" | "records" | "changes" | "details";
 
-export const tabParams = (tab: SnapshotTab) =>
+export const toTabParams = (tab: SnapshotTab) =>
   tab === "records" ? { tab: null, records: "node" } : { tab, records: null };

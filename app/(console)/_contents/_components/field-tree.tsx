@@ -3,13 +3,20 @@ import { IconLock } from "@tabler/icons-react";
 import { useState } from "react";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
-import { keyWords } from "#app/_ui/values/key-name.tsx";
+import { formatKeyName } from "#app/_ui/values/key-name.tsx";
 import { showUnseenInLine } from "#app/_ui/values/show-unseen.ts";
 import { fromBase64 } from "#app/_ui/values/value-view-text.ts";
 import { VisibleText } from "#app/_ui/values/visible-text.tsx";
 import { decodeVirtualIp } from "#core/engine/archive/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import { bytesOf, cutBytesOf, type Field, type Fields, isObject, isRedacted } from "./field-values.ts";
+import {
+  type Field,
+  type Fields,
+  getBase64Bytes,
+  getTruncatedLength,
+  isObject,
+  isRedacted,
+} from "./field-values.ts";
 import css from "./records.module.css";
 
 const shownAtFirst = 100;
@@ -47,8 +54,8 @@ function Entries({ entries, depth }: { entries: readonly (readonly [string, Fiel
 
 function Entry({ name, value, depth }: { name: string; value: Field; depth: number }) {
   const [open, setOpen] = useState(depth < openDepth);
-  const entries = entriesOf(value);
-  const label = <span className={css.fieldName}>{keyWords(name, 80)}</span>;
+  const entries = listInnerFields(value);
+  const label = <span className={css.fieldName}>{formatKeyName(name, 80)}</span>;
   if (entries === null || entries.length === 0) {
     return (
       <li className={css.leaf}>
@@ -70,9 +77,14 @@ function Entry({ name, value, depth }: { name: string; value: Field; depth: numb
 }
 
 /** The inner fields of a value, or null for a single value. */
-function entriesOf(value: Field): (readonly [string, Field])[] | null {
-  if (Array.isArray(value)) return value.map((one, at) => [String(at), one] as const);
-  if (!isObject(value) || isRedacted(value) || bytesOf(value) !== null || cutBytesOf(value) !== null)
+function listInnerFields(value: Field): (readonly [string, Field])[] | null {
+  if (Array.isArray(value)) return value.map((item, at) => [String(at), item] as const);
+  if (
+    !isObject(value) ||
+    isRedacted(value) ||
+    getBase64Bytes(value) !== null ||
+    getTruncatedLength(value) !== null
+  )
     return null;
   return Object.entries(value);
 }
@@ -112,9 +124,9 @@ function Whole({ value }: { value: { [name: string]: Field } }) {
       </span>
     );
   }
-  const cut = cutBytesOf(value);
+  const cut = getTruncatedLength(value);
   if (cut !== null) return <span className="t3">{formatBytes(cut)}, too large to show here</span>;
-  const base64 = bytesOf(value);
+  const base64 = getBase64Bytes(value);
   if (base64 === null) return <span className="t3">no fields</span>;
   const address = base64.length === virtualIpChars ? decodeVirtualIp(fromBase64(base64)) : null;
   if (address !== null) return <span className="mono">{address}</span>;

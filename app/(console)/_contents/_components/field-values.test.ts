@@ -1,5 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { bytesOf, cutBytesOf, fieldAt, isRedacted, momentAt, namesAt, textAt } from "./field-values.ts";
+import {
+  getBase64Bytes,
+  getField,
+  getFieldNames,
+  getFieldText,
+  getFieldTime,
+  getTruncatedLength,
+  isRedacted,
+} from "./field-values.ts";
 
 const fields = {
   Service: { Port: 8080, Tags: ["a", "b"], Meta: null },
@@ -16,27 +24,27 @@ const fields = {
 
 describe("a field", () => {
   it("is found by its path, and missing if any part of the path is", () => {
-    expect(textAt(fields, "Service", "Port")).toBe("8080");
-    expect(fieldAt(fields, "Service", "Meta", "x")).toBeUndefined();
-    expect(fieldAt(fields, "constructor", "name")).toBeUndefined();
+    expect(getFieldText(fields, "Service", "Port")).toBe("8080");
+    expect(getField(fields, "Service", "Meta", "x")).toBeUndefined();
+    expect(getField(fields, "constructor", "name")).toBeUndefined();
   });
 
   it("lists the names in an array of strings or of links", () => {
-    expect(namesAt(fields, "Service", "Tags")).toEqual(["a", "b"]);
-    expect(namesAt(fields, "Policies")).toEqual(["read", "2"]);
-    expect(namesAt(fields, "Nothing")).toEqual([]);
+    expect(getFieldNames(fields, "Service", "Tags")).toEqual(["a", "b"]);
+    expect(getFieldNames(fields, "Policies")).toEqual(["read", "2"]);
+    expect(getFieldNames(fields, "Nothing")).toEqual([]);
   });
 
   it("distinguishes text from secrets, binary data and truncated values", () => {
     expect(isRedacted(fields.SecretID)).toBe(true);
     expect(isRedacted({ redacted: true })).toBe(false);
-    expect(bytesOf(fields.Hash)).toBe("AAA=");
-    expect(bytesOf({ base64: "x", more: 1 })).toBeNull();
-    expect(cutBytesOf(fields.Large)).toBe(70_000);
+    expect(getBase64Bytes(fields.Hash)).toBe("AAA=");
+    expect(getBase64Bytes({ base64: "x", more: 1 })).toBeNull();
+    expect(getTruncatedLength(fields.Large)).toBe(70_000);
   });
 
   it("has no time if it holds Go's zero time", () => {
-    expect(momentAt(fields, "Expires")).toBeNull();
-    expect(momentAt(fields, "Created")).toBe(fields.Created);
+    expect(getFieldTime(fields, "Expires")).toBeNull();
+    expect(getFieldTime(fields, "Created")).toBe(fields.Created);
   });
 });

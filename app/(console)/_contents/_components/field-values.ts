@@ -7,7 +7,7 @@ export type Fields = RecordRow["fields"];
 export type Field = Fields[string];
 
 /** The field at a path, or undefined if any part is missing. */
-export function fieldAt(fields: Fields, ...path: readonly string[]): Field | undefined {
+export function getField(fields: Fields, ...path: readonly string[]): Field | undefined {
   let value: Field | undefined = fields;
   for (const name of path) {
     if (!isObject(value) || !Object.hasOwn(value, name)) return undefined;
@@ -16,21 +16,21 @@ export function fieldAt(fields: Fields, ...path: readonly string[]): Field | und
   return value;
 }
 
-export function textAt(fields: Fields, ...path: readonly string[]): string {
-  const value = fieldAt(fields, ...path);
+export function getFieldText(fields: Fields, ...path: readonly string[]): string {
+  const value = getField(fields, ...path);
   return typeof value === "string" || typeof value === "number" ? String(value) : "";
 }
 
 /** The names in a list of texts or of objects with a name, such as the links of tokens and roles. */
-export function namesAt(fields: Fields, ...path: readonly string[]): string[] {
-  const value = fieldAt(fields, ...path);
+export function getFieldNames(fields: Fields, ...path: readonly string[]): string[] {
+  const value = getField(fields, ...path);
   if (!Array.isArray(value)) return [];
-  return value.flatMap((one) => {
-    if (typeof one === "string") return [one];
-    if (isRedacted(one)) return [maskText];
-    if (!isObject(one)) return [];
+  return value.flatMap((item) => {
+    if (typeof item === "string") return [item];
+    if (isRedacted(item)) return [maskText];
+    if (!isObject(item)) return [];
     const name = ["Name", "ServiceName", "NodeName", "TemplateName", "ID"]
-      .map((field) => one[field])
+      .map((field) => item[field])
       .find((text) => typeof text === "string" && text !== "");
     return typeof name === "string" ? [name] : [];
   });
@@ -45,25 +45,25 @@ export function isRedacted(value: Field): value is RedactedValue {
 }
 
 /** The base64 of bytes that aren't text. */
-export function bytesOf(value: Field): string | null {
+export function getBase64Bytes(value: Field): string | null {
   return isObject(value) && Object.keys(value).length === 1 && typeof value.base64 === "string"
     ? value.base64
     : null;
 }
 
 /** The address of a virtual IP, or an empty text for other bytes. */
-export function addressAt(fields: Fields, ...path: readonly string[]): string {
-  const base64 = bytesOf(fieldAt(fields, ...path) ?? null);
+export function getVirtualIpField(fields: Fields, ...path: readonly string[]): string {
+  const base64 = getBase64Bytes(getField(fields, ...path) ?? null);
   return base64 === null ? "" : (decodeVirtualIp(fromBase64(base64)) ?? "");
 }
 
 /** The length of a value that was too large for the index. */
-export function cutBytesOf(value: Field): number | null {
+export function getTruncatedLength(value: Field): number | null {
   return isObject(value) && value.cut === true && typeof value.bytes === "number" ? value.bytes : null;
 }
 
 /** A time, or null if Go's time was never set. */
-export function momentAt(fields: Fields, ...path: readonly string[]): string | null {
-  const text = textAt(fields, ...path);
+export function getFieldTime(fields: Fields, ...path: readonly string[]): string | null {
+  const text = getFieldText(fields, ...path);
   return text === "" || text.startsWith("0001-01-01") || Number.isNaN(Date.parse(text)) ? null : text;
 }

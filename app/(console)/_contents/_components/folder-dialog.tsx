@@ -2,14 +2,14 @@
 import { TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { fieldErrors } from "#app/_client/field-errors.ts";
+import { pickFieldErrors } from "#app/_client/field-errors.ts";
 import { startDownload } from "#app/_client/start-download.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
 import { reasonCharsMax } from "#core/inspect/contents/names.ts";
-import { vaultNoteTitle } from "../_lib/vault-note.ts";
+import { describeVaultOverlap } from "../_lib/vault-note.ts";
 import { exportFolder } from "../actions.ts";
 import { contentsSummaryQuery } from "../queries.ts";
 
@@ -19,7 +19,7 @@ type Props = { id: string; path: string; opened: boolean; onClose: () => void };
 export function FolderDialog({ id, path, opened, onClose }: Props) {
   const [reason, setReason] = useState("");
   const summary = useQuery(contentsSummaryQuery(id));
-  const vaultTitle = vaultNoteTitle(path, summary.data?.vaultPaths ?? null);
+  const vaultTitle = describeVaultOverlap(path, summary.data?.vaultPaths ?? null);
   const act = useAction(exportFolder, (ticket) => {
     startDownload(ticket);
     onClose();
@@ -53,7 +53,7 @@ export function FolderDialog({ id, path, opened, onClose }: Props) {
         maxLength={reasonCharsMax}
         autoComplete="off"
         value={reason}
-        error={fieldErrors(act.error, ["reason"]).reason}
+        error={pickFieldErrors(act.error, ["reason"]).reason}
         onChange={(event) => setReason(event.currentTarget.value)}
       />
     </ActionDialog>

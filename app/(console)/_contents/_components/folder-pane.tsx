@@ -1,6 +1,6 @@
 "use client";
 import panes from "#app/_ui/layout/two-panes.module.css";
-import { folderChoice } from "#app/(console)/recoveries/index.ts";
+import { toFolderChoice } from "#app/(console)/recoveries/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { FolderDownload } from "./folder-download.tsx";
 import { SelectionHead } from "./selection-head.tsx";
@@ -12,7 +12,7 @@ export function FolderPane({ row, path, size }: Props) {
   return (
     <>
       <header className={panes.head}>
-        <SelectionHead row={row} name={path} choice={folderChoice({ path })}>
+        <SelectionHead row={row} name={path} choice={toFolderChoice({ path })}>
           {path.text.endsWith("/") && <FolderDownload id={row.id} folder={path} />}
         </SelectionHead>
       </header>

@@ -7,16 +7,16 @@ import panes from "#app/_ui/layout/two-panes.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
-import { prefixOfPattern } from "#app/(console)/recoveries/index.ts";
+import { parsePrefixPattern } from "#app/(console)/recoveries/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { KeyEntry } from "#core/inspect/contents/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { keySearchQuery } from "../queries.ts";
 import { IndexingNote } from "./indexing-note.tsx";
-import { ancestorsOf, opensOf } from "./key-path.ts";
+import { listAncestorIds, listFoldersToOpen } from "./key-path.ts";
 import { KeyTree } from "./key-tree.tsx";
 import css from "./keys.module.css";
-import { folderRowId, keyRowId } from "./tree-rows.ts";
+import { toFolderRowId, toKeyRowId } from "./tree-rows.ts";
 import type { ContentsUrl } from "./use-contents-url.ts";
 import { useTree } from "./use-tree.ts";
 
@@ -29,8 +29,8 @@ const FolderPane = lazy(() => import("./folder-pane.tsx").then((module) => ({ de
 export function KeyBrowser({ row, url }: { row: SnapshotDetail; url: ContentsUrl }) {
   const { id } = row;
   const [atFirst] = useState(() => [
-    ...opensOf(url.prefix ?? ""),
-    ...(url.keyId === null ? [] : ancestorsOf(url.keyId)),
+    ...listFoldersToOpen(url.prefix ?? ""),
+    ...(url.keyId === null ? [] : listAncestorIds(url.keyId)),
   ]);
   const tree = useTree(id, atFirst);
   const { keyId } = url;
@@ -39,20 +39,20 @@ export function KeyBrowser({ row, url }: { row: SnapshotDetail; url: ContentsUrl
   useEffect(() => {
     if (keyId === null || seen.current === keyId) return;
     seen.current = keyId;
-    tree.openAll(ancestorsOf(keyId));
+    tree.openAll(listAncestorIds(keyId));
   });
   const [searched, setSearched] = useState<KeyEntry | null>(null);
-  const selectedId = keyId !== null ? keyRowId(keyId) : url.prefix && folderRowId(url.prefix);
-  const selected = tree.rows.find((one) => one.id === selectedId);
+  const selectedId = keyId !== null ? toKeyRowId(keyId) : url.prefix && toFolderRowId(url.prefix);
+  const selected = tree.rows.find((treeRow) => treeRow.id === selectedId);
   const child = selected?.type === "child" ? selected.child : null;
-  const prefix = url.pattern === "" ? null : prefixOfPattern(url.pattern);
+  const prefix = url.pattern === "" ? null : parsePrefixPattern(url.pattern);
   const prefixSearch = useInfiniteQuery({
     ...keySearchQuery({ id, pattern: url.pattern }),
     enabled: prefix !== null,
   });
   const prefixKeys = prefix === null ? undefined : prefixSearch.data?.pages[0]?.rows;
 
-  function selection(): ReactNode {
+  function renderSelection(): ReactNode {
     if (keyId !== null) {
       const entry = child?.entry ?? (searched?.keyId === keyId ? searched : null);
       return <KeyPane key={keyId} row={row} keyId={keyId} entry={entry} url={url} />;
@@ -60,11 +60,11 @@ export function KeyBrowser({ row, url }: { row: SnapshotDetail; url: ContentsUrl
     if (prefix !== null && prefixKeys?.length)
       return <FolderPane row={row} path={{ text: prefix, isUtf8: true }} size="All keys with this prefix" />;
     if (child !== null && url.pattern === "")
-      return <FolderPane row={row} path={child.path} size={sizeWords(child)} />;
+      return <FolderPane row={row} path={child.path} size={describeFolderSize(child)} />;
     return (
       <div className={panes.hint}>
         <p>Select a key or folder.</p>
-        {tree.totals !== undefined && <p className="fs12">{sizeWords(tree.totals)}</p>}
+        {tree.totals !== undefined && <p className="fs12">{describeFolderSize(tree.totals)}</p>}
       </div>
     );
   }
@@ -89,9 +89,9 @@ export function KeyBrowser({ row, url }: { row: SnapshotDetail; url: ContentsUrl
               isInsideNames={prefixKeys?.length === 0}
               keys={tree.totals?.keys ?? null}
               selected={selectedId}
-              onSelect={(found) => {
-                setSearched(found);
-                url.showKey(found.keyId);
+              onSelect={(keyEntry) => {
+                setSearched(keyEntry);
+                url.showKey(keyEntry.keyId);
               }}
             />
           </LazyContent>
@@ -112,13 +112,13 @@ export function KeyBrowser({ row, url }: { row: SnapshotDetail; url: ContentsUrl
         )}
       </section>
       <section className={panes.detail} aria-label="Value">
-        <LazyControl>{selection()}</LazyControl>
+        <LazyControl>{renderSelection()}</LazyControl>
       </section>
     </div>
   );
 }
 
-const sizeWords = ({ keys, valueBytes }: { keys: number; valueBytes: number }): string =>
+const describeFolderSize = ({ keys, valueBytes }: { keys: number; valueBytes: number }): string =>
   `${pluralize(keys, "key")}, ${formatBytes(valueBytes)} of values`;
 
 type AreaProps = { tree: ReturnType<typeof useTree>; children: ReactNode };

@@ -3,8 +3,8 @@ import { useQuery } from "@tanstack/react-query";
 import { PaneBack } from "#app/_ui/layout/pane-back.tsx";
 import panes from "#app/_ui/layout/two-panes.module.css";
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
-import { keyWords } from "#app/_ui/values/key-name.tsx";
-import { keyChoice } from "#app/(console)/recoveries/index.ts";
+import { formatKeyName } from "#app/_ui/values/key-name.tsx";
+import { toKeyChoice } from "#app/(console)/recoveries/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { KeyEntry } from "#core/inspect/contents/contract.ts";
 import { formatNamespace } from "#core/inspect/contents/names.ts";
@@ -29,7 +29,7 @@ export function KeyPane({ row, keyId, entry: listed, url }: Props) {
     <>
       <header className={panes.head}>
         <PaneBack label="Back to the keys" onClick={() => url.showKey(null)} />
-        {entry !== null && <SelectionHead row={row} name={entry} choice={keyChoice(entry)} />}
+        {entry !== null && <SelectionHead row={row} name={entry} choice={toKeyChoice(entry)} />}
       </header>
       <StoredValue
         id={row.id}
@@ -56,7 +56,7 @@ function EntryFacts({ entry, onSession }: { entry: KeyEntry; onSession: (session
         <span>
           locked by{" "}
           <button type="button" className="link mono" onClick={() => onSession(entry.session)}>
-            {keyWords(entry.session, 40)}
+            {formatKeyName(entry.session, 40)}
           </button>
         </span>
       )}

@@ -5,7 +5,7 @@ const slash = 0x2f;
 const ancestorsMax = 64;
 
 /** The keyIds of the folders above a key, outermost first, without the key itself. */
-export function ancestorsOf(keyId: string): string[] {
+export function listAncestorIds(keyId: string): string[] {
   // A partition and a namespace can follow the key.
   const bytes = toBytes(keyId.split(".")[0] ?? "");
   const ancestors: string[] = [];
@@ -17,8 +17,8 @@ export function ancestorsOf(keyId: string): string[] {
 }
 
 /** The folders to open so that a folder's contents are visible: its parents and itself. */
-export function opensOf(folderId: string): string[] {
-  return folderId === "" ? [] : [...ancestorsOf(folderId), folderId];
+export function listFoldersToOpen(folderId: string): string[] {
+  return folderId === "" ? [] : [...listAncestorIds(folderId), folderId];
 }
 
 function toBytes(keyId: string): Uint8Array {

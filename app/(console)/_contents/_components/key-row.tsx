@@ -10,7 +10,7 @@ import {
   IconRefresh,
 } from "@tabler/icons-react";
 import { useEffect } from "react";
-import { errorText } from "#app/_ui/status/error-panel.tsx";
+import { getErrorMessage } from "#app/_ui/status/error-panel.tsx";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
@@ -69,7 +69,7 @@ export function KeyRow({ id, row, top, height, selected, current, onAct, onMore 
       {row.type === "error" && (
         <span className={`c-bad fs12 trunc ${css.aside}`}>
           <IconRefresh size={14} aria-hidden />
-          Retry: {errorText(row.error)}
+          Retry: {getErrorMessage(row.error)}
         </span>
       )}
     </div>
@@ -88,7 +88,7 @@ function Child({ row }: { row: Extract<TreeRow, { type: "child" }> }) {
         <Icon child={child} open={row.open} />
       </span>
       <span className={`${css.name} grow`}>
-        <KeyName text={nameOf(child)} isUtf8={child.path.isUtf8} />
+        <KeyName text={getDisplayName(child)} isUtf8={child.path.isUtf8} />
       </span>
       {child.entry?.namespace !== undefined && (
         <span className="t3 fs12 nowrap">
@@ -105,7 +105,7 @@ function Child({ row }: { row: Extract<TreeRow, { type: "child" }> }) {
 }
 
 /** A key with the same name as its folder has an empty name here. */
-function nameOf(child: KeyChild): string {
+function getDisplayName(child: KeyChild): string {
   return child.name === "" ? child.path.text : child.name;
 }
 

@@ -24,7 +24,7 @@ type Props = {
   onSelect: (entry: KeyEntry) => void;
 };
 
-const noMore = () => undefined;
+const doNothing = () => undefined;
 
 /** The results for a prefix or a pattern, as a flat list of whole keys. */
 export function KeySearch({ id, pattern, isInsideNames, keys, selected, onSelect }: Props) {
@@ -63,7 +63,7 @@ export function KeySearch({ id, pattern, isInsideNames, keys, selected, onSelect
     <>
       <p role="status" className={css.found}>
         {isInsideNames && entries.length > 0 && "No key starts with this text. It is in the name of "}
-        {foundWords(entries.length, hasNextPage)}
+        {describeMatchCount(entries.length, hasNextPage)}
         {paused &&
           `, still searching: ${formatNumber(scanned)}${keys === null ? "" : ` of ${formatNumber(keys)}`} keys scanned`}
       </p>
@@ -73,8 +73,8 @@ export function KeySearch({ id, pattern, isInsideNames, keys, selected, onSelect
           rows={toFlatRows(entries, !hasNextPage)}
           selected={selected}
           onSelect={({ child }) => child.entry !== null && onSelect(child.entry)}
-          onOpen={noMore}
-          onMore={noMore}
+          onOpen={doNothing}
+          onMore={doNothing}
           onEnd={goOn}
         />
       ) : (
@@ -101,6 +101,6 @@ export function KeySearch({ id, pattern, isInsideNames, keys, selected, onSelect
   );
 }
 
-function foundWords(count: number, more: boolean): string {
+function describeMatchCount(count: number, more: boolean): string {
   return more ? `${formatNumber(count)} keys so far` : pluralize(count, "key");
 }

@@ -30,9 +30,9 @@ export function KeyTree({ label, rows, selected, onSelect, onOpen, onMore, onEnd
   const height = useWide() ? 28 : 44;
   const scroller = useRef<HTMLDivElement>(null);
   const [currentId, setCurrentId] = useState<string | null>(null);
-  const found = rows.findIndex((row) => row.id === currentId);
+  const currentRowIndex = rows.findIndex((row) => row.id === currentId);
   const selectedAt = rows.findIndex((row) => row.id === selected);
-  const current = found !== -1 ? found : Math.max(0, selectedAt);
+  const current = currentRowIndex !== -1 ? currentRowIndex : Math.max(0, selectedAt);
   const heights = useMemo(() => Array<number>(rows.length).fill(height), [rows.length, height]);
   const { first, last, seen: inView, tops, show, center } = useWindow(scroller, heights);
   // The current row is always rendered, because screen readers are on it.
@@ -47,11 +47,11 @@ export function KeyTree({ label, rows, selected, onSelect, onOpen, onMore, onEnd
   }, [last, rows.length, onEnd]);
 
   // Scrolls to the key of a link once, as soon as its row exists.
-  const shown = useRef<string | null>(null);
+  const lastCentered = useRef<string | null>(null);
   const toShow = `${selected}/${height}`;
   useEffect(() => {
-    if (selectedAt === -1 || shown.current === toShow) return;
-    shown.current = toShow;
+    if (selectedAt === -1 || lastCentered.current === toShow) return;
+    lastCentered.current = toShow;
     center(selectedAt);
   }, [toShow, selectedAt, center]);
 
@@ -62,12 +62,12 @@ export function KeyTree({ label, rows, selected, onSelect, onOpen, onMore, onEnd
     show(rows.indexOf(row), 0);
   }
 
-  function act(row: TreeRow | undefined) {
+  function activateRow(row: TreeRow | undefined) {
     if (row?.type === "error") row.retry();
     if (row?.type !== "child") return;
     setCurrentId(row.id);
     // The clicked row is already visible and must not move.
-    shown.current = `${row.id}/${height}`;
+    lastCentered.current = `${row.id}/${height}`;
     if (row.child.isFolder) onOpen(row, !row.open);
     else onSelect(row);
   }
@@ -77,13 +77,13 @@ export function KeyTree({ label, rows, selected, onSelect, onOpen, onMore, onEnd
     const row = rows[current];
     const step = steps[event.key];
     if (step !== undefined) goTo(step(current, rows.length));
-    else if (event.key === "Enter" || event.key === " ") act(row);
+    else if (event.key === "Enter" || event.key === " ") activateRow(row);
     else if (event.key === "ArrowRight" && row?.type === "child" && row.child.isFolder) {
-      if (!row.open) act(row);
+      if (!row.open) activateRow(row);
       // Doesn't select the loading row, because it disappears when the children arrive.
       else if (rows[current + 1]?.type === "child") goTo(current + 1);
     } else if (event.key === "ArrowLeft" && row !== undefined) {
-      if (row.type === "child" && row.open) act(row);
+      if (row.type === "child" && row.open) activateRow(row);
       else if (row.parent !== -1) goTo(row.parent);
     } else return;
     event.preventDefault();
@@ -113,7 +113,7 @@ export function KeyTree({ label, rows, selected, onSelect, onOpen, onMore, onEnd
               height={height}
               selected={at === selectedAt}
               current={at === current}
-              onAct={() => act(row)}
+              onAct={() => activateRow(row)}
               onMore={onMore}
             />
           );

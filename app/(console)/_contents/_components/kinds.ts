@@ -78,6 +78,6 @@ const kindsByType: Record<string, readonly TableKind[]> = {
   "Unknown(69)": ["partition"],
 };
 
-export function kindsOfType(typeName: string): readonly TableKind[] {
+export function listKindsForType(typeName: string): readonly TableKind[] {
   return kindsByType[typeName] ?? (typeName.startsWith("Unknown(") ? ["unknown"] : []);
 }

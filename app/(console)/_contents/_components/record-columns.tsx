@@ -5,7 +5,15 @@ import { Time } from "#app/_ui/text/time.tsx";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
 import { formatServicePorts } from "#core/engine/archive/contract.ts";
 import type { RecordRow } from "#core/inspect/contents/contract.ts";
-import { addressAt, type Fields, fieldAt, isObject, momentAt, namesAt, textAt } from "./field-values.ts";
+import {
+  type Fields,
+  getField,
+  getFieldNames,
+  getFieldText,
+  getFieldTime,
+  getVirtualIpField,
+  isObject,
+} from "./field-values.ts";
 import type { TableKind } from "./kinds.ts";
 
 export type Column = {
@@ -17,62 +25,63 @@ export type Column = {
 const nothing = <span className="t3">{unknownText}</span>;
 
 /** A text that is safe to show whatever it contains. */
-function words(text: string, className = "trunc"): ReactNode {
+function renderSafeText(text: string, className = "trunc"): ReactNode {
   return text === "" ? nothing : <KeyName text={text} charsMax={80} className={className} />;
 }
-const plain = (text: string): ReactNode => (text === "" ? nothing : <bdi>{text.slice(0, 120)}</bdi>);
+const renderPlainText = (text: string): ReactNode =>
+  text === "" ? nothing : <bdi>{text.slice(0, 120)}</bdi>;
 
-const mono = (head: string, ...path: string[]): Column => ({
+const createMonoColumn = (head: string, ...path: string[]): Column => ({
   head,
-  cell: (fields) => words(textAt(fields, ...path)),
+  cell: (fields) => renderSafeText(getFieldText(fields, ...path)),
 });
-const quiet = (head: string, ...path: string[]): Column => ({
+const createMutedColumn = (head: string, ...path: string[]): Column => ({
   head,
-  cell: (fields) => <span className="t2">{words(textAt(fields, ...path))}</span>,
+  cell: (fields) => <span className="t2">{renderSafeText(getFieldText(fields, ...path))}</span>,
 });
-const text = (head: string, ...path: string[]): Column => ({
+const createTextColumn = (head: string, ...path: string[]): Column => ({
   head,
-  cell: (fields) => plain(textAt(fields, ...path)),
+  cell: (fields) => renderPlainText(getFieldText(fields, ...path)),
 });
-const names = (head: string, ...path: string[]): Column => ({
+const createNamesColumn = (head: string, ...path: string[]): Column => ({
   head,
-  cell: (fields) => words(namesAt(fields, ...path).join(", ")),
+  cell: (fields) => renderSafeText(getFieldNames(fields, ...path).join(", ")),
 });
-const time = (head: string, ...path: string[]): Column => ({
+const createTimeColumn = (head: string, ...path: string[]): Column => ({
   head,
   cell: (fields) => {
-    const at = momentAt(fields, ...path);
+    const at = getFieldTime(fields, ...path);
     return at === null ? nothing : <Time at={at} />;
   },
 });
-const yes = (head: string, ...path: string[]): Column => ({
+const createYesNoColumn = (head: string, ...path: string[]): Column => ({
   head,
-  cell: (fields) => (fieldAt(fields, ...path) === true ? "yes" : <span className="t3">no</span>),
+  cell: (fields) => (getField(fields, ...path) === true ? "yes" : <span className="t3">no</span>),
 });
 /** Go writes durations in nanoseconds, but some are text from users. */
-const duration = (head: string, ...path: string[]): Column => ({
+const createDurationColumn = (head: string, ...path: string[]): Column => ({
   head,
   num: true,
   cell: (fields) => {
-    const value = fieldAt(fields, ...path);
+    const value = getField(fields, ...path);
     if (typeof value === "number") return value === 0 ? nothing : formatDuration(value / 1e6);
-    return plain(textAt(fields, ...path));
+    return renderPlainText(getFieldText(fields, ...path));
   },
 });
-const number = (head: string, ...path: string[]): Column => ({
+const createNumberColumn = (head: string, ...path: string[]): Column => ({
   head,
   num: true,
   cell: (fields) => {
-    const value = fieldAt(fields, ...path);
+    const value = getField(fields, ...path);
     return typeof value === "number" ? formatNumber(value) : nothing;
   },
 });
-const modified = number("ModifyIndex", "ModifyIndex");
-const identity: Column = { head: "Record", cell: (_fields, row) => words(row.identity) };
+const modified = createNumberColumn("ModifyIndex", "ModifyIndex");
+const identity: Column = { head: "Record", cell: (_fields, row) => renderSafeText(row.identity) };
 
-const addressOf = (fields: Fields): string => {
-  const address = textAt(fields, "Service", "Address") || textAt(fields, "Address");
-  const service = fieldAt(fields, "Service");
+const formatServiceAddress = (fields: Fields): string => {
+  const address = getFieldText(fields, "Service", "Address") || getFieldText(fields, "Address");
+  const service = getField(fields, "Service");
   const ports = isObject(service) ? formatServicePorts(service) : "";
   if (ports === "") return address;
   // Several ports have names: `10.1.0.1 http:8080, admin:9090`.
@@ -86,154 +95,162 @@ const statusWords: Record<string, ReactNode> = {
   critical: <StateText state="critical" word="critical" />,
 };
 
-const policyColumns: Column[] = [text("Name", "Name"), text("Description", "Description"), quiet("ID", "ID")];
+const policyColumns: Column[] = [
+  createTextColumn("Name", "Name"),
+  createTextColumn("Description", "Description"),
+  createMutedColumn("ID", "ID"),
+];
 
 /** The most useful fields of each kind. A record's page shows all others. */
 const columns: Partial<Record<TableKind, readonly Column[]>> = {
   node: [
-    mono("Node", "Node"),
-    mono("Address", "Address"),
-    quiet("ID", "ID"),
-    { head: "Meta", cell: (fields) => words(pairsOf(fields, "NodeMeta")) },
+    createMonoColumn("Node", "Node"),
+    createMonoColumn("Address", "Address"),
+    createMutedColumn("ID", "ID"),
+    { head: "Meta", cell: (fields) => renderSafeText(formatKeyValuePairs(fields, "NodeMeta")) },
     modified,
   ],
   service: [
-    mono("Service", "Service", "Service"),
-    mono("ID", "Service", "ID"),
-    mono("Node", "Node"),
-    { head: "Address", cell: (fields) => words(addressOf(fields)) },
-    text("Kind", "Service", "Kind"),
-    names("Tags", "Service", "Tags"),
-    number("ModifyIndex", "Service", "ModifyIndex"),
+    createMonoColumn("Service", "Service", "Service"),
+    createMonoColumn("ID", "Service", "ID"),
+    createMonoColumn("Node", "Node"),
+    { head: "Address", cell: (fields) => renderSafeText(formatServiceAddress(fields)) },
+    createTextColumn("Kind", "Service", "Kind"),
+    createNamesColumn("Tags", "Service", "Tags"),
+    createNumberColumn("ModifyIndex", "Service", "ModifyIndex"),
   ],
   check: [
     {
       head: "Status",
       cell: (fields) => {
-        const status = textAt(fields, "Check", "Status");
-        return statusWords[status] ?? plain(status);
+        const status = getFieldText(fields, "Check", "Status");
+        return statusWords[status] ?? renderPlainText(status);
       },
     },
-    text("Name", "Check", "Name"),
-    mono("Check", "Check", "CheckID"),
-    mono("Node", "Node"),
-    mono("Service", "Check", "ServiceID"),
-    number("ModifyIndex", "Check", "ModifyIndex"),
+    createTextColumn("Name", "Check", "Name"),
+    createMonoColumn("Check", "Check", "CheckID"),
+    createMonoColumn("Node", "Node"),
+    createMonoColumn("Service", "Check", "ServiceID"),
+    createNumberColumn("ModifyIndex", "Check", "ModifyIndex"),
   ],
   session: [
-    text("Name", "Name"),
-    mono("ID", "ID"),
-    mono("Node", "Node"),
-    text("Behavior", "Behavior"),
-    duration("TTL", "TTL"),
-    duration("Lock delay", "LockDelay"),
-    number("CreateIndex", "CreateIndex"),
+    createTextColumn("Name", "Name"),
+    createMonoColumn("ID", "ID"),
+    createMonoColumn("Node", "Node"),
+    createTextColumn("Behavior", "Behavior"),
+    createDurationColumn("TTL", "TTL"),
+    createDurationColumn("Lock delay", "LockDelay"),
+    createNumberColumn("CreateIndex", "CreateIndex"),
   ],
   "acl-token": [
-    text("Description", "Description"),
-    mono("Accessor", "AccessorID"),
-    names("Policies", "Policies"),
-    names("Roles", "Roles"),
-    yes("Local", "Local"),
-    time("Expires", "ExpirationTime"),
-    time("Created", "CreateTime"),
+    createTextColumn("Description", "Description"),
+    createMonoColumn("Accessor", "AccessorID"),
+    createNamesColumn("Policies", "Policies"),
+    createNamesColumn("Roles", "Roles"),
+    createYesNoColumn("Local", "Local"),
+    createTimeColumn("Expires", "ExpirationTime"),
+    createTimeColumn("Created", "CreateTime"),
   ],
-  "acl-policy": [...policyColumns, names("Datacenters", "Datacenters"), modified],
+  "acl-policy": [...policyColumns, createNamesColumn("Datacenters", "Datacenters"), modified],
   "acl-role": [
     ...policyColumns,
-    names("Policies", "Policies"),
-    names("Services", "ServiceIdentities"),
+    createNamesColumn("Policies", "Policies"),
+    createNamesColumn("Services", "ServiceIdentities"),
     modified,
   ],
   "acl-binding-rule": [
-    text("Auth method", "AuthMethod"),
-    text("Binds", "BindType"),
-    mono("To", "BindName"),
-    mono("Selector", "Selector"),
-    text("Description", "Description"),
+    createTextColumn("Auth method", "AuthMethod"),
+    createTextColumn("Binds", "BindType"),
+    createMonoColumn("To", "BindName"),
+    createMonoColumn("Selector", "Selector"),
+    createTextColumn("Description", "Description"),
     modified,
   ],
   "acl-auth-method": [
-    text("Name", "Name"),
-    text("Type", "Type"),
-    text("Description", "Description"),
-    duration("Max token TTL", "MaxTokenTTL"),
-    text("Locality", "TokenLocality"),
+    createTextColumn("Name", "Name"),
+    createTextColumn("Type", "Type"),
+    createTextColumn("Description", "Description"),
+    createDurationColumn("Max token TTL", "MaxTokenTTL"),
+    createTextColumn("Locality", "TokenLocality"),
     modified,
   ],
-  "acl-legacy": [text("Name", "Name"), text("Type", "Type"), modified],
+  "acl-legacy": [createTextColumn("Name", "Name"), createTextColumn("Type", "Type"), modified],
   "prepared-query": [
-    text("Name", "Name"),
-    mono("ID", "ID"),
-    mono("Service", "Service", "Service"),
-    yes("Only passing", "Service", "OnlyPassing"),
-    mono("Near", "Service", "Near"),
-    text("DNS TTL", "DNS", "TTL"),
+    createTextColumn("Name", "Name"),
+    createMonoColumn("ID", "ID"),
+    createMonoColumn("Service", "Service", "Service"),
+    createYesNoColumn("Only passing", "Service", "OnlyPassing"),
+    createMonoColumn("Near", "Service", "Near"),
+    createTextColumn("DNS TTL", "DNS", "TTL"),
     modified,
   ],
   "config-entry": [
-    mono("Kind", "Kind"),
-    mono("Name", "Entry", "Name"),
-    text("Protocol", "Entry", "Protocol"),
-    mono("Namespace", "Entry", "Namespace"),
-    number("ModifyIndex", "Entry", "ModifyIndex"),
+    createMonoColumn("Kind", "Kind"),
+    createMonoColumn("Name", "Entry", "Name"),
+    createTextColumn("Protocol", "Entry", "Protocol"),
+    createMonoColumn("Namespace", "Entry", "Namespace"),
+    createNumberColumn("ModifyIndex", "Entry", "ModifyIndex"),
   ],
   intention: [
-    mono("Source", "SourceName"),
-    mono("Destination", "DestinationName"),
-    text("Action", "Action"),
-    text("Description", "Description"),
-    time("Changed", "UpdatedAt"),
+    createMonoColumn("Source", "SourceName"),
+    createMonoColumn("Destination", "DestinationName"),
+    createTextColumn("Action", "Action"),
+    createTextColumn("Description", "Description"),
+    createTimeColumn("Changed", "UpdatedAt"),
   ],
   "ca-root": [
-    text("Name", "Name"),
-    mono("ID", "ID"),
-    yes("Active", "Active"),
-    time("Not before", "NotBefore"),
-    time("Not after", "NotAfter"),
-    time("Rotated out", "RotatedOutAt"),
+    createTextColumn("Name", "Name"),
+    createMonoColumn("ID", "ID"),
+    createYesNoColumn("Active", "Active"),
+    createTimeColumn("Not before", "NotBefore"),
+    createTimeColumn("Not after", "NotAfter"),
+    createTimeColumn("Rotated out", "RotatedOutAt"),
   ],
-  "ca-config": [text("Provider", "Provider"), mono("Cluster", "ClusterID"), modified],
-  "ca-provider-state": [mono("ID", "ID"), modified],
+  "ca-config": [createTextColumn("Provider", "Provider"), createMonoColumn("Cluster", "ClusterID"), modified],
+  "ca-provider-state": [createMonoColumn("ID", "ID"), modified],
   peering: [
-    mono("Name", "Name"),
-    mono("ID", "ID"),
-    { head: "State", cell: (fields) => plain(peeringState(fields)) },
-    mono("Peer ID", "PeerID"),
-    names("Servers", "PeerServerAddresses"),
-    number("ModifyIndex", "ModifyIndex"),
+    createMonoColumn("Name", "Name"),
+    createMonoColumn("ID", "ID"),
+    { head: "State", cell: (fields) => renderPlainText(describePeeringState(fields)) },
+    createMonoColumn("Peer ID", "PeerID"),
+    createNamesColumn("Servers", "PeerServerAddresses"),
+    createNumberColumn("ModifyIndex", "ModifyIndex"),
   ],
-  "peering-trust-bundle": [mono("Peer", "PeerName"), mono("Trust domain", "TrustDomain"), modified],
+  "peering-trust-bundle": [
+    createMonoColumn("Peer", "PeerName"),
+    createMonoColumn("Trust domain", "TrustDomain"),
+    modified,
+  ],
   "service-virtual-ip": [
     identity,
-    { head: "Address", cell: (fields) => words(addressAt(fields, "IP")) },
-    names("Manual", "ManualIPs"),
+    { head: "Address", cell: (fields) => renderSafeText(getVirtualIpField(fields, "IP")) },
+    createNamesColumn("Manual", "ManualIPs"),
     modified,
   ],
   "free-virtual-ip": [
-    { head: "Address", cell: (fields) => words(addressAt(fields, "IP")) },
-    yes("Next to assign", "IsCounter"),
+    { head: "Address", cell: (fields) => renderSafeText(getVirtualIpField(fields, "IP")) },
+    createYesNoColumn("Next to assign", "IsCounter"),
   ],
-  tombstone: [mono("Key", "Key"), modified],
-  index: [mono("Table", "Key"), number("Index", "Value")],
-  "system-metadata": [mono("Key", "Key"), mono("Value", "Value"), modified],
+  tombstone: [createMonoColumn("Key", "Key"), modified],
+  index: [createMonoColumn("Table", "Key"), createNumberColumn("Index", "Value")],
+  "system-metadata": [createMonoColumn("Key", "Key"), createMonoColumn("Value", "Value"), modified],
 };
 
-export function columnsOf(kind: TableKind): readonly Column[] {
+export function getRecordColumns(kind: TableKind): readonly Column[] {
   return columns[kind] ?? [identity];
 }
 
-function pairsOf(fields: Fields, name: string): string {
-  const value = fieldAt(fields, name);
+function formatKeyValuePairs(fields: Fields, name: string): string {
+  const value = getField(fields, name);
   if (typeof value !== "object" || value === null || Array.isArray(value)) return "";
   return Object.entries(value)
-    .map(([key, one]) => `${key}=${typeof one === "object" ? "…" : String(one)}`)
+    .map(([key, fieldValue]) => `${key}=${typeof fieldValue === "object" ? "…" : String(fieldValue)}`)
     .join(" ");
 }
 
 const peeringStates = ["undefined", "pending", "establishing", "active", "failing", "deleting", "terminated"];
 
-function peeringState(fields: Fields): string {
-  const state = fieldAt(fields, "State");
+function describePeeringState(fields: Fields): string {
+  const state = getField(fields, "State");
   return typeof state === "number" ? (peeringStates[state] ?? String(state)) : "";
 }

@@ -2,19 +2,19 @@
 import { ActionIcon } from "@mantine/core";
 import { IconX } from "@tabler/icons-react";
 import { Suspense } from "react";
-import { unwrapped } from "#app/_client/action-result.ts";
+import { unwrapAsync } from "#app/_client/action-result.ts";
 import { useSnapshotScope } from "#app/_client/use-snapshot-scope.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
-import { KeyName, keyWords } from "#app/_ui/values/key-name.tsx";
+import { formatKeyName, KeyName } from "#app/_ui/values/key-name.tsx";
 import { RevealedBar, RevealForm } from "#app/_ui/values/reveal-form.tsx";
 import { useReveal } from "#app/_ui/values/reveal-form-timer.ts";
-import { isRestorable, RestoreButtons, recordChoice } from "#app/(console)/recoveries/index.ts";
+import { isRestorable, RestoreButtons, toRecordChoice } from "#app/(console)/recoveries/index.ts";
 import type { RecordRow } from "#core/inspect/contents/contract.ts";
 import { revealRecord } from "../actions.ts";
 import { FieldTree } from "./field-tree.tsx";
-import { textAt } from "./field-values.ts";
+import { getFieldText } from "./field-values.ts";
 import type { TableKind } from "./kinds.ts";
 import css from "./records.module.css";
 
@@ -40,8 +40,8 @@ export function RecordPane({ id, kind, identity, row, missing, onClose }: Props)
           <Suspense>
             <RestoreButtons
               id={id}
-              choice={{ chosen: recordChoice(kind, identity, nameOf(row)) }}
-              label={keyWords(nameOf(row), 80)}
+              choice={{ chosen: toRecordChoice(kind, identity, getDisplayName(row)) }}
+              label={formatKeyName(getDisplayName(row), 80)}
             />
           </Suspense>
         )}
@@ -68,14 +68,14 @@ export function RecordPane({ id, kind, identity, row, missing, onClose }: Props)
 const uuid = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
 /** Policies, roles and queries have unreadable IDs, so their name is shown. */
-function nameOf({ identity, fields }: RecordRow): string {
-  return (uuid.test(identity) && textAt(fields, "Name")) || identity;
+function getDisplayName({ identity, fields }: RecordRow): string {
+  return (uuid.test(identity) && getFieldText(fields, "Name")) || identity;
 }
 
 function Opened({ id, kind, row }: { id: string; kind: TableKind; row: RecordRow }) {
   const { identity } = row;
   const scope = useSnapshotScope(id);
-  const reveal = useReveal((reason) => unwrapped(revealRecord({ id, kind, identity, reason })));
+  const reveal = useReveal((reason) => unwrapAsync(revealRecord({ id, kind, identity, reason })));
   return (
     <>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard */}

@@ -4,7 +4,7 @@ import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import type { RecordRow } from "#core/inspect/contents/contract.ts";
 import { kindWords, type TableKind } from "./kinds.ts";
-import { columnsOf } from "./record-columns.tsx";
+import { getRecordColumns } from "./record-columns.tsx";
 import css from "./records.module.css";
 
 type Props = {
@@ -19,7 +19,7 @@ const phoneColumns = 4;
 
 /** The records that are loaded so far, in the server's order. */
 export function RecordTable({ kind, rows, current, onOpen }: Props) {
-  const columns = columnsOf(kind).map(
+  const columns = getRecordColumns(kind).map(
     ({ head, num = false, cell }, at): Column<RecordRow> => ({
       head,
       numeric: num,

@@ -6,7 +6,7 @@ import { type RefObject, useEffect, useRef } from "react";
 import { PatternField } from "#app/_ui/controls/pattern-field.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { formatNumber, inSentence } from "#app/_ui/text/format.ts";
+import { formatNumber, toMidSentenceCase } from "#app/_ui/text/format.ts";
 import type { RecordRow } from "#core/inspect/contents/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { contentsSummaryQuery, recordsQuery } from "../queries.ts";
@@ -27,16 +27,20 @@ export function RecordTables({ id, kind, url }: Props) {
     <div className={css.body}>
       <nav className={css.kinds} aria-label="Record types">
         {tableKinds
-          .filter((one) => one === kind || kinds.some((known) => known.kind === one))
-          .map((one) => (
+          .filter(
+            (tableKind) => tableKind === kind || kinds.some((kindSummary) => kindSummary.kind === tableKind),
+          )
+          .map((tableKind) => (
             <button
-              key={one}
+              key={tableKind}
               type="button"
-              aria-current={one === kind ? "page" : undefined}
-              onClick={() => url.showTable(one)}
+              aria-current={tableKind === kind ? "page" : undefined}
+              onClick={() => url.showTable(tableKind)}
             >
-              <span className="trunc">{kindWords[one]}</span>
-              <span className="tn">{formatNumber(kinds.find((known) => known.kind === one)?.count)}</span>
+              <span className="trunc">{kindWords[tableKind]}</span>
+              <span className="tn">
+                {formatNumber(kinds.find((kindSummary) => kindSummary.kind === tableKind)?.count)}
+              </span>
             </button>
           ))}
       </nav>
@@ -67,7 +71,7 @@ function Records({ id, kind, url }: Props) {
       <div className={css.list} data-behind={url.record !== null || undefined}>
         <div className={css.field}>
           <PatternField
-            label={`Filter ${inSentence(kindWords[kind])}`}
+            label={`Filter ${toMidSentenceCase(kindWords[kind])}`}
             placeholder="Name, ID or field value…"
             value={url.text}
             onChange={url.filterTable}
@@ -90,7 +94,9 @@ function Records({ id, kind, url }: Props) {
           )}
           {query.data !== undefined && rows.length === 0 && !hasNextPage && (
             <p className={`t3 ${css.message}`}>
-              {url.text === "" ? `This snapshot has no ${inSentence(kindWords[kind])}.` : "No records match."}
+              {url.text === ""
+                ? `This snapshot has no ${toMidSentenceCase(kindWords[kind])}.`
+                : "No records match."}
             </p>
           )}
           {rows.length > 0 && (
@@ -147,7 +153,7 @@ function useLinkedRecord(
     enabled: wanted,
   });
   const pages = query.data?.pages ?? [];
-  const row = listed ?? pages.flatMap((page) => page.rows).find((one) => one.identity === identity);
+  const row = listed ?? pages.flatMap((page) => page.rows).find((record) => record.identity === identity);
   const goOn = wanted && row === undefined && query.hasNextPage && !query.isFetching && !query.isError;
   const { fetchNextPage } = query;
   useEffect(() => {

@@ -1,12 +1,12 @@
 "use client";
 import { IconHistory } from "@tabler/icons-react";
 import type { ReactNode } from "react";
-import { timelineHref } from "#app/_client/datacenter-url.ts";
+import { buildTimelineHref } from "#app/_client/datacenter-url.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { LazyControl } from "#app/_ui/layout/lazy.tsx";
 import panes from "#app/_ui/layout/two-panes.module.css";
-import { KeyName, keyWords } from "#app/_ui/values/key-name.tsx";
+import { formatKeyName, KeyName } from "#app/_ui/values/key-name.tsx";
 import { type Choice, RestoreButtons } from "#app/(console)/recoveries/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { folderCharsMax } from "#core/inspect/contents/names.ts";
@@ -43,14 +43,14 @@ export function SelectionHead({
           permission="snapshot.read"
           reason={isUtf8 ? tooLong : "The name isn't valid UTF-8"}
           leftSection={<IconHistory aria-hidden />}
-          href={timelineHref({ clusterId, datacenter }, { key: text })}
+          href={buildTimelineHref({ clusterId, datacenter }, { key: text })}
         >
           History
         </GuardedButton>
       )}
       {children}
       <LazyControl>
-        <RestoreButtons id={id} choice={choice} label={keyWords(text, 80)} isMain />
+        <RestoreButtons id={id} choice={choice} label={formatKeyName(text, 80)} isMain />
       </LazyControl>
     </>
   );

@@ -3,7 +3,7 @@ import { Button } from "@mantine/core";
 import { IconLoader2 } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { unwrapped } from "#app/_client/action-result.ts";
+import { unwrapAsync } from "#app/_client/action-result.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import panes from "#app/_ui/layout/two-panes.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
@@ -42,8 +42,8 @@ export function StoredValue({ id, keyId, scope, earlier, footer }: Props) {
         footer={footer}
         scopes={[scope]}
         onReveal={async (reason) => ({
-          after: await reveal({ id, value }, reason),
-          before: earlier === undefined ? null : await reveal(earlier, reason),
+          after: await fetchRevealedValue({ id, value }, reason),
+          before: earlier === undefined ? null : await fetchRevealedValue(earlier, reason),
         })}
       />
     );
@@ -67,8 +67,8 @@ export function StoredValue({ id, keyId, scope, earlier, footer }: Props) {
   );
 }
 
-async function reveal({ id, value: { entry } }: InSnapshot, reason: string): Promise<KeyValue> {
-  const revealed = await unwrapped(revealValue({ id, keyId: entry.keyId, reason }));
+async function fetchRevealedValue({ id, value: { entry } }: InSnapshot, reason: string): Promise<KeyValue> {
+  const revealed = await unwrapAsync(revealValue({ id, keyId: entry.keyId, reason }));
   return { entry, value: { state: "open", ...revealed } };
 }
 

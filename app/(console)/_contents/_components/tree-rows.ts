@@ -34,11 +34,11 @@ type Folder = { prefix: string; level: number; parent: number };
 
 function addFolder(rows: TreeRow[], pages: Pages, open: ReadonlySet<string>, folder: Folder): void {
   const { prefix, level, parent } = folder;
-  const known = pages(prefix);
-  const isWhole = known.at(-1)?.data?.nextCursor === null;
-  const of = isWhole ? known.reduce((sum, page) => sum + (page.data?.rows.length ?? 0), 0) : null;
+  const folderPages = pages(prefix);
+  const isWhole = folderPages.at(-1)?.data?.nextCursor === null;
+  const of = isWhole ? folderPages.reduce((sum, page) => sum + (page.data?.rows.length ?? 0), 0) : null;
   let index = 0;
-  for (const page of known) {
+  for (const page of folderPages) {
     if (page.data === undefined) {
       rows.push(
         page.error === null
@@ -53,7 +53,7 @@ function addFolder(rows: TreeRow[], pages: Pages, open: ReadonlySet<string>, fol
       const at = rows.length;
       rows.push({
         type: "child",
-        id: childId(child),
+        id: toChildRowId(child),
         child,
         level,
         position: index,
@@ -64,23 +64,23 @@ function addFolder(rows: TreeRow[], pages: Pages, open: ReadonlySet<string>, fol
       if (isOpen) addFolder(rows, pages, open, { prefix: child.path.keyId, level: level + 1, parent: at });
     }
   }
-  const cursor = known.at(-1)?.data?.nextCursor ?? null;
+  const cursor = folderPages.at(-1)?.data?.nextCursor ?? null;
   if (cursor !== null) rows.push({ type: "more", id: `m:${prefix}`, level, prefix, cursor, parent });
 }
 
 /** A folder and a key with the same name share their path. */
-function childId(child: KeyChild): string {
-  return (child.isFolder ? folderRowId : keyRowId)(child.path.keyId);
+function toChildRowId(child: KeyChild): string {
+  return (child.isFolder ? toFolderRowId : toKeyRowId)(child.path.keyId);
 }
 
-export const folderRowId = (keyId: string) => `f:${keyId}`;
-export const keyRowId = (keyId: string) => `k:${keyId}`;
+export const toFolderRowId = (keyId: string) => `f:${keyId}`;
+export const toKeyRowId = (keyId: string) => `k:${keyId}`;
 
 /** Search results as rows of the same type: one level with whole keys. */
 export function toFlatRows(entries: readonly KeyEntry[], isWhole: boolean): TreeRow[] {
   return entries.map((entry, at) => ({
     type: "child",
-    id: keyRowId(entry.keyId),
+    id: toKeyRowId(entry.keyId),
     child: {
       name: entry.text,
       path: entry,

@@ -1,6 +1,6 @@
 "use client";
 import { useUrlState } from "#app/_client/use-url-state.ts";
-import { contentsParams, type SnapshotTab, tabParams } from "./contents-params.ts";
+import { contentsParams, type SnapshotTab, toTabParams } from "./contents-params.ts";
 import { isTableKind, type TableKind } from "./kinds.ts";
 
 /** The state of the page in the URL, so that a link shows the same key or record. */
@@ -19,7 +19,7 @@ export function useContentsUrl() {
     record: kind === null ? null : state.record,
     text: state.text,
     showTab: (next: SnapshotTab, how: "push" | "replace" = "push") =>
-      setState({ ...tabParams(next), record: null, text: null }, how),
+      setState({ ...toTabParams(next), record: null, text: null }, how),
     showKey: (key: string | null) => setState({ key, ...(key === null ? {} : { prefix: null }) }),
     showFolder: (prefix: string | null) => setState({ prefix, key: null }),
     search: (pattern: string) => setState({ pattern: pattern === "" ? null : pattern, key: null }),

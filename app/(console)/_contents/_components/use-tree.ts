@@ -25,9 +25,9 @@ export function useTree(id: string, openAtFirst: readonly string[]) {
     const answer = answers[at];
     if (answer === undefined) continue;
     const { data, error, refetch } = answer;
-    const known = pages.get(prefix) ?? [];
-    known.push({ data, error, retry: () => void refetch() });
-    pages.set(prefix, known);
+    const folderPages = pages.get(prefix) ?? [];
+    folderPages.push({ data, error, retry: () => void refetch() });
+    pages.set(prefix, folderPages);
   }
   const rows: TreeRow[] = toTreeRows((prefix) => pages.get(prefix) ?? [], open);
 
@@ -49,8 +49,10 @@ export function useTree(id: string, openAtFirst: readonly string[]) {
     openAll: (prefixes: readonly string[]) => setOpen((before) => new Set([...before, ...prefixes])),
     loadMore: (prefix: string, cursor: string) =>
       setCursors((before) => {
-        const known = before.get(prefix) ?? firstPage;
-        return known.includes(cursor) ? before : new Map(before).set(prefix, [...known, cursor]);
+        const folderCursors = before.get(prefix) ?? firstPage;
+        return folderCursors.includes(cursor)
+          ? before
+          : new Map(before).set(prefix, [...folderCursors, cursor]);
       }),
   };
 }

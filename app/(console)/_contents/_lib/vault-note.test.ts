@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { vaultNoteTitle } from "./vault-note.ts";
+import { describeVaultOverlap } from "./vault-note.ts";
 
 const vaults = ["vault/", "teams/a/safe/"];
 
@@ -10,7 +10,7 @@ it.each<[string, string[] | null]>([
   ["app/", [""]],
   ["app/", null],
 ])("the download of %s mentions Vault if its storages are %j", (folder, paths) => {
-  expect(vaultNoteTitle(folder, paths)).toContain("stop Vault");
+  expect(describeVaultOverlap(folder, paths)).toContain("stop Vault");
 });
 
 it.each<[string, string[]]>([
@@ -18,5 +18,5 @@ it.each<[string, string[]]>([
   ["vault-agent/", vaults],
   ["teams/b/", vaults],
 ])("the download of %s doesn't mention Vault if its storages are %j", (folder, paths) => {
-  expect(vaultNoteTitle(folder, paths)).toBeNull();
+  expect(describeVaultOverlap(folder, paths)).toBeNull();
 });

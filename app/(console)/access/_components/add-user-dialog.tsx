@@ -1,12 +1,12 @@
 "use client";
 import { Checkbox, TextInput } from "@mantine/core";
 import { useState } from "react";
-import { fieldErrors } from "#app/_client/field-errors.ts";
+import { pickFieldErrors } from "#app/_client/field-errors.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { OneTimePassword } from "#core/platform/access/contract.ts";
 import { createUser } from "../actions.ts";
-import { firstDraft, GrantsEditor, toGrants } from "./grants-editor.tsx";
+import { createDefaultGrantDraft, GrantsEditor, toGrants } from "./grants-editor.tsx";
 import { PasswordShown } from "./password-shown.tsx";
 
 type Props = { provider: string | null; opened: boolean; onClose: () => void };
@@ -16,10 +16,10 @@ const fields = ["name", "grants"] as const;
 export function AddUserDialog({ provider, opened, onClose }: Props) {
   const [made, setMade] = useState<OneTimePassword | null>(null);
   const [name, setName] = useState("");
-  const [grants, setGrants] = useState(() => [firstDraft()]);
+  const [grants, setGrants] = useState(() => [createDefaultGrantDraft()]);
   const [breakGlass, setBreakGlass] = useState(false);
   const create = useAction(createUser, setMade);
-  const errors = fieldErrors(create.error, fields);
+  const errors = pickFieldErrors(create.error, fields);
   return (
     <ActionDialog
       opened={opened}

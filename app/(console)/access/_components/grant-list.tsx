@@ -1,6 +1,6 @@
 "use client";
 import type { Grant } from "#core/kernel/permission.ts";
-import { scopeKey, scopeWords } from "../_lib/grant-words.ts";
+import { describeGrantScope, encodeScopeOption } from "../_lib/grant-words.ts";
 import { useScopes } from "../_lib/use-scopes.ts";
 import css from "./access.module.css";
 
@@ -11,8 +11,9 @@ export function GrantList({ grants }: { grants: readonly Grant[] }) {
   return (
     <span className={css.grants}>
       {grants.map((grant) => (
-        <span key={`${grant.role} ${scopeKey(grant)}`}>
-          <span className="med">{grant.role}</span> <span className="t3">{scopeWords(grant, clusters)}</span>
+        <span key={`${grant.role} ${encodeScopeOption(grant)}`}>
+          <span className="med">{grant.role}</span>{" "}
+          <span className="t3">{describeGrantScope(grant, clusters)}</span>
         </span>
       ))}
     </span>

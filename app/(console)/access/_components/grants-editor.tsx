@@ -5,7 +5,7 @@ import { useId, useRef } from "react";
 import { covers } from "#core/kernel/permission.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import type { Role } from "#core/platform/access/contract.ts";
-import { scopeKey, scopeOfKey, scopeWords } from "../_lib/grant-words.ts";
+import { describeGrantScope, encodeScopeOption, parseScopeOption } from "../_lib/grant-words.ts";
 import { type Grantable, roleNames, roleWords } from "../_lib/role-names.ts";
 import { type ClusterScopes, useScopes } from "../_lib/use-scopes.ts";
 import css from "./access.module.css";
@@ -13,10 +13,10 @@ import css from "./access.module.css";
 /** A row of the editor. `key` distinguishes rows with equal values. */
 export type GrantDraft = { key: number; role: Role; scope: string };
 
-export const newDraft = (role: Role, scope = ""): GrantDraft => ({ key: nextKey(), role, scope });
+export const newDraft = (role: Role, scope = ""): GrantDraft => ({ key: allocateDraftKey(), role, scope });
 
 let lastKey = 0;
-function nextKey(): number {
+function allocateDraftKey(): number {
   lastKey += 1;
   return lastKey;
 }
@@ -24,7 +24,7 @@ function nextKey(): number {
 /** The roles for the API, without duplicates. */
 export function toGrants(drafts: readonly GrantDraft[]) {
   const unique = new Map(drafts.map((draft) => [`${draft.role} ${draft.scope}`, draft]));
-  return [...unique.values()].map(({ role, scope }) => ({ role, ...scopeOfKey(scope) }));
+  return [...unique.values()].map(({ role, scope }) => ({ role, ...parseScopeOption(scope) }));
 }
 
 type Props = {
@@ -42,7 +42,7 @@ export function GrantsEditor({ value, onChange, grantable, error }: Props) {
   const id = useId();
   const add = useRef<HTMLButtonElement>(null);
   const clusters = useScopes();
-  const change = (changed: GrantDraft) =>
+  const replaceDraft = (changed: GrantDraft) =>
     onChange(value.map((draft) => (draft.key === changed.key ? changed : draft)));
   const remove = (key: number) => {
     onChange(value.filter((draft) => draft.key !== key));
@@ -59,14 +59,16 @@ export function GrantsEditor({ value, onChange, grantable, error }: Props) {
             draft={draft}
             number={at + 1}
             grantable={grantable}
-            onChange={(role) => change({ ...draft, role, scope: scopeFor(role, draft.scope, grantable) })}
+            onChange={(role) =>
+              replaceDraft({ ...draft, role, scope: chooseAllowedScope(role, draft.scope, grantable) })
+            }
           />
           <ScopeSelect
             draft={draft}
             number={at + 1}
             clusters={clusters}
             grantable={grantable}
-            onChange={(scope) => change({ ...draft, scope })}
+            onChange={(scope) => replaceDraft({ ...draft, scope })}
           />
           <ActionIcon
             aria-label={`Remove role ${at + 1}`}
@@ -83,7 +85,7 @@ export function GrantsEditor({ value, onChange, grantable, error }: Props) {
           size="xs"
           variant="ghost"
           leftSection={<IconPlus size={14} aria-hidden />}
-          onClick={() => onChange([...value, firstDraft(grantable)])}
+          onClick={() => onChange([...value, createDefaultGrantDraft(grantable)])}
         >
           Add role
         </Button>
@@ -94,26 +96,26 @@ export function GrantsEditor({ value, onChange, grantable, error }: Props) {
 }
 
 /** The weakest assignable role, with an allowed scope. */
-export function firstDraft(grantable?: Grantable): GrantDraft {
+export function createDefaultGrantDraft(grantable?: Grantable): GrantDraft {
   const role = roleNames.find((name) => grantable === undefined || grantable[name]?.length !== 0) ?? "viewer";
-  return draftOf(role, grantable);
+  return createGrantDraft(role, grantable);
 }
 
 /** A role with an allowed scope. */
-export const draftOf = (role: Role, grantable?: Grantable): GrantDraft =>
-  newDraft(role, scopeFor(role, "", grantable));
+export const createGrantDraft = (role: Role, grantable?: Grantable): GrantDraft =>
+  newDraft(role, chooseAllowedScope(role, "", grantable));
 
 /** The selected scope, or the first one that is allowed for this role. */
-function scopeFor(role: Role, scope: string, grantable: Grantable | undefined): string {
+function chooseAllowedScope(role: Role, scope: string, grantable: Grantable | undefined): string {
   if (mayGrant(role, scope, grantable)) return scope;
   const first = grantable?.[role]?.[0];
-  return first === undefined ? "" : scopeKey(first);
+  return first === undefined ? "" : encodeScopeOption(first);
 }
 
 function mayGrant(role: Role, scope: string, grantable: Grantable | undefined): boolean {
   const scopes = grantable?.[role];
   if (scopes === undefined || scopes === null) return true;
-  return scopes.some((within) => covers(within, scopeOfKey(scope)));
+  return scopes.some((within) => covers(within, parseScopeOption(scope)));
 }
 
 type RoleProps = {
@@ -159,25 +161,25 @@ type ScopeProps = {
 };
 
 function ScopeSelect({ draft, number, clusters, grantable, onChange }: ScopeProps) {
-  const option = (scope: string) => ({
+  const toOption = (scope: string) => ({
     value: scope,
-    label: scopeWords(scopeOfKey(scope), clusters),
+    label: describeGrantScope(parseScopeOption(scope), clusters),
     disabled: !mayGrant(draft.role, scope, grantable),
   });
-  const known = [
-    scopeKey(everywhere),
+  const existingScopes = [
+    encodeScopeOption(everywhere),
     ...clusters.flatMap(({ id, datacenters }) => [
       id,
-      ...datacenters.map((datacenter) => scopeKey({ clusterId: id, datacenter })),
+      ...datacenters.map((datacenter) => encodeScopeOption({ clusterId: id, datacenter })),
     ]),
   ];
   // Keeps a removed cluster or an unreachable datacenter until the user changes it.
-  const scopes = known.includes(draft.scope) ? known : [...known, draft.scope];
+  const scopes = existingScopes.includes(draft.scope) ? existingScopes : [...existingScopes, draft.scope];
   return (
     <Select
       aria-label={`Scope of role ${number}`}
       value={draft.scope}
-      data={scopes.map(option)}
+      data={scopes.map(toOption)}
       searchable={scopes.length > 9}
       onChange={(scope) => scope !== null && onChange(scope)}
     />

@@ -1,21 +1,21 @@
 "use client";
 import { Button, Input, SegmentedControl, TextInput } from "@mantine/core";
 import { useId, useState } from "react";
-import { fieldErrors } from "#app/_client/field-errors.ts";
+import { pickFieldErrors } from "#app/_client/field-errors.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { CliStrip } from "#app/_ui/layout/cli-strip.tsx";
 import { CliTabs } from "#app/_ui/layout/cli-tabs.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
-import { backupCommands } from "../_lib/backup-script.ts";
+import { buildBackupCommands } from "../_lib/backup-script.ts";
 import type { Grantable } from "../_lib/role-names.ts";
-import { curlExample, lifeDaysDefault, lives } from "../_lib/token-words.ts";
+import { buildCurlExample, lifeDaysDefault, lives } from "../_lib/token-words.ts";
 import { useScopes } from "../_lib/use-scopes.ts";
 import { createToken } from "../actions.ts";
 import css from "./access.module.css";
 import { DoneFooter } from "./done-footer.tsx";
-import { draftOf, firstDraft, GrantsEditor, toGrants } from "./grants-editor.tsx";
+import { createDefaultGrantDraft, createGrantDraft, GrantsEditor, toGrants } from "./grants-editor.tsx";
 import { OneTimeSecret } from "./one-time-secret.tsx";
 
 type Props = { grantable: Grantable; opened: boolean; onClose: () => void };
@@ -26,10 +26,10 @@ const fields = ["name", "grants", "lifeDays"] as const;
 export function NewTokenDialog({ grantable, opened, onClose }: Props) {
   const [made, setMade] = useState<Made | null>(null);
   const [name, setName] = useState("");
-  const [grants, setGrants] = useState(() => [firstDraft(grantable)]);
+  const [grants, setGrants] = useState(() => [createDefaultGrantDraft(grantable)]);
   const [lifeDays, setLifeDays] = useState<number | null>(lifeDaysDefault);
   const create = useAction(createToken, setMade);
-  const errors = fieldErrors(create.error, fields);
+  const errors = pickFieldErrors(create.error, fields);
   return (
     <ActionDialog
       opened={opened}
@@ -60,7 +60,7 @@ export function NewTokenDialog({ grantable, opened, onClose }: Props) {
         <Note
           title="Is this for a backup script?"
           action={
-            <Button size="xs" onClick={() => setGrants([draftOf("backup", grantable)])}>
+            <Button size="xs" onClick={() => setGrants([createGrantDraft("backup", grantable)])}>
               Use the backup role
             </Button>
           }
@@ -103,7 +103,7 @@ function LifeField({ value, onChange, error }: LifeProps) {
 }
 
 function TokenShown({ made: { token, text }, onClose }: { made: Made; onClose: () => void }) {
-  const forScript = backupCommands(token.grants, useScopes(), window.location.origin);
+  const forScript = buildBackupCommands(token.grants, useScopes(), window.location.origin);
   return (
     <>
       <div className="stack" style={{ gap: 16 }}>
@@ -113,7 +113,7 @@ function TokenShown({ made: { token, text }, onClose }: { made: Made; onClose: (
         {forScript === null ? (
           <div>
             <span className={css.label}>Try it (with the token in SNAPKEEP_TOKEN)</span>
-            <CliStrip command={curlExample(window.location.origin)} label="Copy curl command" />
+            <CliStrip command={buildCurlExample(window.location.origin)} label="Copy curl command" />
           </div>
         ) : (
           <CliTabs label="Paste into the script (with the token in CONSUL_HTTP_TOKEN)" commands={forScript} />

@@ -1,7 +1,7 @@
 "use client";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { inSentence } from "#app/_ui/text/format.ts";
+import { toMidSentenceCase } from "#app/_ui/text/format.ts";
 import css from "./access.module.css";
 
 type Props = { label: string; text: string; children: string };
@@ -14,7 +14,7 @@ export function OneTimeSecret({ label, text, children }: Props) {
         <span className={css.label}>{label}</span>
         <div className={css.secret}>
           <code>{text}</code>
-          <CopyButton text={text} label={`Copy ${inSentence(label)}`} />
+          <CopyButton text={text} label={`Copy ${toMidSentenceCase(label)}`} />
         </div>
       </div>
       <Note tone="warn" title="Copy it now. It won't be shown again.">

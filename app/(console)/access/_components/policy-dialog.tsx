@@ -8,7 +8,7 @@ import { useConflictCheck } from "#app/_client/use-conflict-check.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { SignInPolicy } from "#core/platform/access/contract.ts";
 import { twoFactorScopes } from "#core/platform/access/names.ts";
-import { minutesWords, scopeWords } from "../_lib/policy-words.ts";
+import { formatMinutesOrHours, scopeWords } from "../_lib/policy-words.ts";
 import { getSignInPolicy, setSignInPolicy } from "../actions.ts";
 
 type Props = { saved: SignInPolicy; provider: string | null; opened: boolean; onClose: () => void };
@@ -18,7 +18,7 @@ export function PolicyDialog({ saved, provider, ...common }: Props) {
   const [force, setForce] = useState(false);
   const { assertUnchanged } = useConflictCheck(saved, {
     fetchCurrent: () => fetchSaved(getSignInPolicy),
-    valuesOf: (values) => values,
+    toFormValues: (values) => values,
     typed: policy,
     onMerged(merged) {
       setDraft(merged);
@@ -51,7 +51,7 @@ export function PolicyDialog({ saved, provider, ...common }: Props) {
         onChange={(value) =>
           setPolicy({
             ...policy,
-            twoFactor: twoFactorScopes.find((one) => one === value) ?? policy.twoFactor,
+            twoFactor: twoFactorScopes.find((twoFactorScope) => twoFactorScope === value) ?? policy.twoFactor,
           })
         }
       />
@@ -100,8 +100,11 @@ type FieldProps = {
 
 function MinutesField({ choices, value, onChange, ...words }: FieldProps) {
   // The command line can set other times.
-  const all = [...new Set(value === null ? choices : [...choices, value])].sort((a, b) => a - b);
-  const times = all.map((minutes) => ({ value: String(minutes), label: `After ${minutesWords(minutes)}` }));
+  const minuteChoices = [...new Set(value === null ? choices : [...choices, value])].sort((a, b) => a - b);
+  const times = minuteChoices.map((minutes) => ({
+    value: String(minutes),
+    label: `After ${formatMinutesOrHours(minutes)}`,
+  }));
   return (
     <Select
       {...words}

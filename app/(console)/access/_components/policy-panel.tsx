@@ -11,7 +11,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { everywhere } from "#core/kernel/scope.ts";
 import type { SignInPolicy } from "#core/platform/access/contract.ts";
-import { minutesWords, scopeWords } from "../_lib/policy-words.ts";
+import { formatMinutesOrHours, scopeWords } from "../_lib/policy-words.ts";
 import { policyQuery } from "../queries.ts";
 
 const PolicyDialog = lazy(() =>
@@ -33,7 +33,7 @@ export function PolicyPanel({ provider }: { provider: string | null }) {
     <Panel>
       <PanelHeader title="Sign-in policy" actions={change} />
       <PanelBody>
-        {policy !== undefined && <Facts facts={factsOf(policy)} />}
+        {policy !== undefined && <Facts facts={toPolicyFacts(policy)} />}
         {policy === undefined && error === null && <SkeletonList rows={3} />}
         {policy === undefined && error !== null && (
           <ErrorNote title="Could not load the sign-in policy." error={error} />
@@ -46,7 +46,7 @@ export function PolicyPanel({ provider }: { provider: string | null }) {
   );
 }
 
-function factsOf({ twoFactor, providerEnforcesTwoFactor, recentMinutes, idleMinutes }: SignInPolicy) {
+function toPolicyFacts({ twoFactor, providerEnforcesTwoFactor, recentMinutes, idleMinutes }: SignInPolicy) {
   return [
     { label: "Two-factor authentication", value: scopeWords[twoFactor] },
     ...(providerEnforcesTwoFactor
@@ -59,11 +59,12 @@ function factsOf({ twoFactor, providerEnforcesTwoFactor, recentMinutes, idleMinu
       : []),
     {
       label: "Sensitive actions",
-      value: recentMinutes === null ? "Never ask again" : `Ask again after ${minutesWords(recentMinutes)}`,
+      value:
+        recentMinutes === null ? "Never ask again" : `Ask again after ${formatMinutesOrHours(recentMinutes)}`,
     },
     {
       label: "Idle sessions",
-      value: idleMinutes === null ? "No idle timeout" : `Expire after ${minutesWords(idleMinutes)}`,
+      value: idleMinutes === null ? "No idle timeout" : `Expire after ${formatMinutesOrHours(idleMinutes)}`,
     },
   ];
 }

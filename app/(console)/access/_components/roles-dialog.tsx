@@ -5,26 +5,34 @@ import { useAction } from "#app/_client/use-action.ts";
 import { useConflictCheck } from "#app/_client/use-conflict-check.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { UserView } from "#core/platform/access/contract.ts";
-import { scopeKey, scopeOfKey, scopeWords } from "../_lib/grant-words.ts";
+import { describeGrantScope, encodeScopeOption, parseScopeOption } from "../_lib/grant-words.ts";
 import { roleNames } from "../_lib/role-names.ts";
 import { useScopes } from "../_lib/use-scopes.ts";
 import { listUsers, setGrants } from "../actions.ts";
-import { firstDraft, type GrantDraft, GrantsEditor, newDraft, toGrants } from "./grants-editor.tsx";
+import {
+  createDefaultGrantDraft,
+  type GrantDraft,
+  GrantsEditor,
+  newDraft,
+  toGrants,
+} from "./grants-editor.tsx";
 
 type Props = { user: UserView; opened: boolean; onClose: () => void };
 
 export function RolesDialog({ user, ...common }: Props) {
-  const [grants, setDrafts] = useState(() => orFirstDraft(draftsOf(user)));
+  const [grants, setDrafts] = useState(() => ensureOneDraft(toGrantDrafts(user)));
   const clusters = useScopes();
-  const nameOf = ({ role, scope }: GrantDraft): string =>
-    `${role} for ${scopeWords(scopeOfKey(scope), clusters)}`;
+  const describeGrant = ({ role, scope }: GrantDraft): string =>
+    `${role} for ${describeGrantScope(parseScopeOption(scope), clusters)}`;
   const { assertUnchanged } = useConflictCheck(user, {
     fetchCurrent: async () => (await fetchSaved(listUsers)).people.find(({ id }) => id === user.id),
-    valuesOf: (saved) => ({ roles: draftsOf(saved).map(nameOf).sort() }),
-    typed: { roles: grants.map(nameOf).sort() },
+    toFormValues: (saved) => ({ roles: toGrantDrafts(saved).map(describeGrant).sort() }),
+    typed: { roles: grants.map(describeGrant).sort() },
     onMerged({ roles }, current) {
-      const drafts = new Map([...draftsOf(current), ...grants].map((draft) => [nameOf(draft), draft]));
-      setDrafts(orFirstDraft(roles.flatMap((name) => drafts.get(name) ?? [])));
+      const drafts = new Map(
+        [...toGrantDrafts(current), ...grants].map((draft) => [describeGrant(draft), draft]),
+      );
+      setDrafts(ensureOneDraft(roles.flatMap((name) => drafts.get(name) ?? [])));
     },
   });
   const save = useAction(setGrants, common.onClose, assertUnchanged);
@@ -49,11 +57,12 @@ export function RolesDialog({ user, ...common }: Props) {
 }
 
 /** An unknown role has no permissions, so it isn't offered again. */
-function draftsOf(user: UserView): GrantDraft[] {
+function toGrantDrafts(user: UserView): GrantDraft[] {
   return user.grants.flatMap((grant) => {
     const role = roleNames.find((name) => name === grant.role);
-    return role === undefined ? [] : [newDraft(role, scopeKey(grant))];
+    return role === undefined ? [] : [newDraft(role, encodeScopeOption(grant))];
   });
 }
 
-const orFirstDraft = (drafts: GrantDraft[]): GrantDraft[] => (drafts.length === 0 ? [firstDraft()] : drafts);
+const ensureOneDraft = (drafts: GrantDraft[]): GrantDraft[] =>
+  drafts.length === 0 ? [createDefaultGrantDraft()] : drafts;

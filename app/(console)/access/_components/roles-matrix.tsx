@@ -4,12 +4,12 @@ import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import type { Grant, Permission } from "#core/kernel/permission.ts";
 import { permissionsOfRole, type Role, roles } from "#core/platform/access/contract.ts";
-import { permissionGroups } from "../_lib/permission-words.ts";
+import { groupPermissions } from "../_lib/permission-words.ts";
 import { roleWords } from "../_lib/role-names.ts";
 import { AccessFrame } from "./access-frame.tsx";
 import css from "./roles-matrix.module.css";
 
-type Line = ReturnType<typeof permissionGroups>[number]["permissions"][number];
+type Line = ReturnType<typeof groupPermissions>[number]["permissions"][number];
 
 const what: Column<Line> = {
   head: "Permission",
@@ -27,7 +27,7 @@ const what: Column<Line> = {
   ),
 };
 
-const roleColumn = (role: Role, isMine: boolean): Column<Line> => ({
+const createRoleColumn = (role: Role, isMine: boolean): Column<Line> => ({
   head: role,
   afterHead: isMine && <span className={css.note}>yours</span>,
   columnClass: css.role,
@@ -44,8 +44,8 @@ export function RolesMatrix({ grants }: { grants: readonly Grant[] }) {
         <DataTable
           label="Permissions by role"
           narrow
-          columns={[what, ...roles.map((role) => roleColumn(role, mine.has(role)))]}
-          groups={permissionGroups().map(({ title, permissions }) => ({
+          columns={[what, ...roles.map((role) => createRoleColumn(role, mine.has(role)))]}
+          groups={groupPermissions().map(({ title, permissions }) => ({
             key: title,
             head: title,
             rows: permissions,

@@ -21,7 +21,7 @@ export function SignInFacts({ offer, callbackUrl }: { offer: SignInOffer; callba
               <Facts
                 facts={[
                   { label: "Identity provider", value: offer.provider ?? <span className="t3">none</span> },
-                  { label: "Local accounts", value: localWords(offer) },
+                  { label: "Local accounts", value: describeLocalAccounts(offer) },
                   { label: "Passkeys", value: <PasskeyState offer={offer} /> },
                   {
                     label: "Passwords",
@@ -59,7 +59,7 @@ export function SignInFacts({ offer, callbackUrl }: { offer: SignInOffer; callba
   );
 }
 
-function localWords({ localSignIn, provider }: SignInOffer): string {
+function describeLocalAccounts({ localSignIn, provider }: SignInOffer): string {
   if (localSignIn === "break-glass") return "break-glass accounts only";
   return provider === null ? "all" : `all, in addition to ${provider}`;
 }

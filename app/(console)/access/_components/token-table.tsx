@@ -8,12 +8,12 @@ import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { Ago, Time, useNow } from "#app/_ui/text/time.tsx";
 import { everywhere } from "#core/kernel/scope.ts";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
-import { endsSoon, isOver } from "../_lib/token-words.ts";
+import { isExpiringSoon, isOver } from "../_lib/token-words.ts";
 import { GrantList } from "./grant-list.tsx";
 
 type Props = { tokens: readonly TokenView[]; onRevoke: (token: TokenView) => void };
 
-const rolesOf = ({ grants }: TokenView): string => grants.map(({ role }) => role).join(" ");
+const formatRoles = ({ grants }: TokenView): string => grants.map(({ role }) => role).join(" ");
 
 const columns: readonly Column<TokenView>[] = [
   { head: "Name", className: "med", cell: ({ name }) => name, sortBy: ({ name }) => name },
@@ -28,7 +28,7 @@ const columns: readonly Column<TokenView>[] = [
         <Unserved token={token} />
       </>
     ),
-    sortBy: rolesOf,
+    sortBy: formatRoles,
   },
   {
     head: "By",
@@ -67,7 +67,7 @@ export function TokenTable({ tokens, onRevoke }: Props) {
       rowKey={({ id }) => id}
       filter={{
         label: "Filter tokens",
-        text: (token) => `${token.name} ${token.prefix} ${token.makerName} ${rolesOf(token)}`,
+        text: (token) => `${token.name} ${token.prefix} ${token.makerName} ${formatRoles(token)}`,
       }}
       look={(token) => ({ tone: isOver(token) ? "muted" : undefined })}
       actions={(token) => <TokenMenu token={token} onRevoke={onRevoke} />}
@@ -79,9 +79,9 @@ function Expires({ token }: { token: TokenView }) {
   const now = useNow(60_000);
   if (token.expiresAt === null) return <span className="t3">never</span>;
   return (
-    <span className={endsSoon(token, now) ? "c-warn med" : undefined}>
+    <span className={isExpiringSoon(token, now) ? "c-warn med" : undefined}>
       <Time at={token.expiresAt} as="day" />
-      {endsSoon(token, now) && <span className="sr-only">, soon</span>}
+      {isExpiringSoon(token, now) && <span className="sr-only">, soon</span>}
     </span>
   );
 }

@@ -39,9 +39,9 @@ export function TokensView({ grantable }: { grantable: Grantable }) {
   const tokens = useQuery({ ...tokensQuery, enabled: can.allowed });
   const dialog = useDialog<Open>();
   const [withOver, setWithOver] = useState(false);
-  const all = tokens.data?.tokens;
-  const over = all?.filter(isOver).length ?? 0;
-  const shown = withOver ? all : all?.filter((token) => !isOver(token));
+  const allTokens = tokens.data?.tokens;
+  const over = allTokens?.filter(isOver).length ?? 0;
+  const visibleTokens = withOver ? allTokens : allTokens?.filter((token) => !isOver(token));
   const make = (
     <MakeButton
       refusal={can.allowed ? null : can.reason}
@@ -49,7 +49,7 @@ export function TokensView({ grantable }: { grantable: Grantable }) {
     />
   );
   return (
-    <AccessFrame tab="tokens" sub={<Sub tokens={all} />} actions={<Actions>{make}</Actions>}>
+    <AccessFrame tab="tokens" sub={<Sub tokens={allTokens} />} actions={<Actions>{make}</Actions>}>
       {!can.allowed && (
         <Panel>
           <Empty title="You can't view API tokens" picture={false}>
@@ -57,7 +57,7 @@ export function TokensView({ grantable }: { grantable: Grantable }) {
           </Empty>
         </Panel>
       )}
-      {can.allowed && tokens.error !== null && all === undefined && (
+      {can.allowed && tokens.error !== null && allTokens === undefined && (
         <ErrorPanel
           title="Could not load API tokens"
           error={tokens.error}
@@ -69,12 +69,12 @@ export function TokensView({ grantable }: { grantable: Grantable }) {
           <ToggleChip label={`Revoked and expired (${over})`} on={withOver} onChange={setWithOver} />
         </div>
       )}
-      {can.allowed && (all !== undefined || tokens.error === null) && (
+      {can.allowed && (allTokens !== undefined || tokens.error === null) && (
         <Panel aria-busy={tokens.isPending}>
-          {shown === undefined && <SkeletonList rows={3} />}
-          {shown?.length === 0 && <NoToken make={make} />}
-          {shown !== undefined && shown.length > 0 && (
-            <TokenTable tokens={shown} onRevoke={(token) => dialog.open({ act: "revoke", token })} />
+          {visibleTokens === undefined && <SkeletonList rows={3} />}
+          {visibleTokens?.length === 0 && <NoToken make={make} />}
+          {visibleTokens !== undefined && visibleTokens.length > 0 && (
+            <TokenTable tokens={visibleTokens} onRevoke={(token) => dialog.open({ act: "revoke", token })} />
           )}
         </Panel>
       )}

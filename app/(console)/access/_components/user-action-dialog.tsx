@@ -4,7 +4,7 @@ import type { ActionResult } from "#app/_client/action-result.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { OneTimePassword, UserView } from "#core/platform/access/contract.ts";
-import { actWords, type UserAction } from "../_lib/user-actions.ts";
+import { describeUserAction, type UserAction } from "../_lib/user-actions.ts";
 import {
   disableUser,
   enableUser,
@@ -32,7 +32,7 @@ type Props = { act: UserAction; user: UserView; opened: boolean; onClose: () => 
 /** Explains the consequences of an action on a user before it is confirmed. */
 export function UserActionDialog({ act, user, opened, onClose }: Props) {
   const [made, setMade] = useState<OneTimePassword | null>(null);
-  const words = actWords(act, user);
+  const words = describeUserAction(act, user);
   const run = useAction(calls[act], (answer) => (isOneTimePassword(answer) ? setMade(answer) : onClose()));
   return (
     <ActionDialog

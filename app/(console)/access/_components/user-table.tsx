@@ -7,7 +7,7 @@ import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { unknownText } from "#app/_ui/text/format.ts";
 import { Ago } from "#app/_ui/text/time.tsx";
 import type { UserView } from "#core/platform/access/contract.ts";
-import { isWeaklyGuarded, secondFactorWords, waysWords } from "../_lib/user-words.ts";
+import { describeSignInMethods, describeTwoFactor, isWeaklyGuarded } from "../_lib/user-words.ts";
 import css from "./access.module.css";
 import { GrantList } from "./grant-list.tsx";
 import { type UserMenuAction, UserRowMenu } from "./user-row-menu.tsx";
@@ -17,7 +17,7 @@ type Props = {
   onAct: (act: UserMenuAction, user: UserView) => void;
 };
 
-const rolesOf = ({ grants }: UserView): string => grants.map(({ role }) => role).join(" ");
+const formatRoles = ({ grants }: UserView): string => grants.map(({ role }) => role).join(" ");
 
 const columns: readonly Column<UserView>[] = [
   { head: "Name", cell: (user) => <UserName user={user} />, sortBy: ({ name }) => name },
@@ -26,19 +26,19 @@ const columns: readonly Column<UserView>[] = [
     wraps: true,
     phone: "value",
     cell: ({ grants }) => <GrantList grants={grants} />,
-    sortBy: (user) => rolesOf(user) || null,
+    sortBy: (user) => formatRoles(user) || null,
   },
   {
     head: "Sign-in method",
     className: "t2",
     phone: "value",
-    cell: ({ ways }) => waysWords(ways),
-    sortBy: ({ ways }) => waysWords(ways),
+    cell: ({ ways }) => describeSignInMethods(ways),
+    sortBy: ({ ways }) => describeSignInMethods(ways),
   },
   {
     head: "Two-factor",
     cell: (user) => <SecondFactor user={user} />,
-    sortBy: ({ ways }) => secondFactorWords(ways) ?? "",
+    sortBy: ({ ways }) => describeTwoFactor(ways) ?? "",
   },
   {
     head: "Last sign-in",
@@ -70,7 +70,7 @@ export function UserTable({ users, onAct }: Props) {
       columns={columns}
       rows={users}
       rowKey={({ id }) => id}
-      filter={{ label: "Filter users", text: (user) => `${user.name} ${rolesOf(user)}` }}
+      filter={{ label: "Filter users", text: (user) => `${user.name} ${formatRoles(user)}` }}
       look={({ disabledAt }) => ({ tone: disabledAt === null ? undefined : "muted" })}
       actions={(user) => <UserRowMenu user={user} onAct={onAct} />}
     />
@@ -88,7 +88,7 @@ function UserName({ user }: { user: UserView }) {
 }
 
 function SecondFactor({ user }: { user: UserView }) {
-  const words = secondFactorWords(user.ways);
+  const words = describeTwoFactor(user.ways);
   if (words !== null) return <span className="t2">{words}</span>;
   return isWeaklyGuarded(user) ? (
     <StateText state="warning" word="none" small />

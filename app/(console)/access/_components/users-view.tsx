@@ -65,7 +65,7 @@ export function UsersView() {
         </Panel>
       )}
       <DialogSlot dialog={dialog}>
-        {(common, asked) => <OpenDialog asked={asked} provider={list?.provider ?? null} {...common} />}
+        {(common, request) => <OpenDialog asked={request} provider={list?.provider ?? null} {...common} />}
       </DialogSlot>
     </AccessFrame>
   );

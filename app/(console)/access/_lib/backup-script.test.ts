@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
-import { backupCommands } from "./backup-script.ts";
+import { buildBackupCommands } from "./backup-script.ts";
 
 const clusters = [
   { id: "c-1", name: "lab", datacenters: ["dc1"] },
@@ -15,7 +15,7 @@ const grant = (role: string, clusterId: string | null = null, datacenter: string
 
 describe("backupCommands", () => {
   it("names the cluster and the datacenter of the token", () => {
-    const commands = backupCommands([grant("backup", "c-2", "eu")], clusters, origin);
+    const commands = buildBackupCommands([grant("backup", "c-2", "eu")], clusters, origin);
     expect(commands?.map(({ command }) => command)).toEqual([
       "CONSUL_HTTP_ADDR=https://keep.example/consul/prod consul snapshot save -datacenter eu backup.snap",
       "CONSUL_HTTP_ADDR=https://keep.example consul snapshot save -datacenter eu backup.snap",
@@ -26,7 +26,7 @@ describe("backupCommands", () => {
   it("quotes names, so that the shell reads each as one word", () => {
     const odd = "a b'; $(echo c) `echo d` !e";
     const named = [{ id: "c-3", name: odd, datacenters: [odd] }];
-    const [consul, , curl] = backupCommands([grant("backup", "c-3", odd)], named, origin) ?? [];
+    const [consul, , curl] = buildBackupCommands([grant("backup", "c-3", odd)], named, origin) ?? [];
     const programs = `consul() { printf '%s\\n' "$CONSUL_HTTP_ADDR" "$@"; }; curl() { printf '%s\\n' "$@"; };`;
     const wordsOf = (command = "") =>
       String(execFileSync("sh", ["-c", `${programs} ${command}`])).split("\n");
@@ -44,11 +44,11 @@ describe("backupCommands", () => {
   });
 
   it("doesn't offer an address without a cluster to a token of several", () => {
-    const names = backupCommands([grant("backup")], clusters, origin)?.map(({ name }) => name);
+    const names = buildBackupCommands([grant("backup")], clusters, origin)?.map(({ name }) => name);
     expect(names).toEqual(["consul", "curl"]);
   });
 
   it("returns no commands for an operator's token", () => {
-    expect(backupCommands([grant("operator")], clusters, origin)).toBeNull();
+    expect(buildBackupCommands([grant("operator")], clusters, origin)).toBeNull();
   });
 });

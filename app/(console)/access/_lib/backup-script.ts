@@ -7,15 +7,15 @@ import type { ClusterScopes } from "./use-scopes.ts";
  * Commands to paste into a backup script. The token itself stays in its variable.
  * @returns null for a token without the required role.
  */
-export function backupCommands(
+export function buildBackupCommands(
   grants: TokenView["grants"],
   clusters: readonly ClusterScopes[],
   origin: string,
 ): CliCommand[] | null {
   const grant = grants.find(({ role }) => role === "backup");
   if (grant === undefined) return null;
-  const named = clusters.find(({ id }) => id === grant.clusterId) ?? clusters[0];
-  const address = `${origin}/consul/${encodeURIComponent(named?.name ?? "CLUSTER")}`;
+  const cluster = clusters.find(({ id }) => id === grant.clusterId) ?? clusters[0];
+  const address = `${origin}/consul/${encodeURIComponent(cluster?.name ?? "CLUSTER")}`;
   const dc = grant.datacenter === null ? "" : ` -datacenter ${quoteForShell(grant.datacenter)}`;
   const query = grant.datacenter === null ? "" : `?dc=${encodeURIComponent(grant.datacenter)}`;
   const save = `consul snapshot save${dc} backup.snap`;

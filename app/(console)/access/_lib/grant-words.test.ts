@@ -1,19 +1,19 @@
 import { describe, expect, it } from "vitest";
-import { scopeKey, scopeOfKey, scopeWords } from "./grant-words.ts";
+import { describeGrantScope, encodeScopeOption, parseScopeOption } from "./grant-words.ts";
 
 const clusters = [{ id: "c-1", name: "prod-us", datacenters: ["dc1"] }];
 
 describe("scopeWords", () => {
   it("describes all clusters, one cluster and one datacenter", () => {
-    expect(scopeWords({ clusterId: null, datacenter: null }, clusters)).toBe("all clusters");
-    expect(scopeWords({ clusterId: "c-1", datacenter: null }, clusters)).toBe("all of prod-us");
-    expect(scopeWords({ clusterId: "c-1", datacenter: "dc1" }, clusters)).toBe("dc1");
+    expect(describeGrantScope({ clusterId: null, datacenter: null }, clusters)).toBe("all clusters");
+    expect(describeGrantScope({ clusterId: "c-1", datacenter: null }, clusters)).toBe("all of prod-us");
+    expect(describeGrantScope({ clusterId: "c-1", datacenter: "dc1" }, clusters)).toBe("dc1");
     const two = [...clusters, { id: "c-2", name: "lab", datacenters: [] }];
-    expect(scopeWords({ clusterId: "c-1", datacenter: "dc1" }, two)).toBe("prod-us/dc1");
+    expect(describeGrantScope({ clusterId: "c-1", datacenter: "dc1" }, two)).toBe("prod-us/dc1");
   });
 
   it("shows the id of a cluster that isn't known any more", () => {
-    expect(scopeWords({ clusterId: "c-9", datacenter: null }, clusters)).toBe("all of c-9");
+    expect(describeGrantScope({ clusterId: "c-9", datacenter: null }, clusters)).toBe("all of c-9");
   });
 });
 
@@ -24,7 +24,7 @@ describe("scopeKey", () => {
       { clusterId: "c-1", datacenter: null },
       { clusterId: "c-1", datacenter: "eu/west/1" },
     ]) {
-      expect(scopeOfKey(scopeKey(scope))).toEqual(scope);
+      expect(parseScopeOption(encodeScopeOption(scope))).toEqual(scope);
     }
   });
 });

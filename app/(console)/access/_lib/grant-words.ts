@@ -3,7 +3,7 @@ import type { Scope } from "#core/kernel/scope.ts";
 import type { ClusterScopes } from "./use-scopes.ts";
 
 /** `all clusters`, `all of prod-us`, `prod-us/dc1`. Removed or inaccessible clusters are shown by ID. */
-export function scopeWords(scope: Scope, clusters: readonly ClusterScopes[]): string {
+export function describeGrantScope(scope: Scope, clusters: readonly ClusterScopes[]): string {
   if (scope.clusterId === null) return "all clusters";
   const name = clusters.find((cluster) => cluster.id === scope.clusterId)?.name ?? scope.clusterId;
   if (scope.datacenter === null) return `all of ${name}`;
@@ -14,12 +14,12 @@ export function scopeWords(scope: Scope, clusters: readonly ClusterScopes[]): st
 const separator = "/";
 
 /** A scope as the value of a select field: empty, a cluster's ID, or `id/datacenter`. */
-export function scopeKey(scope: Scope): string {
+export function encodeScopeOption(scope: Scope): string {
   if (scope.clusterId === null) return "";
   return scope.datacenter === null ? scope.clusterId : scope.clusterId + separator + scope.datacenter;
 }
 
-export function scopeOfKey(key: string): Scope {
+export function parseScopeOption(key: string): Scope {
   if (key === "") return { clusterId: null, datacenter: null };
   const at = key.indexOf(separator);
   if (at === -1) return { clusterId: key, datacenter: null };

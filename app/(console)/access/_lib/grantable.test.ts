@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { roles } from "#core/platform/access/contract.ts";
-import { grantableBy } from "./grantable.ts";
+import { listGrantableRoles } from "./grantable.ts";
 
 const grant = (role: string, clusterId: string | null = null, datacenter: string | null = null) => ({
   role,
@@ -10,18 +10,18 @@ const grant = (role: string, clusterId: string | null = null, datacenter: string
 
 describe("grantableBy", () => {
   it("lets an administrator of all clusters give every role everywhere", () => {
-    expect(Object.values(grantableBy([grant("administrator")]))).toEqual(roles.map(() => null));
+    expect(Object.values(listGrantableRoles([grant("administrator")]))).toEqual(roles.map(() => null));
   });
 
   it("never offers a role with more permissions than the user has", () => {
-    const grantable = grantableBy([grant("operator")]);
+    const grantable = listGrantableRoles([grant("operator")]);
     expect(grantable.operator).toBeNull();
     expect(grantable.restorer).toEqual([]);
     expect(grantable.administrator).toEqual([]);
   });
 
   it("offers a role only for the scopes where the user has it", () => {
-    const grantable = grantableBy([
+    const grantable = listGrantableRoles([
       grant("viewer"),
       grant("operator", "c-1"),
       grant("restorer", "c-2", "dc1"),
@@ -35,6 +35,6 @@ describe("grantableBy", () => {
   });
 
   it("returns nothing for an unknown role", () => {
-    expect(grantableBy([grant("emperor")]).viewer).toEqual([]);
+    expect(listGrantableRoles([grant("emperor")]).viewer).toEqual([]);
   });
 });

@@ -6,11 +6,11 @@ import type { Grantable } from "./role-names.ts";
  * The roles that a user with these roles can assign to a token, and their scopes. Calculated on the server, because the
  * table of roles would add zod to the page.
  */
-export function grantableBy(grants: readonly Grant[]): Grantable {
+export function listGrantableRoles(grants: readonly Grant[]): Grantable {
   const scopes = grants.map(({ clusterId, datacenter }) => ({ clusterId, datacenter }));
-  const of = (role: Grant["role"]) => {
+  const listGrantableScopes = (role: Grant["role"]) => {
     if (isWithin([{ role, clusterId: null, datacenter: null }], grants)) return null;
     return scopes.filter((scope) => isWithin([{ role, ...scope }], grants));
   };
-  return Object.fromEntries(roles.map((role) => [role, of(role)])) as Grantable;
+  return Object.fromEntries(roles.map((role) => [role, listGrantableScopes(role)])) as Grantable;
 }

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { permissionsOfRole } from "#core/platform/access/contract.ts";
-import { permissionGroups } from "./permission-words.ts";
+import { groupPermissions } from "./permission-words.ts";
 
 it("explains every permission there is, once", () => {
-  const explained = permissionGroups().flatMap(({ permissions }) =>
+  const explained = groupPermissions().flatMap(({ permissions }) =>
     permissions.map((each) => each.permission),
   );
   expect([...explained].sort()).toEqual([...permissionsOfRole.administrator].sort());

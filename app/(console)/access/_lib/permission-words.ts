@@ -75,7 +75,7 @@ const words: Record<Permission, { group: string; does: string; note?: string }> 
 };
 
 /** The permissions in their order on the page, under their headings. */
-export function permissionGroups(): PermissionGroup[] {
+export function groupPermissions(): PermissionGroup[] {
   const groups = new Map<string, PermissionWords[]>();
   for (const [permission, { group, ...rest }] of Object.entries(words)) {
     groups.set(group, [...(groups.get(group) ?? []), { permission: permission as Permission, ...rest }]);

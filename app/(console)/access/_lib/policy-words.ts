@@ -6,5 +6,5 @@ export const scopeWords: Record<TwoFactorScope, string> = {
   everyone: "Required for everyone",
 };
 
-export const minutesWords = (minutes: number): string =>
+export const formatMinutesOrHours = (minutes: number): string =>
   minutes % 60 === 0 ? `${minutes / 60} h` : `${minutes} min`;

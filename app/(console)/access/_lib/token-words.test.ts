@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
-import { curlExample, endsSoon } from "./token-words.ts";
+import { buildCurlExample, isExpiringSoon } from "./token-words.ts";
 
 const now = Date.parse("2026-07-23T00:00:00Z");
 
@@ -25,16 +25,16 @@ function token(given: Partial<TokenView>): TokenView {
 
 describe("endsSoon", () => {
   it("is true two weeks before a token expires, unless it never expires or is revoked", () => {
-    expect(endsSoon(token({ expiresAt: "2026-08-05T00:00:00Z" }), now)).toBe(true);
-    expect(endsSoon(token({ expiresAt: "2026-08-07T00:00:00Z" }), now)).toBe(false);
-    expect(endsSoon(token({ expiresAt: null }), now)).toBe(false);
-    expect(endsSoon(token({ expiresAt: "2026-07-24T00:00:00Z", state: "revoked" }), now)).toBe(false);
+    expect(isExpiringSoon(token({ expiresAt: "2026-08-05T00:00:00Z" }), now)).toBe(true);
+    expect(isExpiringSoon(token({ expiresAt: "2026-08-07T00:00:00Z" }), now)).toBe(false);
+    expect(isExpiringSoon(token({ expiresAt: null }), now)).toBe(false);
+    expect(isExpiringSoon(token({ expiresAt: "2026-07-24T00:00:00Z", state: "revoked" }), now)).toBe(false);
   });
 });
 
 describe("curlExample", () => {
   it("never contains the token, which would stay in the shell's history", () => {
-    expect(curlExample("https://keep.example")).toContain("$SNAPKEEP_TOKEN");
-    expect(curlExample("https://keep.example")).not.toContain("skt_");
+    expect(buildCurlExample("https://keep.example")).toContain("$SNAPKEEP_TOKEN");
+    expect(buildCurlExample("https://keep.example")).not.toContain("skt_");
   });
 });

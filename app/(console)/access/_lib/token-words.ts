@@ -13,7 +13,7 @@ export const lifeDaysDefault = 90;
 const soonMs = 14 * 24 * 3_600_000;
 
 /** Whether a token expires within two weeks. */
-export function endsSoon(token: TokenView, now: number): boolean {
+export function isExpiringSoon(token: TokenView, now: number): boolean {
   if (token.state !== "active" || token.expiresAt === null) return false;
   return Date.parse(token.expiresAt) - now < soonMs;
 }
@@ -22,6 +22,6 @@ export function endsSoon(token: TokenView, now: number): boolean {
 export const isOver = (token: TokenView): boolean => token.state === "revoked" || token.state === "expired";
 
 /** A command to test a token, which stays out of the shell's history. */
-export function curlExample(origin: string): string {
+export function buildCurlExample(origin: string): string {
   return `curl -H "Authorization: Bearer $SNAPKEEP_TOKEN" ${quoteForShell(`${origin}/api/v1/snapshots?limit=5`)}`;
 }

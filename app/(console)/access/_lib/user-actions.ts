@@ -21,34 +21,34 @@ export type ActWords = {
   failed: string;
 };
 
-const sessionsEnd = ({ sessions }: UserView): string =>
+const describeEndingSessions = ({ sessions }: UserView): string =>
   sessions === 0
     ? ""
     : ` ${sessions === 1 ? "Their session ends" : `Their ${sessions} sessions end`} immediately.`;
 
-const passkeyWords = ({ ways }: UserView): string =>
+const describePasskeys = ({ ways }: UserView): string =>
   ways.passkeys === 0 ? "" : pluralize(ways.passkeys, "passkey");
 
 /** Describes the configured methods: `the authenticator app with its recovery codes, and 2 passkeys`. */
-function secondFactor(user: UserView): string {
+function describeTwoFactorMethods(user: UserView): string {
   const app = user.ways.code ? "the authenticator app and its recovery codes" : "";
-  return [app, passkeyWords(user)].filter((part) => part !== "").join(", and ");
+  return [app, describePasskeys(user)].filter((part) => part !== "").join(", and ");
 }
 
-function tokensStop({ tokens }: UserView, singular: string, plural: string): string {
+function describeTokenEffect({ tokens }: UserView, singular: string, plural: string): string {
   if (tokens === 0) return "";
   return tokens === 1 ? ` Their API token ${singular}.` : ` Their ${tokens} API tokens ${plural}.`;
 }
 
 /** The texts of the confirmation dialog: what happens, and what doesn't. */
-export function actWords(act: UserAction, user: UserView): ActWords {
+export function describeUserAction(act: UserAction, user: UserView): ActWords {
   const { name } = user;
   switch (act) {
     case "password":
       return {
         title: `Reset password for ${name}`,
         lines: [
-          `Their password stops working.${sessionsEnd(user)}`,
+          `Their password stops working.${describeEndingSessions(user)}`,
           "You'll get a one-time password to send them. They choose a new password when they sign in.",
         ],
         confirm: "Reset password",
@@ -59,7 +59,7 @@ export function actWords(act: UserAction, user: UserView): ActWords {
       return {
         title: `Reset two-factor authentication for ${name}`,
         lines: [
-          `Removes ${secondFactor(user)}.${sessionsEnd(user)}`,
+          `Removes ${describeTwoFactorMethods(user)}.${describeEndingSessions(user)}`,
           "Until they set up two-factor authentication again, their password alone is enough to sign in. Verify that the request really came from them.",
         ],
         confirm: "Reset two-factor authentication",
@@ -102,7 +102,7 @@ export function actWords(act: UserAction, user: UserView): ActWords {
       return {
         title: `Disable ${name}`,
         lines: [
-          `They can no longer sign in.${sessionsEnd(user)}${tokensStop(user, "is rejected", "are rejected")}`,
+          `They can no longer sign in.${describeEndingSessions(user)}${describeTokenEffect(user, "is rejected", "are rejected")}`,
           "Nothing is deleted. You can enable the account again at any time.",
         ],
         confirm: `Disable ${name}`,
@@ -113,7 +113,7 @@ export function actWords(act: UserAction, user: UserView): ActWords {
       return {
         title: `Enable ${name}`,
         lines: [
-          `They can sign in again with the same roles.${tokensStop(user, "works again, unless it has expired", "work again, unless they have expired")}`,
+          `They can sign in again with the same roles.${describeTokenEffect(user, "works again, unless it has expired", "work again, unless they have expired")}`,
         ],
         confirm: `Enable ${name}`,
         danger: false,
@@ -123,7 +123,7 @@ export function actWords(act: UserAction, user: UserView): ActWords {
       return {
         title: `Remove ${name}`,
         lines: [
-          `Deletes the account with its password and two-factor setup.${sessionsEnd(user)}${tokensStop(user, "is revoked", "are revoked")}`,
+          `Deletes the account with its password and two-factor setup.${describeEndingSessions(user)}${describeTokenEffect(user, "is revoked", "are revoked")}`,
           "Their snapshots are kept, and so is their name in the audit log.",
         ],
         confirm: `Remove ${name}`,

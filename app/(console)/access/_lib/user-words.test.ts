@@ -1,6 +1,11 @@
 import { describe, expect, it } from "vitest";
 import type { UserView } from "#core/platform/access/contract.ts";
-import { isWeaklyGuarded, refusals, secondFactorWords, waysWords } from "./user-words.ts";
+import {
+  describeSignInMethods,
+  describeTwoFactor,
+  explainBlockedUserActions,
+  isWeaklyGuarded,
+} from "./user-words.ts";
 
 const local = { password: true, code: false, passkeys: 0, provider: null };
 
@@ -27,16 +32,16 @@ function user(given: Partial<UserView>): UserView {
 
 describe("waysWords", () => {
   it("lists a user's sign-in methods", () => {
-    expect(waysWords({ ...local, passkeys: 2 })).toBe("password, 2 passkeys");
-    expect(waysWords({ ...local, password: false, provider: "Okta" })).toBe("Okta");
-    expect(waysWords({ ...local, password: false })).toBe("nothing");
+    expect(describeSignInMethods({ ...local, passkeys: 2 })).toBe("password, 2 passkeys");
+    expect(describeSignInMethods({ ...local, password: false, provider: "Okta" })).toBe("Okta");
+    expect(describeSignInMethods({ ...local, password: false })).toBe("nothing");
   });
 });
 
 describe("secondFactorWords", () => {
   it("doesn't count a passkey as a second factor of the password", () => {
-    expect(secondFactorWords({ ...local, passkeys: 1 })).toBeNull();
-    expect(secondFactorWords({ ...local, code: true })).toBe("authenticator app");
+    expect(describeTwoFactor({ ...local, passkeys: 1 })).toBeNull();
+    expect(describeTwoFactor({ ...local, code: true })).toBe("authenticator app");
   });
 });
 
@@ -50,14 +55,16 @@ describe("isWeaklyGuarded", () => {
 
 describe("refusals", () => {
   it("keeps the last administrator, with the server's reason", () => {
-    const kept = refusals(user({ keptBecause: "This is the last administrator." }));
+    const kept = explainBlockedUserActions(user({ keptBecause: "This is the last administrator." }));
     expect(kept.disable).toBe("This is the last administrator.");
     expect(kept.remove).toBe("This is the last administrator.");
     expect(kept.roles).toBeNull();
   });
 
   it("offers no password to users of the identity provider", () => {
-    const elsewhere = refusals(user({ ways: { ...local, password: false, provider: "Okta" } }));
+    const elsewhere = explainBlockedUserActions(
+      user({ ways: { ...local, password: false, provider: "Okta" } }),
+    );
     expect(elsewhere.password).toBe("The account is managed by Okta");
     expect(elsewhere.roles).toBe("Roles come from groups in Okta");
   });

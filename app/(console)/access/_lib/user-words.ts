@@ -1,7 +1,7 @@
 import type { UserView } from "#core/platform/access/contract.ts";
 
 /** A user's sign-in methods: `password`, `Okta`, `password, 2 passkeys`. */
-export function waysWords({ password, passkeys, provider }: UserView["ways"]): string {
+export function describeSignInMethods({ password, passkeys, provider }: UserView["ways"]): string {
   const ways = [
     ...(provider === null ? [] : [provider]),
     ...(password ? ["password"] : []),
@@ -11,7 +11,7 @@ export function waysWords({ password, passkeys, provider }: UserView["ways"]): s
 }
 
 /** What is required besides the password, or null. */
-export function secondFactorWords({ code, passkeys, password, provider }: UserView["ways"]): string | null {
+export function describeTwoFactor({ code, passkeys, password, provider }: UserView["ways"]): string | null {
   if (code) return "authenticator app";
   if (provider !== null) return `handled by ${provider}`;
   return passkeys > 0 && !password ? "passkey" : null;
@@ -19,11 +19,11 @@ export function secondFactorWords({ code, passkeys, password, provider }: UserVi
 
 /** An administrator with only a password. */
 export function isWeaklyGuarded(user: UserView): boolean {
-  return user.role === "administrator" && secondFactorWords(user.ways) === null;
+  return user.role === "administrator" && describeTwoFactor(user.ways) === null;
 }
 
 /** Why actions on a user are disabled, or null for allowed ones. The server checks the same. */
-export function refusals(user: UserView) {
+export function explainBlockedUserActions(user: UserView) {
   const { provider } = user.ways;
   const atProvider = provider === null ? null : `The account is managed by ${provider}`;
   const disabled = user.disabledAt !== null;

@@ -1,10 +1,10 @@
 "use client";
 import { TextInput } from "@mantine/core";
 import { useState } from "react";
-import { unwrapped } from "#app/_client/action-result.ts";
-import { fieldErrors } from "#app/_client/field-errors.ts";
+import { unwrapAsync } from "#app/_client/action-result.ts";
+import { pickFieldErrors } from "#app/_client/field-errors.ts";
 import { useAction } from "#app/_client/use-action.ts";
-import { agentWords } from "../_lib/agent-words.ts";
+import { describeUserAgent } from "../_lib/agent-words.ts";
 import { registerPasskey } from "../_lib/register-passkey.ts";
 import { beginPasskey, finishPasskey } from "../actions.ts";
 import { ConfirmPasswordDialog } from "./confirm-password.tsx";
@@ -12,9 +12,9 @@ import { ConfirmPasswordDialog } from "./confirm-password.tsx";
 type Props = { opened: boolean; onClose: () => void };
 
 export function AddPasskeyDialog({ opened, onClose }: Props) {
-  const [name, setName] = useState(() => agentWords(navigator.userAgent));
+  const [name, setName] = useState(() => describeUserAgent(navigator.userAgent));
   const add = useAction(async (password: string) => {
-    const { options } = await unwrapped(beginPasskey({ password }));
+    const { options } = await unwrapAsync(beginPasskey({ password }));
     return finishPasskey({ name, response: await registerPasskey(options) });
   }, onClose);
   return (
@@ -33,7 +33,7 @@ export function AddPasskeyDialog({ opened, onClose }: Props) {
         label="Name"
         description="Helps you recognize this passkey later."
         value={name}
-        error={fieldErrors(add.error, ["name"]).name}
+        error={pickFieldErrors(add.error, ["name"]).name}
         required
         maxLength={60}
         autoComplete="off"

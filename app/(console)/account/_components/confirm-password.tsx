@@ -1,7 +1,7 @@
 "use client";
 import { PasswordInput } from "@mantine/core";
 import { useState } from "react";
-import { fieldErrors } from "#app/_client/field-errors.ts";
+import { pickFieldErrors } from "#app/_client/field-errors.ts";
 import { ActionDialog, type ActionDialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ActionForm, type ActionFormProps } from "#app/_ui/dialogs/action-form.tsx";
 
@@ -29,7 +29,7 @@ function usePassword({ act, children, onAct, fields = [] }: WithPassword<ActionF
         <PasswordInput
           label="Your password"
           value={password}
-          error={fieldErrors(act.error, ["password"]).password}
+          error={pickFieldErrors(act.error, ["password"]).password}
           required
           autoComplete="current-password"
           visibilityToggleButtonProps={{ "aria-label": "Show password", tabIndex: 0 }}

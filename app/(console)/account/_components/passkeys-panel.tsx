@@ -30,7 +30,7 @@ export function PasskeysPanel({ account }: { account: AccountView }) {
   const list = useQuery(passkeysQuery);
   const dialog = useDialog<Open>();
   const passkeys = list.data?.passkeys ?? [];
-  const refusal = refusalOf(account);
+  const refusal = explainPasskeyUnavailable(account);
   return (
     <Panel>
       <PanelHeader title="Passkeys" sub={passkeys.length === 0 ? undefined : String(passkeys.length)} />
@@ -60,7 +60,7 @@ export function PasskeysPanel({ account }: { account: AccountView }) {
         )}
       </PanelBody>
       <DialogSlot dialog={dialog}>
-        {(common, asked) => <PasskeyDialog asked={asked} {...common} />}
+        {(common, request) => <PasskeyDialog asked={request} {...common} />}
       </DialogSlot>
     </Panel>
   );
@@ -82,7 +82,7 @@ function PasskeyDialog({ asked, ...props }: DialogProps) {
 }
 
 /** Why the user can't add a passkey, or null. */
-function refusalOf({ passkeySupport, ways }: AccountView): string | null {
+function explainPasskeyUnavailable({ passkeySupport, ways }: AccountView): string | null {
   if (!ways.password)
     return `You sign in with ${ways.provider ?? "your identity provider"}. Manage your passkeys there.`;
   return passkeySupport.available ? null : (passkeySupport.reason ?? "Passkeys are not available here.");

@@ -1,10 +1,10 @@
 "use client";
 import { PasswordInput } from "@mantine/core";
 import { useState } from "react";
-import { fieldErrors } from "#app/_client/field-errors.ts";
+import { pickFieldErrors } from "#app/_client/field-errors.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import { toast } from "#app/_ui/status/toast.ts";
+import { showToast } from "#app/_ui/status/toast.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { passwordCharsMin } from "#core/platform/access/names.ts";
 import { changePassword } from "../actions.ts";
@@ -18,13 +18,13 @@ export function PasswordDialog({ name, ...common }: Props) {
   const [newPassword, setNew] = useState("");
   const change = useAction(changePassword, ({ ended }) => {
     common.onClose();
-    toast({
+    showToast({
       tone: "good",
       title: "Password changed.",
       ...(ended === 0 ? {} : { message: `${pluralize(ended, "other session")} ended.` }),
     });
   });
-  const errors = fieldErrors(change.error, fields);
+  const errors = pickFieldErrors(change.error, fields);
   return (
     <ActionDialog
       {...common}

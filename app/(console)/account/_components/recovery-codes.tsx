@@ -5,14 +5,14 @@ import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { saveFile } from "#app/_ui/controls/save-file.ts";
 import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { recoveryText } from "../_lib/recovery-text.ts";
+import { formatRecoveryCodesFile } from "../_lib/recovery-text.ts";
 import css from "./account.module.css";
 
 type Props = { codes: readonly string[]; name: string; onClose: () => void };
 
 /** Shown once, to be kept somewhere else than the app. */
 export function RecoveryCodes({ codes, name, onClose }: Props) {
-  const text = () => recoveryText(codes, name, window.location.host);
+  const formatCodesFile = () => formatRecoveryCodesFile(codes, name, window.location.host);
   return (
     <div>
       <div className="stack" style={{ gap: 12 }}>
@@ -27,7 +27,7 @@ export function RecoveryCodes({ codes, name, onClose }: Props) {
           <Button
             size="xs"
             leftSection={<IconDownload size={14} aria-hidden />}
-            onClick={() => saveFile(text(), `snapkeep-recovery-codes-${name}.txt`)}
+            onClick={() => saveFile(formatCodesFile(), `snapkeep-recovery-codes-${name}.txt`)}
           >
             Download
           </Button>

@@ -1,7 +1,7 @@
 "use client";
 import { TextInput } from "@mantine/core";
 import { useState } from "react";
-import { fieldErrors } from "#app/_client/field-errors.ts";
+import { pickFieldErrors } from "#app/_client/field-errors.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { PasskeyView } from "#core/platform/access/contract.ts";
@@ -25,7 +25,7 @@ export function RenamePasskeyDialog({ passkey, ...common }: Props) {
       <TextInput
         label="Name"
         value={name}
-        error={fieldErrors(rename.error, ["name"]).name}
+        error={pickFieldErrors(rename.error, ["name"]).name}
         required
         maxLength={60}
         autoComplete="off"

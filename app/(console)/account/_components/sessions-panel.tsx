@@ -14,7 +14,7 @@ import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { Ago, Time } from "#app/_ui/text/time.tsx";
 import { pluralize } from "#core/kernel/words.ts";
 import type { SessionView } from "#core/platform/access/contract.ts";
-import { agentWords } from "../_lib/agent-words.ts";
+import { describeUserAgent } from "../_lib/agent-words.ts";
 import { endSession } from "../actions.ts";
 import { sessionsQuery } from "../queries.ts";
 
@@ -69,7 +69,7 @@ const columns: readonly Column<SessionView>[] = [
   {
     head: "Browser",
     cell: (session) => <BrowserName session={session} />,
-    sortBy: ({ userAgent }) => agentWords(userAgent),
+    sortBy: ({ userAgent }) => describeUserAgent(userAgent),
   },
   {
     head: "Address",
@@ -111,7 +111,7 @@ function Sessions({ rows, ...acts }: Acts & { rows: readonly SessionView[] }) {
 function BrowserName({ session }: { session: SessionView }) {
   return (
     <span className="row" style={{ gap: 6 }} title={session.userAgent ?? undefined}>
-      <span className="med trunc">{agentWords(session.userAgent)}</span>
+      <span className="med trunc">{describeUserAgent(session.userAgent)}</span>
       {session.current && <Tag>this session</Tag>}
     </span>
   );
@@ -125,7 +125,7 @@ function EndButton({ session, onEnd, ending }: Acts & { session: SessionView }) 
       size="xs"
       variant="ghost"
       loading={ending === session.id}
-      aria-label={`End the session in ${agentWords(session.userAgent)}`}
+      aria-label={`End the session in ${describeUserAgent(session.userAgent)}`}
       onClick={() => onEnd(session.id)}
     >
       End

@@ -1,7 +1,7 @@
 "use client";
 import { TextInput } from "@mantine/core";
 import { useState } from "react";
-import { fieldErrors } from "#app/_client/field-errors.ts";
+import { pickFieldErrors } from "#app/_client/field-errors.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { FormDialog } from "#app/_ui/dialogs/action-dialog.tsx";
@@ -86,7 +86,7 @@ function ScanStep({ begun, onConfirmed, onClose }: ScanProps) {
             className={css.code}
             label="Code from the app"
             value={code}
-            error={fieldErrors(confirm.error, ["code"]).code}
+            error={pickFieldErrors(confirm.error, ["code"]).code}
             required
             inputMode="numeric"
             autoComplete="one-time-code"

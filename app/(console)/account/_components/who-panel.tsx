@@ -32,7 +32,7 @@ export function WhoPanel({ account }: { account: AccountView }) {
               ),
             },
             { label: "Roles", value: <GrantList grants={account.grants} /> },
-            { label: "Roles assigned by", value: fromWords(account) },
+            { label: "Roles assigned by", value: describeRoleSource(account) },
             { label: "Signed in with", value: account.signedInWith },
           ]}
         />
@@ -42,7 +42,7 @@ export function WhoPanel({ account }: { account: AccountView }) {
 }
 
 /** Describes `grantsFrom`: "groups sre, dba" comes from the provider, "console" from an administrator. */
-function fromWords({ grantsFrom, ways }: AccountView): string {
+function describeRoleSource({ grantsFrom, ways }: AccountView): string {
   if (grantsFrom.startsWith("groups ")) {
     return `your ${grantsFrom} in ${ways.provider ?? "the identity provider"}, updated at every sign-in`;
   }

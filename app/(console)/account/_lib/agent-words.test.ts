@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { agentWords } from "./agent-words.ts";
+import { describeUserAgent } from "./agent-words.ts";
 
 const webkit = "AppleWebKit/537.36 (KHTML, like Gecko)";
 
@@ -19,5 +19,5 @@ it.each([
   ["", "unknown browser"],
   [null, "unknown browser"],
 ])("recognises the browser of %s", (userAgent, words) => {
-  expect(agentWords(userAgent)).toBe(words);
+  expect(describeUserAgent(userAgent)).toBe(words);
 });

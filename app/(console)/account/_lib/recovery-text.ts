@@ -1,5 +1,5 @@
 /** The contents of the file with recovery codes, including their purpose. */
-export function recoveryText(codes: readonly string[], name: string, host: string): string {
+export function formatRecoveryCodesFile(codes: readonly string[], name: string, host: string): string {
   return [
     `Snapkeep recovery codes for ${name} at ${host}`,
     "Each code works once in place of a code from the authenticator app.",

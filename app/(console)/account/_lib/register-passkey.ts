@@ -12,13 +12,13 @@ export async function registerPasskey(options: {
   // The server's library created these options with an equivalent type from another package.
   const optionsJSON = options as PublicKeyCredentialCreationOptionsJSON;
   const made = await startRegistration({ optionsJSON }).catch((cause: unknown) => {
-    throw new Error(wordsOf(cause), { cause });
+    throw new Error(describePasskeyError(cause), { cause });
   });
   return { ...made };
 }
 
 /** Browsers reveal little here, so that pages can't find out which passkeys a user has. */
-function wordsOf(cause: unknown): string {
+function describePasskeyError(cause: unknown): string {
   const name = cause instanceof Error ? cause.name : "";
   if (name === "InvalidStateError") return "This device already has a passkey for this account.";
   if (name === "NotAllowedError" || name === "AbortError") {

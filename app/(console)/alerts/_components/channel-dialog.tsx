@@ -14,7 +14,7 @@ import type {
 } from "#core/monitoring/alerts/contract.ts";
 import { isChosen } from "#core/monitoring/alerts/names.ts";
 import { type ChannelKind, channelKinds, type Severity } from "#core/monitoring/channels/names.ts";
-import { type ChannelDraft, draftOf, fetchChannel } from "../_lib/channel-draft.ts";
+import { type ChannelDraft, fetchChannel, toChannelDraft } from "../_lib/channel-draft.ts";
 import { isHeartbeat, kindWords } from "../_lib/channel-words.ts";
 import { useSaveChannel } from "../_lib/use-save-channel.ts";
 import { channelsQuery } from "../queries.ts";
@@ -32,13 +32,13 @@ type Config = NonNullable<SaveChannelInput["config"]>;
 /** Shows a channel's settings without its secrets, which must be entered again when another setting changes. */
 export function ChannelDialog({ saved: edited, ...common }: Props) {
   const conditions = useQuery(channelsQuery).data?.conditions ?? [];
-  const [draft, setDraft] = useState(draftOf(edited));
+  const [draft, setDraft] = useState(toChannelDraft(edited));
   const { name, kind, config: typed, scope: dc, leastSeverity, enabled, repeatHours } = draft;
   const only = draft.only === "all" ? [] : draft.only;
-  const change = (fields: Partial<ChannelDraft>) => setDraft((before) => ({ ...before, ...fields }));
+  const updateDraft = (fields: Partial<ChannelDraft>) => setDraft((before) => ({ ...before, ...fields }));
   const check = useConflictCheck(edited, {
     fetchCurrent: fetchChannel,
-    valuesOf: draftOf,
+    toFormValues: toChannelDraft,
     typed: draft,
     onMerged: setDraft,
   });
@@ -56,7 +56,7 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
       leastSeverity,
       only: [...only],
       enabled,
-      ...(isTyped ? { config: configOf(kind, typed) } : {}),
+      ...(isTyped ? { config: toChannelConfig(kind, typed) } : {}),
     },
     common.onClose,
     check,
@@ -86,17 +86,20 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
           value={kind}
           allowDeselect={false}
           disabled={saved !== null}
-          data={channelKinds.map((one) => ({ value: one, label: kindWords[one].name }))}
+          data={channelKinds.map((channelKind) => ({
+            value: channelKind,
+            label: kindWords[channelKind].name,
+          }))}
           onChange={(next) => {
-            const chosen = channelKinds.find((one) => one === next) ?? kind;
-            change({ kind: chosen, config: chosen === "webhook" ? { secret: newSecret() } : {} });
+            const chosen = channelKinds.find((channelKind) => channelKind === next) ?? kind;
+            updateDraft({ kind: chosen, config: chosen === "webhook" ? { secret: newSecret() } : {} });
           }}
         />
         <TextInput
           label="Name"
           value={name}
           maxLength={60}
-          onChange={(event) => change({ name: event.currentTarget.value })}
+          onChange={(event) => updateDraft({ name: event.currentTarget.value })}
         />
       </div>
       <p className="t2">{kindWords[kind].help}</p>
@@ -105,12 +108,12 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
         typed={typed}
         secrets={saved?.secrets ?? []}
         missing={missing}
-        onChange={(config) => change({ config })}
+        onChange={(config) => updateDraft({ config })}
       />
       <DatacenterSelect
         label={isHeartbeat(kind) ? "Datacenters to monitor" : "Datacenters"}
         value={dc}
-        onChange={(choice) => change({ scope: choice })}
+        onChange={(choice) => updateDraft({ scope: choice })}
         none="All datacenters"
       />
       {!isHeartbeat(kind) && (
@@ -120,7 +123,7 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
           allowDeselect={false}
           data={severityChoices}
           onChange={(next) =>
-            change({
+            updateDraft({
               leastSeverity: severityChoices.find(({ value }) => value === next)?.value ?? leastSeverity,
             })
           }
@@ -130,18 +133,18 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
         <OnlyFields
           all={conditions}
           only={only}
-          onChange={(names) => change({ only: names.length === 0 ? "all" : names })}
+          onChange={(names) => updateDraft({ only: names.length === 0 ? "all" : names })}
         />
       )}
       <Switch
         label={<b className="med">Enabled</b>}
         checked={enabled}
-        onChange={(event) => change({ enabled: event.currentTarget.checked })}
+        onChange={(event) => updateDraft({ enabled: event.currentTarget.checked })}
       />
       {missing.length === 0 && (
         <TryChannel
           saved={isTyped ? null : saved}
-          draft={{ name, ...scope, config: configOf(kind, typed) }}
+          draft={{ name, ...scope, config: toChannelConfig(kind, typed) }}
         />
       )}
     </ActionDialog>
@@ -162,9 +165,9 @@ const isMissing = (secret: string, typed: Record<string, string>): boolean =>
   (typed[secret] ?? "") === "" && (secret !== "password" || (typed.username ?? "") !== "");
 
 /** The server validates the settings and reports the invalid field. */
-function configOf(kind: ChannelKind, typed: Record<string, string>): Config {
-  const given = Object.fromEntries(Object.entries(typed).filter(([, text]) => text !== ""));
-  return { kind, ...given } as Config;
+function toChannelConfig(kind: ChannelKind, typed: Record<string, string>): Config {
+  const filledFields = Object.fromEntries(Object.entries(typed).filter(([, text]) => text !== ""));
+  return { kind, ...filledFields } as Config;
 }
 
 const severityChoices: { value: Severity; label: string }[] = [
@@ -199,7 +202,7 @@ function OnlyFields({ all, only, onChange }: OnlyProps) {
             onChange={(event) => {
               const next = event.currentTarget.checked
                 ? [...chosen, name]
-                : chosen.filter((one) => one !== name);
+                : chosen.filter((chosenName) => chosenName !== name);
               onChange(next.length === names.length ? [] : next);
             }}
           />

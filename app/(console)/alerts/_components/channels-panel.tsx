@@ -15,7 +15,7 @@ import {
 } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
-import { panelError } from "#app/_client/staleness.ts";
+import { pickPanelError } from "#app/_client/staleness.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import type { Dialog } from "#app/_ui/dialogs/use-dialog.ts";
@@ -29,7 +29,7 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { ChannelView } from "#core/monitoring/alerts/contract.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
-import { deliveryState, scopeWords } from "../_lib/channel-words.ts";
+import { describeChannelAlerts, toDeliveryBadge } from "../_lib/channel-words.ts";
 import { testChannel } from "../actions.ts";
 import { channelsQuery } from "../queries.ts";
 import css from "./alerts.module.css";
@@ -64,7 +64,7 @@ export function ChannelsPanel({ dialog }: { dialog: Dialog<OpenChannelDialog> })
         <PanelBody>
           {test.isError && <ErrorNote title="Could not deliver the test notification." error={test.error} />}
           {test.isSuccess && <Note tone="good" title="Test notification delivered." role="status" />}
-          {panelError(query) !== null && (
+          {pickPanelError(query) !== null && (
             <ErrorNote title="Could not load notification channels." error={query.error} />
           )}
         </PanelBody>
@@ -88,11 +88,11 @@ export function ChannelsPanel({ dialog }: { dialog: Dialog<OpenChannelDialog> })
         ))}
       </ul>
       <DialogSlot dialog={dialog}>
-        {(common, asked) =>
-          asked.act === "remove" ? (
-            <RemoveChannelDialog channel={asked.channel} {...common} />
+        {(common, request) =>
+          request.act === "remove" ? (
+            <RemoveChannelDialog channel={request.channel} {...common} />
           ) : (
-            <ChannelDialog saved={asked.act === "edit" ? asked.channel : null} {...common} />
+            <ChannelDialog saved={request.act === "edit" ? request.channel : null} {...common} />
           )
         }
       </DialogSlot>
@@ -117,7 +117,7 @@ function Line({ channel, isTesting, onTest, onAsk }: LineProps) {
         <b className="med">{name}</b> <span className="t3">{host}</span>
         {!enabled && <b className="c-warn med"> Disabled</b>}
         <small className={last?.state === "failed" ? "c-bad" : undefined}>
-          {last?.text ?? scopeWords(channel)}
+          {last?.text ?? describeChannelAlerts(channel)}
         </small>
       </div>
       <Last last={last} />
@@ -147,7 +147,7 @@ function Line({ channel, isTesting, onTest, onAsk }: LineProps) {
 /** The result of the latest message. */
 function Last({ last }: Pick<ChannelView, "last">) {
   if (last === null) return <span className="t3">not used yet</span>;
-  const { name, word } = deliveryState(last);
+  const { name, word } = toDeliveryBadge(last);
   return (
     <StateText
       state={name}

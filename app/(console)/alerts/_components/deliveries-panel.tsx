@@ -1,13 +1,13 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { stateColumn } from "#app/_ui/lists/job-columns.tsx";
+import { createStateColumn } from "#app/_ui/lists/job-columns.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import { useListParams } from "#app/_ui/lists/use-list-params.ts";
 import type { Column } from "#app/_ui/table/column.ts";
 import { Ago, Time } from "#app/_ui/text/time.tsx";
 import { pluralize } from "#core/kernel/words.ts";
 import type { DeliveryPage } from "#core/monitoring/alerts/contract.ts";
-import { deliveryState } from "../_lib/channel-words.ts";
+import { toDeliveryBadge } from "../_lib/channel-words.ts";
 import { deliveriesQuery } from "../queries.ts";
 
 type Delivery = DeliveryPage["rows"][number];
@@ -30,12 +30,12 @@ const kinds = {
   snapshot: "",
   restore: "",
 } as const;
-const titleOf = ({ kind, title }: Delivery): string => `${kinds[kind]}${title}`;
-const saidOf = ({ attempts, text }: Delivery): string =>
+const formatDeliveryTitle = ({ kind, title }: Delivery): string => `${kinds[kind]}${title}`;
+const describeDeliveryDetails = ({ attempts, text }: Delivery): string =>
   [attempts > 1 ? `${pluralize(attempts, "attempt")}.` : "", text ?? ""].filter(Boolean).join(" ");
 
 const columns: readonly Column<Delivery>[] = [
-  stateColumn(deliveryState),
+  createStateColumn(toDeliveryBadge),
   {
     head: "Sent",
     sorted: "descending",
@@ -48,6 +48,6 @@ const columns: readonly Column<Delivery>[] = [
     ),
   },
   { head: "Channel", phone: "title", cell: ({ channelName }) => channelName },
-  { head: "Alert", wraps: true, phone: "line", cell: titleOf },
-  { head: "Details", className: "t2", wraps: true, phone: "line", cell: saidOf },
+  { head: "Alert", wraps: true, phone: "line", cell: formatDeliveryTitle },
+  { head: "Details", className: "t2", wraps: true, phone: "line", cell: describeDeliveryDetails },
 ];

@@ -1,6 +1,6 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { shortTitle } from "#app/_client/alert-queries.ts";
+import { formatAlertTitle } from "#app/_client/alert-queries.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
@@ -38,7 +38,7 @@ export function OpenPanel({ alerts }: { alerts: readonly AlertView[] }) {
             <StateText state={alert.severity} />
             <div>
               <b className="med">
-                <LocalTimes text={shortTitle(alert)} />
+                <LocalTimes text={formatAlertTitle(alert)} />
               </b>
               <small>
                 <LocalTimes text={alert.detail} />{" "}

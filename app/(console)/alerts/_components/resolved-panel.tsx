@@ -1,5 +1,5 @@
 "use client";
-import { shortTitle } from "#app/_client/alert-queries.ts";
+import { formatAlertTitle } from "#app/_client/alert-queries.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
@@ -22,7 +22,7 @@ export function ResolvedPanel({ alerts }: { alerts: readonly AlertView[] }) {
             <StateText state="done" word="Resolved" />
             <div>
               <b className="med">
-                <LocalTimes text={shortTitle(alert)} />
+                <LocalTimes text={formatAlertTitle(alert)} />
               </b>
               <small>
                 <LocalTimes text={alert.detail} />

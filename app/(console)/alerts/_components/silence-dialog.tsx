@@ -16,10 +16,10 @@ import { pluralize } from "#core/kernel/words.ts";
 import { silenceLimits } from "#core/monitoring/alerts/names.ts";
 import {
   type AlertRef,
+  findCommonAlertScope,
+  listSilenceScopeChoices,
   type NamedScope,
   type SilenceChoice,
-  scopeChoices,
-  scopeOfAlerts,
 } from "../_lib/silence-choices.ts";
 import { createSilence } from "../actions.ts";
 import css from "./alerts.module.css";
@@ -49,7 +49,7 @@ export function SilenceDialog({ opened, onClose, ...subject }: Props) {
     sayIfWaiting(output);
     onClose();
   });
-  const scope = choices.find((one) => one.label === label)?.scope;
+  const scope = choices.find((choice) => choice.label === label)?.scope;
   const times = useTimes();
   const typed = parseTypedTime(start, times, "future");
   const startsAt = typed.kind === "time" ? new Date(typed.atMs).toISOString() : null;
@@ -85,7 +85,7 @@ export function SilenceDialog({ opened, onClose, ...subject }: Props) {
         placeholder="Select a cluster or a datacenter"
         searchable={isOpenEnded}
         allowDeselect={false}
-        data={choices.map((one) => one.label)}
+        data={choices.map((choice) => choice.label)}
         value={label}
         onChange={setLabel}
       />
@@ -117,13 +117,15 @@ export function SilenceDialog({ opened, onClose, ...subject }: Props) {
 /** The narrowest choice first, and only those that the user has the permission for. */
 function useChoices({ alerts, scope }: SilenceSubject): SilenceChoice[] {
   const may = useMay();
-  const named = alerts === undefined ? scope : scopeOfAlerts(alerts);
-  const { data } = useQuery({ ...datacentersQuery, enabled: named === undefined });
-  const scopes = named ? [named] : [...(data?.datacenters ?? []), { ...everywhere, clusterName: "" }];
+  const fixedScope = alerts === undefined ? scope : findCommonAlertScope(alerts);
+  const { data } = useQuery({ ...datacentersQuery, enabled: fixedScope === undefined });
+  const scopes = fixedScope
+    ? [fixedScope]
+    : [...(data?.datacenters ?? []), { ...everywhere, clusterName: "" }];
   const ofScopes = scopes
-    .flatMap(scopeChoices)
+    .flatMap(listSilenceScopeChoices)
     .filter(({ scope }) => may(scope.clusterId === null ? "alert.manage" : "alert.silence", scope));
-  const distinct = [...new Map(ofScopes.map((one) => [one.label, one])).values()];
+  const distinct = [...new Map(ofScopes.map((choice) => [choice.label, choice])).values()];
   if (alerts === undefined) return distinct;
   const label = alerts.length === 1 ? "Only this alert" : `Only these ${pluralize(alerts.length, "alert")}`;
   return [{ label, scope: { alerts: alerts.map(({ id }) => id) } }, ...distinct];

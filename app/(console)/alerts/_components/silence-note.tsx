@@ -1,7 +1,7 @@
 "use client";
 import { Button } from "@mantine/core";
 import { IconBellOff } from "@tabler/icons-react";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { useCanAll } from "#app/_client/use-can-all.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
@@ -11,8 +11,8 @@ import type { SilenceView } from "#core/monitoring/alerts/contract.ts";
 import { formatLabelledTitle } from "#core/monitoring/alerts/names.ts";
 import { endSilence } from "../actions.ts";
 
-function scopeWords({ scope, places: [first] }: SilenceView): string {
-  return first === undefined ? scope : formatLabelledTitle({ ...first, title: scope }, datacenterLabel);
+function describeSilenceScope({ scope, places: [first] }: SilenceView): string {
+  return first === undefined ? scope : formatLabelledTitle({ ...first, title: scope }, formatDatacenterLabel);
 }
 
 export function SilenceNote({ silence }: { silence: SilenceView }) {
@@ -38,7 +38,7 @@ export function SilenceNote({ silence }: { silence: SilenceView }) {
             ) : (
               "Silenced"
             )}{" "}
-            until <Time at={endsAt} as="short" />: {scopeWords(silence)}.
+            until <Time at={endsAt} as="short" />: {describeSilenceScope(silence)}.
           </>
         }
         action={mayEnd ? button : undefined}

@@ -14,12 +14,16 @@ const SilenceNote = lazy(() =>
 /** The active and planned silences, or those that concern one datacenter. */
 export function SilenceNotes({ scope }: { scope?: Scope }) {
   const { data } = useQuery(silencesQuery);
-  const concerns = ({ places: scopes }: SilenceView): boolean =>
+  const isRelevant = ({ places: scopes }: SilenceView): boolean =>
     scope === undefined ||
-    scopes.some((one) => covers(one, scope) && (one.clusterId !== null || one.condition === null));
-  return data?.silences.filter(concerns).map((one) => (
-    <LazyContent key={one.id}>
-      <SilenceNote silence={one} />
+    scopes.some(
+      (silencedScope) =>
+        covers(silencedScope, scope) &&
+        (silencedScope.clusterId !== null || silencedScope.condition === null),
+    );
+  return data?.silences.filter(isRelevant).map((silence) => (
+    <LazyContent key={silence.id}>
+      <SilenceNote silence={silence} />
     </LazyContent>
   ));
 }

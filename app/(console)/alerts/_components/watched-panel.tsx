@@ -1,11 +1,11 @@
 "use client";
 import { IconCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import { PanelFooter } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import { stateSpec } from "#app/_ui/status/states.ts";
+import { getStateSpec } from "#app/_ui/status/states.ts";
 import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { unknownText } from "#app/_ui/text/format.ts";
@@ -13,7 +13,7 @@ import { Time } from "#app/_ui/text/time.tsx";
 import { pluralize } from "#core/kernel/words.ts";
 import type { ChannelList, ChannelView } from "#core/monitoring/alerts/contract.ts";
 import { compareBySeverity } from "#core/monitoring/channels/names.ts";
-import { hears, isHeartbeat } from "../_lib/channel-words.ts";
+import { isChannelNotified, isHeartbeat } from "../_lib/channel-words.ts";
 import { channelsQuery } from "../queries.ts";
 
 type Watched = ChannelList["conditions"][number];
@@ -30,7 +30,7 @@ export function WatchedPanel() {
       <SortableTable
         label="What is monitored"
         name="monitored"
-        columns={columnsOf(channels)}
+        columns={buildColumns(channels)}
         rows={conditions}
         rowKey={({ name }) => name}
       />
@@ -45,7 +45,7 @@ export function WatchedPanel() {
   );
 }
 
-const columnsOf = (channels: readonly ChannelView[]): Column<Watched>[] => [
+const buildColumns = (channels: readonly ChannelView[]): Column<Watched>[] => [
   { head: "Alert", className: "med", cell: ({ label }) => label, sortBy: ({ label }) => label },
   {
     head: "Severity",
@@ -54,14 +54,14 @@ const columnsOf = (channels: readonly ChannelView[]): Column<Watched>[] => [
       <>
         <StateText state={severity} className="from-768" />
         {/* Without an icon: on a card, a red one below "No leader" looks like an open alert. */}
-        <span className="below-768 t2">{stateSpec(severity).word}</span>
+        <span className="below-768 t2">{getStateSpec(severity).word}</span>
       </>
     ),
   },
   ...channels.map((channel) => ({
     id: channel.id,
     head: channel.name,
-    cell: (one: Watched) => <Notified isOn={hears(channel, one)} />,
+    cell: (alertType: Watched) => <Notified isOn={isChannelNotified(channel, alertType)} />,
   })),
   {
     id: "last-time",
@@ -85,7 +85,7 @@ function Notified({ isOn }: { isOn: boolean }) {
 function Last({ last }: Pick<Watched, "last">) {
   if (last === null) return <span className="t3">never</span>;
   const { clusterName, datacenter } = last;
-  const where = datacenter === null ? clusterName : datacenterLabel({ clusterName, datacenter });
+  const where = datacenter === null ? clusterName : formatDatacenterLabel({ clusterName, datacenter });
   const suffix = where === "" ? "" : `, ${where}`;
   if (last.endedAt === null) return <b className="med">now{suffix}</b>;
   return (

@@ -1,5 +1,5 @@
 import { fetchSaved } from "#app/_client/fetch-saved.ts";
-import { choiceOf, type DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
+import { type DatacenterChoice, toDatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import type { ChannelView, ConditionName } from "#core/monitoring/alerts/contract.ts";
 import type { ChannelKind, Severity } from "#core/monitoring/channels/names.ts";
 import { channelsQuery } from "../queries.ts";
@@ -16,11 +16,11 @@ export type ChannelDraft = {
   repeatHours: ChannelView["repeatHours"] | undefined;
 };
 
-export const draftOf = (saved: ChannelView | null): ChannelDraft => ({
+export const toChannelDraft = (saved: ChannelView | null): ChannelDraft => ({
   name: saved?.name ?? "On-call",
   kind: saved?.kind ?? "email",
   config: saved?.settings ?? {},
-  scope: choiceOf(saved),
+  scope: toDatacenterChoice(saved),
   leastSeverity: saved?.leastSeverity ?? "warning",
   only: saved?.only.length ? saved.only : "all",
   enabled: saved?.enabled ?? true,

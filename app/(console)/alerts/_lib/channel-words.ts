@@ -1,4 +1,4 @@
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { Shown, StateName } from "#app/_ui/status/states.ts";
 import { states } from "#app/_ui/status/states.ts";
 import { pluralize } from "#core/kernel/words.ts";
@@ -63,7 +63,7 @@ const deliveryStates = {
 } as const satisfies Record<DeliveryState, readonly [StateName, string]>;
 
 /** @param text a problem of the delivery. If a sent message has one, it didn't reach all recipients. */
-export function deliveryState({ state, text }: { state: DeliveryState; text: string | null }): Shown {
+export function toDeliveryBadge({ state, text }: { state: DeliveryState; text: string | null }): Shown {
   const [usual, word] = deliveryStates[state];
   const name = state === "sent" && text !== null ? "warning" : usual;
   return { name, word, tone: states[name].tone };
@@ -73,14 +73,20 @@ export function deliveryState({ state, text }: { state: DeliveryState; text: str
 export const isHeartbeat = (kind: ChannelKind): boolean => kind === "heartbeat" || kind === "consul";
 
 /** Whether a channel is notified of a condition at its highest severity. */
-export const hears = (
+export const isChannelNotified = (
   { leastSeverity, only }: Pick<ChannelView, "leastSeverity" | "only">,
   { name, severity }: Pick<ChannelList["conditions"][number], "name" | "severity">,
 ): boolean => severities.indexOf(severity) >= severities.indexOf(leastSeverity) && isChosen(only, name);
 
 /** A short description of a channel's alerts. */
-export function scopeWords({ kind, leastSeverity, only, clusterId, datacenter }: ChannelView): string {
-  const where = datacenter === null ? "" : ` for ${datacenterLabel({ clusterId, datacenter })}`;
+export function describeChannelAlerts({
+  kind,
+  leastSeverity,
+  only,
+  clusterId,
+  datacenter,
+}: ChannelView): string {
+  const where = datacenter === null ? "" : ` for ${formatDatacenterLabel({ clusterId, datacenter })}`;
   if (kind === "heartbeat") return `pinged every minute while the RPO is met${where}`;
   if (kind === "consul") return `updated every minute${where}`;
   const what = { critical: "critical alerts", warning: "critical alerts and warnings", notice: "all alerts" }[

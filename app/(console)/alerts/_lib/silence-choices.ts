@@ -1,4 +1,4 @@
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { everywhere, type Scope } from "#core/kernel/scope.ts";
 import { findCommonScope } from "#core/monitoring/alerts/names.ts";
 
@@ -9,9 +9,9 @@ export type AlertRef = NamedScope & { id: string };
 export type SilenceChoice = { label: string; scope: { alerts: string[] } | Scope };
 
 /** The datacenter, its cluster and the installation, as far as they apply. */
-export function scopeChoices({ clusterId, clusterName, datacenter }: NamedScope) {
-  const all = { label: "All alerts, including those about Snapkeep", scope: everywhere };
-  if (clusterId === null) return [all];
+export function listSilenceScopeChoices({ clusterId, clusterName, datacenter }: NamedScope) {
+  const allAlertsChoice = { label: "All alerts, including those about Snapkeep", scope: everywhere };
+  if (clusterId === null) return [allAlertsChoice];
   const cluster = {
     label: `All alerts for cluster ${clusterName}`,
     scope: { clusterId, datacenter: null },
@@ -19,14 +19,14 @@ export function scopeChoices({ clusterId, clusterName, datacenter }: NamedScope)
   if (datacenter === null) return [cluster];
   return [
     {
-      label: `All alerts for ${datacenterLabel({ clusterId, clusterName, datacenter })}`,
+      label: `All alerts for ${formatDatacenterLabel({ clusterId, clusterName, datacenter })}`,
       scope: { clusterId, datacenter },
     },
     cluster,
   ];
 }
 
-export const scopeOfAlerts = (alerts: readonly AlertRef[]): NamedScope => ({
+export const findCommonAlertScope = (alerts: readonly AlertRef[]): NamedScope => ({
   ...findCommonScope(alerts),
   clusterName: alerts[0]?.clusterName ?? "",
 });

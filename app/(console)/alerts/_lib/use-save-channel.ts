@@ -2,7 +2,7 @@ import { useState } from "react";
 import type { EveryField } from "#app/_client/every-field.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
-import { toast } from "#app/_ui/status/toast.ts";
+import { showToast } from "#app/_ui/status/toast.ts";
 import type { ChannelView, SaveChannelInput } from "#core/monitoring/alerts/contract.ts";
 import { saveChannel, testChannel } from "../actions.ts";
 import { fetchChannel } from "./channel-draft.ts";
@@ -31,7 +31,7 @@ export function useSaveChannel(
     // Otherwise, the next save would take this one for another user's change.
     if (!test.ok && current !== undefined) check.setSaved(current);
     setHasFailedTest(!test.ok);
-    if (test.ok) toast({ tone: "good", title: "Channel saved, and test notification delivered." });
+    if (test.ok) showToast({ tone: "good", title: "Channel saved, and test notification delivered." });
     return test;
   }, onDone);
   return { save, hasFailedTest };

@@ -26,7 +26,7 @@ export function Endpoint({ endpoint }: { endpoint: EndpointView }) {
             <FieldList
               fields={parameters}
               label={`Parameters of ${method} ${path}`}
-              locationOf={({ name }) => `in ${locations.get(name) ?? "query"}`}
+              describeLocation={({ name }) => `in ${locations.get(name) ?? "query"}`}
             />
           </section>
         )}

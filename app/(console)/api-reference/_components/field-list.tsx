@@ -8,11 +8,11 @@ type Props = {
   label: string;
   /** Fields of a response are always present unless marked. Most fields of a request are optional. */
   isAnswer?: boolean;
-  locationOf?: (field: Field) => string;
+  describeLocation?: (field: Field) => string;
 };
 
 /** Fields with their types. Nested fields fold open. */
-export function FieldList({ fields, label, isAnswer = false, locationOf }: Props) {
+export function FieldList({ fields, label, isAnswer = false, describeLocation }: Props) {
   return (
     <ul className={css.fields} aria-label={label}>
       {fields.map((field) => (
@@ -20,7 +20,7 @@ export function FieldList({ fields, label, isAnswer = false, locationOf }: Props
           {field.children.length === 0 ? (
             <div className={css.field}>
               <Name field={field} />
-              <What field={field} isAnswer={isAnswer} location={locationOf?.(field)} />
+              <What field={field} isAnswer={isAnswer} location={describeLocation?.(field)} />
             </div>
           ) : (
             <details className={css.nested}>
@@ -28,7 +28,7 @@ export function FieldList({ fields, label, isAnswer = false, locationOf }: Props
                 <Name field={field}>
                   <IconChevronRight size={12} aria-hidden />
                 </Name>
-                <What field={field} isAnswer={isAnswer} location={locationOf?.(field)} />
+                <What field={field} isAnswer={isAnswer} location={describeLocation?.(field)} />
               </summary>
               <FieldList fields={field.children} label={`Fields of ${field.name}`} isAnswer={isAnswer} />
             </details>

@@ -14,13 +14,13 @@ type Props = { sections: readonly { tag: string; endpoints: readonly SearchableE
 export function FindEndpoints({ sections }: Props) {
   const [text, setText] = useState("");
   const wanted = text.toLowerCase().split(/\s+/).filter(Boolean);
-  const shown = sections
+  const matchingSections = sections
     .map(({ tag, endpoints }) => ({
       tag,
       endpoints: endpoints.filter(({ words }) => wanted.every((word) => words.includes(word))),
     }))
     .filter(({ endpoints }) => endpoints.length > 0);
-  const count = shown.reduce((sum, { endpoints }) => sum + endpoints.length, 0);
+  const count = matchingSections.reduce((sum, { endpoints }) => sum + endpoints.length, 0);
   return (
     <>
       <div className="row" style={{ flexWrap: "wrap" }}>
@@ -41,7 +41,7 @@ export function FindEndpoints({ sections }: Props) {
           {count === 0 ? "No matching endpoints" : pluralize(count, "endpoint")}
         </span>
       </div>
-      {shown.map(({ tag, endpoints }) => (
+      {matchingSections.map(({ tag, endpoints }) => (
         <section key={tag} className={css.section} aria-labelledby={`tag-${tag}`}>
           <h2 className={css.heading} id={`tag-${tag}`}>
             {tag}

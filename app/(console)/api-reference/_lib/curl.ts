@@ -10,46 +10,50 @@ type Given = {
 };
 
 /** The request as a shell command. Placeholders are in capitals or an ellipsis. */
-export function curlOf({ method, url, parameters, body, answer }: Given): string {
+export function buildEndpointCurl({ method, url, parameters, body, answer }: Given): string {
   const needed = parameters.filter(({ location, required }) => location === "query" && required);
-  const query = needed.map(({ name }) => `${name}=${capitals(name)}`).join("&");
-  const address = url.replace(/\{(\w+)\}/g, (_, name: string) => capitals(name));
+  const query = needed.map(({ name }) => `${name}=${toUpperSnakeCase(name)}`).join("&");
+  const address = url.replace(/\{(\w+)\}/g, (_, name: string) => toUpperSnakeCase(name));
   return [
     "curl",
-    ...methodFlags(method, body),
+    ...buildMethodFlags(method, body),
     '-H "Authorization: Bearer $SNAPKEEP_TOKEN"',
-    ...bodyFlags(body),
-    ...(sendsBytes(answer) && method === "get" ? ["-OJ"] : []),
+    ...buildBodyFlags(body),
+    ...(isBinaryContent(answer) && method === "get" ? ["-OJ"] : []),
     quoteForShell(query === "" ? address : `${address}?${query}`),
   ].join(" ");
 }
 
 /** `clusterId` is CLUSTER_ID. */
-const capitals = (name: string): string => name.replace(/[A-Z]/g, (letter) => `_${letter}`).toUpperCase();
+const toUpperSnakeCase = (name: string): string =>
+  name.replace(/[A-Z]/g, (letter) => `_${letter}`).toUpperCase();
 
-function methodFlags(method: string, body: Content | null): string[] {
+function buildMethodFlags(method: string, body: Content | null): string[] {
   if (method === "head") return ["-I"];
   return method === "get" || (method === "post" && body !== null) ? [] : ["-X", method.toUpperCase()];
 }
 
-function bodyFlags(body: Content | null): string[] {
+function buildBodyFlags(body: Content | null): string[] {
   if (body === null) return [];
   if (!body.types.includes("application/json")) {
     return [`-H "Content-Type: ${body.types[0] ?? ""}"`, "--data-binary @backup.snap"];
   }
   const needed = body.fields.filter((field) => field.required);
-  const example = JSON.stringify(Object.fromEntries(needed.map((field) => [field.name, exampleOf(field)])));
+  const example = JSON.stringify(
+    Object.fromEntries(needed.map((field) => [field.name, buildExampleValue(field)])),
+  );
   return ['-H "Content-Type: application/json"', `-d ${quoteForShell(example)}`];
 }
 
-const sendsBytes = ({ types }: Content): boolean => types.length > 0 && !types.includes("application/json");
+const isBinaryContent = ({ types }: Content): boolean =>
+  types.length > 0 && !types.includes("application/json");
 
-function exampleOf({ type, children }: Field): unknown {
+function buildExampleValue({ type, children }: Field): unknown {
   const [first] = children;
   if (first !== undefined) {
     const fields = first.name === "either" ? first.children : children;
     const value = Object.fromEntries(
-      fields.filter((field) => field.required).map((field) => [field.name, exampleOf(field)]),
+      fields.filter((field) => field.required).map((field) => [field.name, buildExampleValue(field)]),
     );
     return type.startsWith("list") ? [value] : value;
   }

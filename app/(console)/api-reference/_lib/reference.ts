@@ -1,14 +1,14 @@
-import { curlOf } from "./curl.ts";
+import { buildEndpointCurl } from "./curl.ts";
 import {
   type Content,
   type Field,
   isObject,
   type Json,
-  listOf,
-  objectOf,
-  textOf,
+  toArrayOrEmpty,
   toField,
   toFields,
+  toObjectOrEmpty,
+  toStringOrEmpty,
 } from "./schema-fields.ts";
 
 export type EndpointView = {
@@ -30,13 +30,13 @@ const methods = ["get", "head", "post", "put", "delete"] as const;
 
 /** Converts the OpenAPI document for the page, grouped by tag. */
 export function toSections(document: Json): Section[] {
-  const base = textOf(objectOf(listOf(document.servers)[0]).url);
+  const base = toStringOrEmpty(toObjectOrEmpty(toArrayOrEmpty(document.servers)[0]).url);
   const sections = new Map<string, EndpointView[]>();
-  for (const [path, item] of Object.entries(objectOf(document.paths))) {
+  for (const [path, item] of Object.entries(toObjectOrEmpty(document.paths))) {
     for (const method of methods) {
-      const operation = objectOf(item)[method];
+      const operation = toObjectOrEmpty(item)[method];
       if (!isObject(operation)) continue;
-      const tag = textOf(listOf(operation.tags)[0]);
+      const tag = toStringOrEmpty(toArrayOrEmpty(operation.tags)[0]);
       sections.set(tag, [
         ...(sections.get(tag) ?? []),
         toEndpoint(method, path, operation, { base, document }),
@@ -49,35 +49,42 @@ export function toSections(document: Json): Section[] {
 type Around = { base: string; document: Json };
 
 function toEndpoint(method: string, path: string, operation: Json, { base, document }: Around): EndpointView {
-  const parameters = listOf(operation.parameters).map((value) => toParameter(objectOf(value), document));
-  const body = isObject(operation.requestBody) ? contentOf(operation.requestBody, document) : null;
-  const answer = answerOf(objectOf(operation.responses), document);
+  const parameters = toArrayOrEmpty(operation.parameters).map((value) =>
+    toParameter(toObjectOrEmpty(value), document),
+  );
+  const body = isObject(operation.requestBody) ? toContentView(operation.requestBody, document) : null;
+  const answer = toResponseView(toObjectOrEmpty(operation.responses), document);
   return {
     id: `${method}-${path.replace(/[{}]/g, "").split("/").filter(Boolean).join("-")}`,
     method: method.toUpperCase(),
     path,
-    summary: textOf(operation.summary),
-    permission: textOf(operation["x-permission"]) || null,
+    summary: toStringOrEmpty(operation.summary),
+    permission: toStringOrEmpty(operation["x-permission"]) || null,
     parameters,
     body,
     answer,
-    curl: curlOf({ method, url: base + path, parameters, body, answer }),
+    curl: buildEndpointCurl({ method, url: base + path, parameters, body, answer }),
   };
 }
 
 function toParameter(value: Json, document: Json): EndpointView["parameters"][number] {
-  const field = toField(textOf(value.name), objectOf(value.schema), value.required === true, document);
+  const field = toField(
+    toStringOrEmpty(value.name),
+    toObjectOrEmpty(value.schema),
+    value.required === true,
+    document,
+  );
   return { ...field, location: value.in === "path" ? "path" : "query" };
 }
 
-function contentOf(holder: Json, document: Json): Content {
-  const content = objectOf(holder.content);
-  const schema = objectOf(objectOf(content["application/json"]).schema);
+function toContentView(holder: Json, document: Json): Content {
+  const content = toObjectOrEmpty(holder.content);
+  const schema = toObjectOrEmpty(toObjectOrEmpty(content["application/json"]).schema);
   return { types: Object.keys(content), fields: toFields(schema, document) };
 }
 
-function answerOf(responses: Json, document: Json): EndpointView["answer"] {
+function toResponseView(responses: Json, document: Json): EndpointView["answer"] {
   const status = Object.keys(responses).find((name) => name !== "default") ?? "200";
-  const response = objectOf(responses[status]);
-  return { status, words: textOf(response.description), ...contentOf(response, document) };
+  const response = toObjectOrEmpty(responses[status]);
+  return { status, words: toStringOrEmpty(response.description), ...toContentView(response, document) };
 }

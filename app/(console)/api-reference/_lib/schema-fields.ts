@@ -19,17 +19,17 @@ const depthMax = 8;
 
 export const isObject = (value: unknown): value is Json =>
   typeof value === "object" && value !== null && !Array.isArray(value);
-export const objectOf = (value: unknown): Json => (isObject(value) ? value : {});
-export const listOf = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
-export const textOf = (value: unknown): string => (typeof value === "string" ? value : "");
+export const toObjectOrEmpty = (value: unknown): Json => (isObject(value) ? value : {});
+export const toArrayOrEmpty = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
+export const toStringOrEmpty = (value: unknown): string => (typeof value === "string" ? value : "");
 
 /** The fields of an object's JSON schema, or an empty list for other types. */
 export function toFields(schema: Json, root: Json = schema, depth = 0): Field[] {
   const target = resolve(schema, root);
   if (depth > depthMax || !isObject(target.properties)) return [];
-  const required = listOf(target.required);
+  const required = toArrayOrEmpty(target.required);
   return Object.entries(target.properties).map(([name, value]) =>
-    toField(name, objectOf(value), required.includes(name), root, depth),
+    toField(name, toObjectOrEmpty(value), required.includes(name), root, depth),
   );
 }
 
@@ -41,35 +41,37 @@ export function toField(
   depth = 0,
 ): Field {
   const target = resolve(schema, root);
-  const inner = innerObjects(schema, root);
+  const inner = listInnerObjects(schema, root);
   const [only] = inner;
   const children =
     inner.length <= 1 || depth >= depthMax
       ? toFields(only ?? {}, root, depth + 1)
-      : inner.map((one, at) => ({
+      : inner.map((alternative, at) => ({
           name: at === 0 ? "either" : "or",
           type: "object",
           required: false,
           notes: [],
-          children: toFields(one, root, depth + 1),
+          children: toFields(alternative, root, depth + 1),
         }));
-  return { name, type: typeWords(schema, root), required, notes: notesOf(target), children };
+  return { name, type: describeType(schema, root), required, notes: describeConstraints(target), children };
 }
 
 /** The objects in a field: itself, the items of a list, or all alternatives. */
-function innerObjects(schema: Json, root: Json, within: readonly unknown[] = []): Json[] {
+function listInnerObjects(schema: Json, root: Json, within: readonly unknown[] = []): Json[] {
   if (within.includes(schema.$ref ?? schema)) return [];
   const inside = [...within, schema.$ref ?? schema];
   const target = resolve(schema, root);
-  const options = optionsOf(target);
-  if (options.length > 0) return options.flatMap((option) => innerObjects(option, root, inside));
-  if (isObject(target.items)) return innerObjects(target.items, root, inside);
+  const options = listAlternatives(target);
+  if (options.length > 0) return options.flatMap((option) => listInnerObjects(option, root, inside));
+  if (isObject(target.items)) return listInnerObjects(target.items, root, inside);
   if (isObject(target.properties)) return [target];
-  return isObject(target.additionalProperties) ? innerObjects(target.additionalProperties, root, inside) : [];
+  return isObject(target.additionalProperties)
+    ? listInnerObjects(target.additionalProperties, root, inside)
+    : [];
 }
 
-const optionsOf = (schema: Json): Json[] =>
-  [...listOf(schema.anyOf), ...listOf(schema.oneOf)].filter(isObject);
+const listAlternatives = (schema: Json): Json[] =>
+  [...toArrayOrEmpty(schema.anyOf), ...toArrayOrEmpty(schema.oneOf)].filter(isObject);
 
 /** Resolves a reference within the schema. An invalid one allows any value. */
 function resolve(schema: Json, root: Json): Json {
@@ -78,55 +80,56 @@ function resolve(schema: Json, root: Json): Json {
   return $ref
     .split("/")
     .slice(1)
-    .reduce<Json>((at, part) => objectOf(at[part]), root);
+    .reduce<Json>((at, part) => toObjectOrEmpty(at[part]), root);
 }
 
 /** A recursive type is only described once. */
 const sameWords = "the same";
 
-function typeWords(schema: Json, root: Json, within: readonly unknown[] = []): string {
+function describeType(schema: Json, root: Json, within: readonly unknown[] = []): string {
   if (within.includes(schema.$ref ?? schema)) return sameWords;
   const inside = [...within, schema.$ref ?? schema];
   const target = resolve(schema, root);
   if ("const" in target) return JSON.stringify(target.const);
-  const values = listOf(target.enum);
+  const values = toArrayOrEmpty(target.enum);
   if (values.length > 0) return values.map((value) => JSON.stringify(value)).join(" | ");
-  const options = optionsOf(target);
+  const options = listAlternatives(target);
   if (options.length > 0)
-    return [...new Set(options.map((option) => typeWords(option, root, inside)))].join(" or ");
+    return [...new Set(options.map((option) => describeType(option, root, inside)))].join(" or ");
   if (Array.isArray(target.type)) return target.type.map(String).join(" or ");
-  if (target.type === "array") return listWords(target, root, inside);
+  if (target.type === "array") return describeArrayType(target, root, inside);
   if (target.type === "object" && isObject(target.additionalProperties)) {
-    return `object of ${plural(typeWords(target.additionalProperties, root, inside))} by name`;
+    return `object of ${pluralizeType(describeType(target.additionalProperties, root, inside))} by name`;
   }
   if (target.format === "date-time") return "time";
   if (target.format === "binary") return "bytes";
-  return textOf(target.type) || "anything";
+  return toStringOrEmpty(target.type) || "anything";
 }
 
-function listWords(target: Json, root: Json, within: readonly unknown[]): string {
-  const parts = listOf(target.prefixItems).filter(isObject);
-  if (parts.length > 0) return `[${parts.map((part) => typeWords(part, root, within)).join(", ")}]`;
-  return `list of ${plural(typeWords(objectOf(target.items), root, within))}`;
+function describeArrayType(target: Json, root: Json, within: readonly unknown[]): string {
+  const parts = toArrayOrEmpty(target.prefixItems).filter(isObject);
+  if (parts.length > 0) return `[${parts.map((part) => describeType(part, root, within)).join(", ")}]`;
+  return `list of ${pluralizeType(describeType(toObjectOrEmpty(target.items), root, within))}`;
 }
 
-const plural = (type: string): string => (/^[a-z]+$/.test(type) && type !== "anything" ? `${type}s` : type);
+const pluralizeType = (type: string): string =>
+  /^[a-z]+$/.test(type) && type !== "anything" ? `${type}s` : type;
 
 const patternCharsMax = 40;
 
-function notesOf(schema: Json): string[] {
-  const number = (name: string) => (typeof schema[name] === "number" ? (schema[name] as number) : null);
+function describeConstraints(schema: Json): string[] {
+  const getNumber = (name: string) => (typeof schema[name] === "number" ? (schema[name] as number) : null);
   const notes: string[] = [];
-  const [min, max] = [number("minimum"), number("maximum")];
+  const [min, max] = [getNumber("minimum"), getNumber("maximum")];
   if (min !== null && min > Number.MIN_SAFE_INTEGER) notes.push(`from ${min}`);
   if (max !== null && max < Number.MAX_SAFE_INTEGER) notes.push(`up to ${max}`);
-  const chars = number("maxLength");
+  const chars = getNumber("maxLength");
   if (chars !== null) notes.push(`at most ${chars} characters`);
-  const items = number("maxItems");
+  const items = getNumber("maxItems");
   if (items !== null) notes.push(`at most ${items}`);
-  const pattern = textOf(schema.pattern);
+  const pattern = toStringOrEmpty(schema.pattern);
   if (pattern !== "" && schema.format === undefined && pattern.length <= patternCharsMax) notes.push(pattern);
   if (schema.default !== undefined) notes.push(`${JSON.stringify(schema.default)} by default`);
-  const words = textOf(schema.description);
+  const words = toStringOrEmpty(schema.description);
   return words === "" ? notes : [words, ...notes];
 }

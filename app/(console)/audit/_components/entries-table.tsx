@@ -10,7 +10,7 @@ import type { Times } from "#app/_ui/text/times.ts";
 import type { AuditRow } from "#core/platform/audit/contract.ts";
 import { formatAuditEdit } from "#core/platform/audit/names.ts";
 import { groupByDay } from "../_lib/days.ts";
-import { shortDetail } from "../_lib/short-detail.ts";
+import { truncateAuditDetail } from "../_lib/short-detail.ts";
 import css from "./entries.module.css";
 import { EntryLink } from "./entry-link.tsx";
 import { Reason, Sentence, SentSecrets } from "./sentence.tsx";
@@ -26,7 +26,7 @@ type Props = {
 /** Grouped by day, so that the cells only need the time. */
 export function EntriesTable({ rows, stale, chosen, onOpen }: Props) {
   const times = useTimes();
-  const columns = useMemo(() => columnsOf(onOpen, times), [onOpen, times]);
+  const columns = useMemo(() => buildColumns(onOpen, times), [onOpen, times]);
   return (
     <DataTable
       label="Audit log entries"
@@ -44,7 +44,7 @@ export function EntriesTable({ rows, stale, chosen, onOpen }: Props) {
   );
 }
 
-const columnsOf = (onOpen: Props["onOpen"], times: Times): Column<AuditRow>[] => [
+const buildColumns = (onOpen: Props["onOpen"], times: Times): Column<AuditRow>[] => [
   {
     head: "Entry",
     phone: "fact",
@@ -96,7 +96,7 @@ const columnsOf = (onOpen: Props["onOpen"], times: Times): Column<AuditRow>[] =>
 function What({ row }: { row: AuditRow }) {
   const { edits, detail, reason, mentions } = row;
   const times = useTimes();
-  const timeOrId = (id: string): string => {
+  const formatSnapshotTimeOrId = (id: string): string => {
     const snapshot = mentions.snapshots.find((mentioned) => mentioned.id === id);
     return snapshot === undefined ? id : times.exact(snapshot.takenAt);
   };
@@ -104,9 +104,9 @@ function What({ row }: { row: AuditRow }) {
   const news = row.action === "restore.send" || edits.some(({ label }) => label === detail) ? null : detail;
   const evidence = [edits.length === 0 ? "" : `(${edits.map(formatAuditEdit).join(" · ")})`, news ?? ""]
     .filter((text) => text !== "")
-    .map(shortDetail)
+    .map(truncateAuditDetail)
     .join(" · ")
-    .replace(/(?<=[Ss]napshot )s-\w+/g, timeOrId);
+    .replace(/(?<=[Ss]napshot )s-\w+/g, formatSnapshotTimeOrId);
   return (
     <span className={css.parts}>
       <span>

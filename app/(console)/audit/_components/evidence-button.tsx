@@ -8,7 +8,7 @@ import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { resolveReportPeriod } from "#core/monitoring/evidence/names.ts";
-import { filteredDays } from "../_lib/filtered-days.ts";
+import { toReportDayRange } from "../_lib/filtered-days.ts";
 import { parseTime } from "../_lib/time-range.ts";
 import { auditFacetsQuery } from "../queries.ts";
 import type { AuditUrl } from "./use-audit-url.ts";
@@ -21,7 +21,7 @@ const EvidenceDialog = lazy(() =>
 export function EvidenceButton({ url }: { url: AuditUrl }) {
   const dialog = useDialog<null>();
   const installedAt = useQuery(auditFacetsQuery).data?.beginsAt ?? null;
-  const days = filteredDays(parseTime(url.filters.time, url.nowMs), installedAt, useTimes());
+  const days = toReportDayRange(parseTime(url.filters.time, url.nowMs), installedAt, useTimes());
   return (
     <>
       <Button leftSection={<IconFileCertificate size={16} aria-hidden />} onClick={() => dialog.open(null)}>

@@ -2,7 +2,7 @@
 
 import { SegmentedControl, Textarea, TextInput } from "@mantine/core";
 import { useState } from "react";
-import { fieldErrors } from "#app/_client/field-errors.ts";
+import { pickFieldErrors } from "#app/_client/field-errors.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import { saveFile } from "#app/_ui/controls/save-file.ts";
@@ -24,7 +24,7 @@ export function EvidenceDialog({ period: atStart, ...common }: Props) {
     saveFile(content, fileName);
     common.onClose();
   });
-  const errors = fieldErrors(report.error, fields);
+  const errors = pickFieldErrors(report.error, fields);
   return (
     <ActionDialog
       {...common}

@@ -4,7 +4,7 @@ import { Button } from "@mantine/core";
 import { IconChevronDown, IconDownload } from "@tabler/icons-react";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useId, useRef } from "react";
-import { unwrapped } from "#app/_client/action-result.ts";
+import { unwrapAsync } from "#app/_client/action-result.ts";
 import { startDownload } from "#app/_client/start-download.ts";
 import popup from "#app/_ui/popups/popup.module.css";
 import { Popup } from "#app/_ui/popups/popup.tsx";
@@ -68,7 +68,7 @@ export function ExportMenu({ url }: { url: AuditUrl }) {
 function useExport(url: AuditUrl) {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: (format: ExportFormat) => unwrapped(exportEntries({ ...url.exportInput(), format })),
+    mutationFn: (format: ExportFormat) => unwrapAsync(exportEntries({ ...url.exportInput(), format })),
     onSuccess: (ticket) => {
       startDownload(ticket);
       void client.invalidateQueries({ queryKey: ["audit"] });

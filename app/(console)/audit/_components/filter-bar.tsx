@@ -75,14 +75,14 @@ export function FilterBar({ url, page }: { url: AuditUrl; page: AuditPage | unde
       )}
       <span className="grow" />
       <span className={`t3 fs12 nowrap tn ${bar.match}`} role="status">
-        {page === undefined ? "" : countWords(page, filtered)}
+        {page === undefined ? "" : describeEntryCount(page, filtered)}
       </span>
     </search>
   );
 }
 
 /** `312 of 18,442 entries`. Counting has a limit, and the text says so. */
-function countWords({ total, totalIsExact, all }: AuditPage, filtered: boolean): string {
+function describeEntryCount({ total, totalIsExact, all }: AuditPage, filtered: boolean): string {
   const entries = `${formatNumber(all)} ${all === 1 ? "entry" : "entries"}`;
   if (!filtered) return entries;
   return `${totalIsExact ? "" : "more than "}${formatNumber(total)} of ${entries}`;
@@ -94,7 +94,7 @@ function useOptions(page: AuditPage | undefined): Record<"clusters" | "actors" |
   const rows = page?.rows ?? [];
   return {
     clusters: (data?.clusters ?? []).map(({ id, name }) => ({ value: id, label: name })),
-    actors: (data?.actors ?? sorted(rows.map((row) => row.actorName))).map(toOption),
+    actors: (data?.actors ?? sortUniqueNames(rows.map((row) => row.actorName))).map(toOption),
     actions: [
       { value: restoreActions, label: "All restores", hint: "full and partial" },
       { value: secretActions, label: "All access to secrets", hint: "downloaded, read, revealed, sent" },
@@ -104,4 +104,4 @@ function useOptions(page: AuditPage | undefined): Record<"clusters" | "actors" |
 }
 
 const toOption = (value: string): ChipOption => ({ value, label: formatActor(value) });
-const sorted = (names: readonly string[]): string[] => [...new Set(names)].sort(compareNames);
+const sortUniqueNames = (names: readonly string[]): string[] => [...new Set(names)].sort(compareNames);

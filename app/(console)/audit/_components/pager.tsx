@@ -4,18 +4,18 @@ import { ActionIcon } from "@mantine/core";
 import { IconChevronLeft, IconChevronRight } from "@tabler/icons-react";
 import { PanelFooter } from "#app/_ui/layout/panel.tsx";
 import type { AuditPage } from "#core/platform/audit/contract.ts";
-import { newerPage, olderPage, pageWords } from "../_lib/pages.ts";
+import { describeAuditPage, getNewerPageCursor, getOlderPageCursor } from "../_lib/pages.ts";
 import type { PageCursor } from "./use-audit-url.ts";
 
 type Props = { page: AuditPage; shownRows: number; onPage: (cursor: PageCursor) => void };
 
 /** Says what the page shows, and leads to the pages beside it. */
 export function Pager({ page, shownRows, onPage }: Props) {
-  const [newer, older] = [newerPage(page), olderPage(page)];
+  const [newer, older] = [getNewerPageCursor(page), getOlderPageCursor(page)];
   return (
     <PanelFooter>
       <span className="tn grow" role="status">
-        {pageWords(page, shownRows)}
+        {describeAuditPage(page, shownRows)}
       </span>
       <nav aria-label="Pages" className="row">
         <ActionIcon

@@ -26,9 +26,9 @@ export function useEntryKeys(area: RefObject<HTMLElement | null>, onOpen: (entry
 }
 
 function move(area: HTMLElement | null, from: HTMLElement | null, step: 1 | -1): void {
-  const all = [...(area?.querySelectorAll<HTMLElement>("[data-row-id]") ?? [])];
-  const at = from === null ? -1 : all.indexOf(from);
-  const next = all[at === -1 ? (step === 1 ? 0 : all.length - 1) : at + step];
+  const rowElements = [...(area?.querySelectorAll<HTMLElement>("[data-row-id]") ?? [])];
+  const at = from === null ? -1 : rowElements.indexOf(from);
+  const next = rowElements[at === -1 ? (step === 1 ? 0 : rowElements.length - 1) : at + step];
   next?.focus();
   next?.scrollIntoView({ block: "nearest" });
 }

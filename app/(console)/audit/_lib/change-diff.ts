@@ -32,7 +32,12 @@ export function diffFields(before: Fields | null, after: Fields | null): ChangeD
     else {
       endRun();
       for (const { text } of change.value) {
-        lines.push({ kind: "same", beforeLine: at.before, afterLine: at.after, parts: plain(text) });
+        lines.push({
+          kind: "same",
+          beforeLine: at.before,
+          afterLine: at.after,
+          parts: toUnmarkedParts(text),
+        });
         at.before += 1;
         at.after += 1;
       }
@@ -47,7 +52,7 @@ function runLines({ removed, added }: Run, at: { before: number; after: number }
   const lines: TextDiffLine[] = [];
   for (let index = 0; index < Math.max(removed.length, added.length); index += 1) {
     const [old, now] = [removed[index]?.text, added[index]?.text];
-    const marked = markWords(old, now);
+    const marked = markChangedText(old, now);
     if (old !== undefined) {
       lines.push({ kind: "removed", beforeLine: at.before, afterLine: null, parts: marked.before });
       at.before += 1;
@@ -61,25 +66,28 @@ function runLines({ removed, added }: Run, at: { before: number; after: number }
 }
 
 /** Only compares words within the same field. */
-function markWords(before: string | undefined, after: string | undefined): { before: Parts; after: Parts } {
-  const name = nameOf(before);
-  if (before === undefined || after === undefined || name !== nameOf(after)) {
-    return { before: plain(before ?? ""), after: plain(after ?? "") };
+function markChangedText(
+  before: string | undefined,
+  after: string | undefined,
+): { before: Parts; after: Parts } {
+  const name = getLinePrefix(before);
+  if (before === undefined || after === undefined || name !== getLinePrefix(after)) {
+    return { before: toUnmarkedParts(before ?? ""), after: toUnmarkedParts(after ?? "") };
   }
   const words = diffWordsWithSpace(before.slice(name.length), after.slice(name.length));
   return {
     before: [
-      ...plain(name),
+      ...toUnmarkedParts(name),
       ...words.filter((word) => !word.added).map((word) => ({ text: word.value, marked: word.removed })),
     ],
     after: [
-      ...plain(name),
+      ...toUnmarkedParts(name),
       ...words.filter((word) => !word.removed).map((word) => ({ text: word.value, marked: word.added })),
     ],
   };
 }
 
 const isField = (line: FieldLine) => !line.heading;
-const plain = (text: string): Parts => [{ text, marked: false }];
+const toUnmarkedParts = (text: string): Parts => [{ text, marked: false }];
 /** The indentation, the name and the colon; of an item of a list, up to its dash. */
-const nameOf = (line: string | undefined): string => /^ *(?:- |[^:]*: ?)/.exec(line ?? "")?.[0] ?? "";
+const getLinePrefix = (line: string | undefined): string => /^ *(?:- |[^:]*: ?)/.exec(line ?? "")?.[0] ?? "";

@@ -8,32 +8,35 @@ const reserved = new Set(["true", "false", "null", "yes", "no", "on", "off"]);
 
 /** The fields of a record as `name: value` lines, with nested ones indented. */
 export function toFieldLines(fields: Fields | null): FieldLine[] {
-  return fields === null ? [] : linesOf(fields, "");
+  return fields === null ? [] : toIndentedLines(fields, "");
 }
 
-function linesOf(fields: Fields, indent: string): FieldLine[] {
+function toIndentedLines(fields: Fields, indent: string): FieldLine[] {
   return Object.entries(fields).flatMap(([name, value]) => {
     const label = `${indent}${name}:`;
     if (isRecord(value) && Object.keys(value).length > 0) {
-      return [heading(label), ...linesOf(value, `${indent}  `)];
+      return [createHeading(label), ...toIndentedLines(value, `${indent}  `)];
     }
     if (Array.isArray(value) && value.some((item) => typeof item === "object" && item !== null)) {
-      return [heading(label), ...value.map((item) => line(`${indent}  - ${inFlow(item)}`))];
+      return [
+        createHeading(label),
+        ...value.map((item) => createLine(`${indent}  - ${formatInlineYaml(item)}`)),
+      ];
     }
-    return [line(`${label} ${inFlow(value)}`)];
+    return [createLine(`${label} ${formatInlineYaml(value)}`)];
   });
 }
 
-const line = (text: string): FieldLine => ({ text, heading: false });
-const heading = (text: string): FieldLine => ({ text, heading: true });
+const createLine = (text: string): FieldLine => ({ text, heading: false });
+const createHeading = (text: string): FieldLine => ({ text, heading: true });
 
-function inFlow(value: unknown): string {
+function formatInlineYaml(value: unknown): string {
   if (typeof value === "string")
     return plainText.test(value) && !reserved.has(value.toLowerCase()) ? value : JSON.stringify(value);
-  if (Array.isArray(value)) return `[${value.map(inFlow).join(", ")}]`;
+  if (Array.isArray(value)) return `[${value.map(formatInlineYaml).join(", ")}]`;
   if (isRecord(value)) {
     return `{${Object.entries(value)
-      .map(([name, inner]) => `${name}: ${inFlow(inner)}`)
+      .map(([name, inner]) => `${name}: ${formatInlineYaml(inner)}`)
       .join(", ")}}`;
   }
   return JSON.stringify(value) ?? "null";

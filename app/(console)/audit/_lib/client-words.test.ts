@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { clientWords } from "./client-words.ts";
+import { describeAuditClient } from "./client-words.ts";
 
-const web = (userAgent: string) => clientWords({ door: "action", userAgent });
+const web = (userAgent: string) => describeAuditClient({ door: "action", userAgent });
 
 describe("the words for a client", () => {
   it("name browser, version and system", () => {
@@ -32,17 +32,17 @@ describe("the words for a client", () => {
 
   it("label a request to a route as web for a browser, and as API for a program", () => {
     const firefox = "Mozilla/5.0 (X11; Linux x86_64; rv:141.0) Gecko/20100101 Firefox/141.0";
-    expect(clientWords({ door: "route", userAgent: firefox })).toBe("web, Firefox 141 on Linux");
-    expect(clientWords({ door: "route", userAgent: "curl/8.5.0" })).toBe("API, curl 8.5.0");
+    expect(describeAuditClient({ door: "route", userAgent: firefox })).toBe("web, Firefox 141 on Linux");
+    expect(describeAuditClient({ door: "route", userAgent: "curl/8.5.0" })).toBe("API, curl 8.5.0");
   });
 
   it("contain only the type of access without a user agent, and shorten unknown user agents", () => {
-    expect(clientWords({ door: "cli", userAgent: null })).toBe("command line");
-    expect(clientWords({ door: "route", userAgent: " " })).toBe("API");
-    expect(clientWords({ door: "route", userAgent: "x".repeat(500) })).toBe(`API, ${"x".repeat(60)}`);
+    expect(describeAuditClient({ door: "cli", userAgent: null })).toBe("command line");
+    expect(describeAuditClient({ door: "route", userAgent: " " })).toBe("API");
+    expect(describeAuditClient({ door: "route", userAgent: "x".repeat(500) })).toBe(`API, ${"x".repeat(60)}`);
   });
 
   it("show an unknown type of access unchanged", () => {
-    expect(clientWords({ door: "gateway", userAgent: null })).toBe("gateway");
+    expect(describeAuditClient({ door: "gateway", userAgent: null })).toBe("gateway");
   });
 });

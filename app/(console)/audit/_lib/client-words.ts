@@ -1,4 +1,4 @@
-import { browserOf } from "#app/_ui/text/browser-of.ts";
+import { parseBrowser } from "#app/_ui/text/browser-of.ts";
 import type { AuditEntry } from "#core/platform/audit/contract.ts";
 
 const entryPointWords: Record<string, string> = {
@@ -11,10 +11,10 @@ const entryPointWords: Record<string, string> = {
 const charsMax = 60;
 
 /** `web, Firefox 141 on Linux`, `API, curl 8.5.0`, `command line`: the entry point and program of an action. */
-export function clientWords({ door, userAgent }: Pick<AuditEntry, "door" | "userAgent">): string {
+export function describeAuditClient({ door, userAgent }: Pick<AuditEntry, "door" | "userAgent">): string {
   const way = entryPointWords[door] ?? door;
   if (userAgent === null || userAgent.trim() === "") return way;
-  const browser = browserOf(userAgent);
+  const browser = parseBrowser(userAgent);
   // Pages use the same routes as programs.
   if (browser !== null)
     return `${door === "route" ? "web" : way}, ${browser.name} ${browser.version}${browser.on}`;

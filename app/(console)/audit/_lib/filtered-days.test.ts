@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { createTimes } from "#app/_ui/text/times.ts";
-import { filteredDays } from "./filtered-days.ts";
+import { toReportDayRange } from "./filtered-days.ts";
 import { parseTime } from "./time-range.ts";
 
 it.each([
@@ -14,6 +14,6 @@ it.each([
 ])("with the time filter %s, a report has the days %j", (filter, days) => {
   const nowMs = Date.parse("2026-12-24T04:00:00Z");
   expect(
-    filteredDays(parseTime(filter, nowMs), "2026-02-10T09:00:00Z", createTimes("Europe/Berlin", nowMs)),
+    toReportDayRange(parseTime(filter, nowMs), "2026-02-10T09:00:00Z", createTimes("Europe/Berlin", nowMs)),
   ).toEqual(days);
 });

@@ -6,17 +6,17 @@ import { toUtcDayKey } from "#core/kernel/time-words.ts";
  * The days of the time filter for a report, without those before the installation. A report has UTC days. Whole days of
  * the page's zone keep their dates, so that a quarter stays that quarter.
  */
-export function filteredDays(
+export function toReportDayRange(
   filter: TimeRange | null,
   installedAt: string | null,
   times: Times,
 ): { from?: string; to?: string } {
   if (filter === null) return {};
-  const dayOf = (ms: number, backMs: number) =>
+  const toDayKey = (ms: number, backMs: number) =>
     (isDayStart(ms, times) ? times.dayKey : toUtcDayKey)(ms - backMs);
   const installed = toUtcDayKey(installedAt);
-  const to = filter.toMs === null ? "" : dayOf(filter.toMs, 1);
-  const asked = filter.fromMs === null ? "" : dayOf(filter.fromMs, 0);
-  const from = installed > asked && installed <= (to || installed) ? installed : asked;
+  const to = filter.toMs === null ? "" : toDayKey(filter.toMs, 1);
+  const requestedFrom = filter.fromMs === null ? "" : toDayKey(filter.fromMs, 0);
+  const from = installed > requestedFrom && installed <= (to || installed) ? installed : requestedFrom;
   return { ...(from === "" ? {} : { from }), ...(to === "" ? {} : { to }) };
 }

@@ -1,5 +1,5 @@
-import { fieldParam, numberParam, oneOf, textParam } from "#app/_client/url-params.ts";
-import { rangeInput } from "#app/_ui/text/time-range.ts";
+import { createEnumParam, fieldParam, numberParam, textParam } from "#app/_client/url-params.ts";
+import { toTimeRangeFilter } from "#app/_ui/text/time-range.ts";
 import type { AuditListInput, AuditOutcome, ExportInput } from "#core/platform/audit/contract.ts";
 import { actorKinds } from "#core/platform/audit/names.ts";
 import { parseTime } from "./time-range.ts";
@@ -19,9 +19,9 @@ export const urlParams = {
   cluster: textParam,
   actor: textParam,
   /** The type of actor: a user, a program with a token, or Snapkeep itself. */
-  kind: oneOf(actorKinds),
+  kind: createEnumParam(actorKinds),
   action: textParam,
-  outcome: oneOf(filterOutcomes),
+  outcome: createEnumParam(filterOutcomes),
   time: textParam,
   target: textParam,
   snapshot: textParam,
@@ -76,7 +76,7 @@ export function toFilterInput(filters: AuditFilters, nowMs: number): Omit<Export
     ...(filters.kind === null ? {} : { actorKind: filters.kind }),
     ...(filters.action === null ? {} : { action: filters.action }),
     ...(filters.outcome === null ? {} : { outcome: filters.outcome }),
-    ...rangeInput(range),
+    ...toTimeRangeFilter(range),
     ...(filters.target === null ? {} : { targetId: filters.target }),
     ...(filters.snapshot === null ? {} : { snapshotId: filters.snapshot }),
     ...(filters.correlation === null ? {} : { correlationId: filters.correlation }),

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { initialsOf } from "./initials.ts";
+import { toActorInitials } from "./initials.ts";
 
 it("an actor's initials have at most two letters", () => {
-  expect(["night-shift", "admin", "x", ""].map(initialsOf)).toEqual(["NS", "AD", "X", ""]);
+  expect(["night-shift", "admin", "x", ""].map(toActorInitials)).toEqual(["NS", "AD", "X", ""]);
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { AuditPage, AuditRow } from "#core/platform/audit/contract.ts";
 import { rowsPerPage } from "./filters.ts";
-import { newerPage, olderPage, pageWords, stepFrom } from "./pages.ts";
+import { describeAuditPage, findAdjacentEntry, getNewerPageCursor, getOlderPageCursor } from "./pages.ts";
 
 const row = (entry: number): AuditRow => ({
   entry,
@@ -49,14 +49,16 @@ const page = (change: Partial<AuditPage> = {}): AuditPage => ({
 
 describe("the previous and the next page", () => {
   it("don't exist at the ends of the list", () => {
-    expect(olderPage(page())).toBeUndefined();
-    expect(newerPage(page())).toBeUndefined();
+    expect(getOlderPageCursor(page())).toBeUndefined();
+    expect(getNewerPageCursor(page())).toBeUndefined();
   });
 
   it("are requested by cursor, except for the first page", () => {
-    expect(olderPage(page({ nextCursor: "n" }))).toEqual({ before: "n" });
-    expect(newerPage(page({ previousCursor: "p", offset: rowsPerPage }))).toBeNull();
-    expect(newerPage(page({ previousCursor: "p", offset: rowsPerPage + 1 }))).toEqual({ newer: "p" });
+    expect(getOlderPageCursor(page({ nextCursor: "n" }))).toEqual({ before: "n" });
+    expect(getNewerPageCursor(page({ previousCursor: "p", offset: rowsPerPage }))).toBeNull();
+    expect(getNewerPageCursor(page({ previousCursor: "p", offset: rowsPerPage + 1 }))).toEqual({
+      newer: "p",
+    });
   });
 });
 
@@ -64,35 +66,35 @@ describe("moving to the next or previous entry", () => {
   const beside = { previous: 19, next: 21 };
 
   it("follows the filtered list, not the whole log", () => {
-    expect(stepFrom(page(), 20, 1, beside)).toEqual({ entry: 10 });
-    expect(stepFrom(page(), 20, -1, beside)).toEqual({ entry: 30 });
+    expect(findAdjacentEntry(page(), 20, 1, beside)).toEqual({ entry: 10 });
+    expect(findAdjacentEntry(page(), 20, -1, beside)).toEqual({ entry: 30 });
   });
 
   it("continues on the adjacent page, and stops at the ends of the list", () => {
-    expect(stepFrom(page({ nextCursor: "n" }), 10, 1, beside)).toEqual({
+    expect(findAdjacentEntry(page({ nextCursor: "n" }), 10, 1, beside)).toEqual({
       cursor: { before: "n" },
       take: "first",
     });
-    expect(stepFrom(page({ previousCursor: "p", offset: 300 }), 30, -1, beside)).toEqual({
+    expect(findAdjacentEntry(page({ previousCursor: "p", offset: 300 }), 30, -1, beside)).toEqual({
       cursor: { newer: "p" },
       take: "last",
     });
-    expect(stepFrom(page(), 10, 1, beside)).toBeNull();
-    expect(stepFrom(page(), 30, -1, beside)).toBeNull();
+    expect(findAdjacentEntry(page(), 10, 1, beside)).toBeNull();
+    expect(findAdjacentEntry(page(), 30, -1, beside)).toBeNull();
   });
 
   it("goes to the neighbours in the log from an entry that isn't in the list", () => {
-    expect(stepFrom(page(), 25, 1, { previous: 24, next: 26 })).toEqual({ entry: 24 });
-    expect(stepFrom(page(), 25, -1, { previous: 24, next: null })).toBeNull();
-    expect(stepFrom(undefined, 25, -1, { previous: 24, next: 26 })).toEqual({ entry: 26 });
-    expect(stepFrom(undefined, 25, -1, undefined)).toBeNull();
+    expect(findAdjacentEntry(page(), 25, 1, { previous: 24, next: 26 })).toEqual({ entry: 24 });
+    expect(findAdjacentEntry(page(), 25, -1, { previous: 24, next: null })).toBeNull();
+    expect(findAdjacentEntry(undefined, 25, -1, { previous: 24, next: 26 })).toEqual({ entry: 26 });
+    expect(findAdjacentEntry(undefined, 25, -1, undefined)).toBeNull();
   });
 });
 
 it("the footer counts entries and rows separately", () => {
-  expect(pageWords(page(), 3)).toBe("3 entries");
-  expect(pageWords(page(), 2)).toMatch(
+  expect(describeAuditPage(page(), 3)).toBe("3 entries");
+  expect(describeAuditPage(page(), 2)).toMatch(
     /^3 entries, shown in 2 rows\. An action and its result share a row\.$/,
   );
-  expect(pageWords(page({ offset: 100, total: 312 }), 3)).toBe("101 to 103 of 312 entries");
+  expect(describeAuditPage(page({ offset: 100, total: 312 }), 3)).toBe("101 to 103 of 312 entries");
 });

@@ -6,7 +6,7 @@ import { rowsPerPage } from "./filters.ts";
 type Cursor = { before: string } | { newer: string } | null;
 
 /** The page with older rows, or undefined. */
-export function olderPage(page: AuditPage): Cursor | undefined {
+export function getOlderPageCursor(page: AuditPage): Cursor | undefined {
   return page.nextCursor === null ? undefined : { before: page.nextCursor };
 }
 
@@ -14,7 +14,7 @@ export function olderPage(page: AuditPage): Cursor | undefined {
  * The page with newer rows, or undefined. The newest page is requested without a cursor, because only then it is full
  * and updates.
  */
-export function newerPage(page: AuditPage): Cursor | undefined {
+export function getNewerPageCursor(page: AuditPage): Cursor | undefined {
   if (page.previousCursor === null) return undefined;
   return page.offset <= rowsPerPage ? null : { newer: page.previousCursor };
 }
@@ -25,7 +25,7 @@ export type EntryStep = { entry: number } | { cursor: Cursor; take: "first" | "l
  * The entry above (-1) or below (1): in the filtered list, on the next page, or, for an entry outside of the list, in
  * the whole log. null at the end.
  */
-export function stepFrom(
+export function findAdjacentEntry(
   page: AuditPage | undefined,
   entry: number,
   step: -1 | 1,
@@ -38,18 +38,18 @@ export function stepFrom(
   }
   const row = page.rows[index + step];
   if (row !== undefined) return { entry: row.entry };
-  const cursor = step === 1 ? olderPage(page) : newerPage(page);
+  const cursor = step === 1 ? getOlderPageCursor(page) : getNewerPageCursor(page);
   return cursor === undefined ? null : { cursor, take: step === 1 ? "first" : "last" };
 }
 
 /** Counts the rows that the user sees, and explains the numbers that they skip. */
-export function pageWords(page: AuditPage, shownRows: number): string {
-  if (shownRows === page.rows.length) return positionWords(page);
-  return `${positionWords(page)}, shown in ${pluralize(shownRows, "row")}. An action and its result share a row.`;
+export function describeAuditPage(page: AuditPage, shownRows: number): string {
+  if (shownRows === page.rows.length) return describePageRange(page);
+  return `${describePageRange(page)}, shown in ${pluralize(shownRows, "row")}. An action and its result share a row.`;
 }
 
 /** Counting has a limit. After it, the position of an entry is unknown, too. */
-function positionWords({ offset, rows, total, totalIsExact }: AuditPage): string {
+function describePageRange({ offset, rows, total, totalIsExact }: AuditPage): string {
   const entries = pluralize(rows.length, "entry", "entries");
   if (totalIsExact && rows.length === total) return entries;
   if (!totalIsExact && offset >= total) return `${entries} after the first ${formatNumber(total)}`;

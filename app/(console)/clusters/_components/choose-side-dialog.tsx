@@ -6,7 +6,7 @@ import { formatAndList } from "#core/kernel/words.ts";
 import type { AddressSide, ClusterView } from "#core/platform/clusters/contract.ts";
 import { describeAddressServers } from "#core/platform/clusters/names.ts";
 import { updateCluster } from "../actions.ts";
-import { draftOf, toInput } from "./cluster-draft.ts";
+import { toClusterDraft, toInput } from "./cluster-draft.ts";
 import { fetchCluster } from "./fetch-cluster.ts";
 
 type Props = { cluster: ClusterView; side: AddressSide; opened: boolean; onClose: () => void };
@@ -16,7 +16,7 @@ export function ChooseSideDialog({ cluster, side, ...common }: Props) {
   const { addresses } = side;
   const act = useAction(
     async () =>
-      updateCluster({ ...toInput(draftOf(await fetchCluster(cluster))), addresses, id: cluster.id }),
+      updateCluster({ ...toInput(toClusterDraft(await fetchCluster(cluster))), addresses, id: cluster.id }),
     (output) => {
       sayIfWaiting(output);
       common.onClose();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { draftOf, newDraft, testInputOf, toInput } from "./cluster-draft.ts";
+import { newDraft, toClusterDraft, toInput, toSavedClusterTestInput } from "./cluster-draft.ts";
 
 const saved = {
   id: "c-1",
@@ -26,15 +26,15 @@ const saved = {
 
 describe("a cluster's draft", () => {
   it("leaves a stored token out, so that saving other fields keeps it", () => {
-    expect(toInput(draftOf(saved))).not.toHaveProperty("token");
+    expect(toInput(toClusterDraft(saved))).not.toHaveProperty("token");
   });
   it("leaves out the password of a gateway as well", () => {
-    expect(toInput(draftOf(saved))).not.toHaveProperty("httpAuth");
-    expect(toInput({ ...draftOf(saved), httpAuth: { act: "remove" } }).httpAuth).toBe("");
+    expect(toInput(toClusterDraft(saved))).not.toHaveProperty("httpAuth");
+    expect(toInput({ ...toClusterDraft(saved), httpAuth: { act: "remove" } }).httpAuth).toBe("");
   });
   it("sends an empty token only when it is to be removed", () => {
-    expect(toInput({ ...draftOf(saved), token: { act: "remove" } }).token).toBe("");
-    expect(toInput({ ...draftOf(saved), token: { act: "replace", value: "t" } }).token).toBe("t");
+    expect(toInput({ ...toClusterDraft(saved), token: { act: "remove" } }).token).toBe("");
+    expect(toInput({ ...toClusterDraft(saved), token: { act: "replace", value: "t" } }).token).toBe("t");
   });
   it("splits addresses at lines and commas, keeps their order and skips empty ones", () => {
     expect(toInput({ ...newDraft(), addresses: " a:8500 \n\n b:8500, c:8500\n" }).addresses).toEqual([
@@ -44,11 +44,11 @@ describe("a cluster's draft", () => {
     ]);
   });
   it("keeps the policy of a saved cluster, and needs no approvals in a new one", () => {
-    expect(toInput(draftOf(saved)).restoreApproval).toBe("second-person");
+    expect(toInput(toClusterDraft(saved)).restoreApproval).toBe("second-person");
     expect(toInput(newDraft()).restoreApproval).toBe("none");
   });
   it("tests a saved cluster with its stored secrets", () => {
-    const input = testInputOf({ ...saved, hasToken: false });
+    const input = toSavedClusterTestInput({ ...saved, hasToken: false });
     expect(input.id).toBe("c-1");
     expect(input).not.toHaveProperty("token");
   });

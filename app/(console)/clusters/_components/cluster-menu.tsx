@@ -22,14 +22,24 @@ export function ClusterMenu({ cluster, health, onAct }: Props) {
   const refusal = can.allowed ? null : can.reason;
   const editReason = refusal ?? cluster.fixed ?? null;
   const removeReason = editReason ?? (cluster.source === "environment" ? fromEnvironment : null);
-  const act = (name: "edit" | "remove" | "test") => () => onAct({ act: name, cluster });
+  const createActionHandler = (name: "edit" | "remove" | "test") => () => onAct({ act: name, cluster });
   const unlisted = health.filter(({ isListed }) => !isListed);
   return (
     <ActionMenu
       label={`Actions for ${cluster.name}`}
       actions={[
-        { label: "Test connection", icon: IconPlugConnected, onSelect: act("test"), disabledReason: refusal },
-        { label: "Edit…", icon: IconPencil, onSelect: act("edit"), disabledReason: editReason },
+        {
+          label: "Test connection",
+          icon: IconPlugConnected,
+          onSelect: createActionHandler("test"),
+          disabledReason: refusal,
+        },
+        {
+          label: "Edit…",
+          icon: IconPencil,
+          onSelect: createActionHandler("edit"),
+          disabledReason: editReason,
+        },
         ...unlisted.map(({ datacenter }) => ({
           label: `Remove datacenter ${datacenter}…`,
           icon: IconTrash,
@@ -40,7 +50,7 @@ export function ClusterMenu({ cluster, health, onAct }: Props) {
         {
           label: "Remove…",
           icon: IconTrash,
-          onSelect: act("remove"),
+          onSelect: createActionHandler("remove"),
           disabledReason: removeReason,
           danger: true,
           rule: true,

@@ -15,9 +15,9 @@ type Act = (act: ClusterAct) => void;
 
 type Row = ClusterView & { health: readonly DatacenterHealth[]; isLoading: boolean };
 
-const versionOf = ({ health }: Row): string | null =>
+const findConsulVersion = ({ health }: Row): string | null =>
   health.find((each) => each.consulVersion !== null)?.consulVersion ?? null;
-const textOf = ({ name, addresses, health }: Row): string =>
+const toSearchText = ({ name, addresses, health }: Row): string =>
   [name, ...addresses, ...health.map(({ datacenter }) => datacenter)].join(" ");
 
 const columns: readonly Column<Row>[] = [
@@ -38,7 +38,7 @@ const columns: readonly Column<Row>[] = [
     phone: "value",
     cell: ({ addresses }) => <Addresses addresses={addresses} />,
   },
-  { head: "Consul", cell: versionOf, sortBy: versionOf },
+  { head: "Consul", cell: findConsulVersion, sortBy: findConsulVersion },
   { head: "TLS", cell: (row) => <TlsText cluster={row} /> },
   { head: "Token", className: "t2", cell: ({ hasToken }) => (hasToken ? "stored" : "none") },
   {
@@ -63,7 +63,7 @@ export function ClusterTable({ clusters, onAct }: { clusters: readonly ClusterVi
       columns={columns}
       rows={rows}
       rowKey={({ id }) => id}
-      filter={{ label: "Filter clusters", text: textOf }}
+      filter={{ label: "Filter clusters", text: toSearchText }}
       actions={({ health, isLoading: _, ...cluster }) => (
         <ClusterMenu cluster={cluster} health={health} onAct={onAct} />
       )}
@@ -110,10 +110,10 @@ const isFine = ({ state, movedAddress }: DatacenterHealth): boolean =>
 function Datacenters({ health, isInDoubt }: { health: readonly DatacenterHealth[]; isInDoubt: boolean }) {
   if (health.length === 0) return <span className="t3">{unknownText}</span>;
   const more = health.length - datacentersShown;
-  const shown = more > 0 ? [...health].sort((a, b) => Number(isFine(a)) - Number(isFine(b))) : health;
+  const orderedHealth = more > 0 ? [...health].sort((a, b) => Number(isFine(a)) - Number(isFine(b))) : health;
   return (
     <span className="row" style={{ gap: "0 12px", flexWrap: "wrap" }}>
-      {shown.slice(0, datacentersShown).map((each) => (
+      {orderedHealth.slice(0, datacentersShown).map((each) => (
         <DatacenterState key={each.datacenter} health={each} isInDoubt={isInDoubt} />
       ))}
       {more > 0 && (

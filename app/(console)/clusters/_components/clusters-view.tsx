@@ -43,9 +43,9 @@ type Shown = { open: Open; opened: boolean; times: number };
 /** All clusters and their connections. */
 export function ClustersView() {
   const clusters = useQuery(clustersQuery);
-  const [shown, setShown] = useState<Shown | null>(null);
+  const [lastDialog, setShown] = useState<Shown | null>(null);
   const setOpen = (open: Open) => setShown((was) => ({ open, opened: true, times: (was?.times ?? 0) + 1 }));
-  useReturnFocus(shown?.opened ?? false);
+  useReturnFocus(lastDialog?.opened ?? false);
   const close = () => setShown((was) => (was === null ? null : { ...was, opened: false }));
   const add = <AddButton onAdd={() => setOpen({ act: "add", cluster: null })} />;
   const rows = clusters.data?.clusters;
@@ -83,7 +83,9 @@ export function ClustersView() {
           {rows !== undefined && rows.length > 0 && <ClusterTable clusters={rows} onAct={setOpen} />}
         </Panel>
       )}
-      <Suspense>{shown !== null && <OpenDialog key={shown.times} shown={shown} onClose={close} />}</Suspense>
+      <Suspense>
+        {lastDialog !== null && <OpenDialog key={lastDialog.times} shown={lastDialog} onClose={close} />}
+      </Suspense>
     </>
   );
 }

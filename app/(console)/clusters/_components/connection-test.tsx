@@ -29,7 +29,7 @@ export function ConnectionTest({ report, pending, error, onTest, outdated = fals
         flush={report === undefined && !pending}
         actions={
           <>
-            <span className="t3 fs12">{headText(report, pending, outdated)}</span>
+            <span className="t3 fs12">{describeTestStatus(report, pending, outdated)}</span>
             <Button variant="ghost" size="xs" onClick={onTest} loading={pending}>
               {report === undefined ? "Test" : "Test again"}
             </Button>
@@ -47,7 +47,11 @@ export function ConnectionTest({ report, pending, error, onTest, outdated = fals
   );
 }
 
-function headText(report: ConnectionReport | undefined, pending: boolean, outdated: boolean): ReactNode {
+function describeTestStatus(
+  report: ConnectionReport | undefined,
+  pending: boolean,
+  outdated: boolean,
+): ReactNode {
   if (pending) return "connecting to Consul";
   if (report === undefined) return null;
   return outdated ? "ran before your last change" : formatDuration(report.durationMs);

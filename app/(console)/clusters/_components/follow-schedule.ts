@@ -1,8 +1,12 @@
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { updateCluster } from "../actions.ts";
-import { draftOf, toInput } from "./cluster-draft.ts";
+import { toClusterDraft, toInput } from "./cluster-draft.ts";
 import { fetchCluster } from "./fetch-cluster.ts";
 
 /** Lets the objective of a cluster follow its schedules, and keeps its other settings. */
 export const followSchedule = async (cluster: Pick<ClusterView, "id" | "name">) =>
-  updateCluster({ ...toInput(draftOf(await fetchCluster(cluster))), objectiveFollows: true, id: cluster.id });
+  updateCluster({
+    ...toInput(toClusterDraft(await fetchCluster(cluster))),
+    objectiveFollows: true,
+    id: cluster.id,
+  });

@@ -6,7 +6,7 @@ import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatObjective } from "#app/_ui/text/format.ts";
 import type { ClusterDraft } from "./cluster-draft.ts";
-import { unmetObjective } from "./unmet-objective.ts";
+import { describeUnmetRpo } from "./unmet-objective.ts";
 
 const presets = [60, 6 * 60, 24 * 60, 7 * 24 * 60] as const;
 const minutesMin = 5;
@@ -23,8 +23,8 @@ type Props = {
 export function ObjectiveField(props: Props) {
   const { clusterId, draft, onChange } = props;
   const datacenters = useQuery(datacentersQuery).data?.datacenters ?? [];
-  const its = datacenters.filter((dc) => dc.clusterId === clusterId);
-  const unmet = draft.objectiveFollows ? null : unmetObjective(its, draft.objectiveMinutes);
+  const clusterDatacenters = datacenters.filter((dc) => dc.clusterId === clusterId);
+  const unmet = draft.objectiveFollows ? null : describeUnmetRpo(clusterDatacenters, draft.objectiveMinutes);
   return (
     <>
       <Switch

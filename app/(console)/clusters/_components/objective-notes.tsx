@@ -5,7 +5,7 @@ import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
-import { unmetObjective } from "./unmet-objective.ts";
+import { describeUnmetRpo } from "./unmet-objective.ts";
 
 const ObjectiveNote = lazy(() =>
   import("./objective-note.tsx").then((module) => ({ default: module.ObjectiveNote })),
@@ -16,12 +16,14 @@ const notesMax = 3;
 
 /** The clusters whose schedules can't meet their objective. @param dc limits it to this datacenter. */
 export function ObjectiveNotes({ dc }: { dc?: Datacenter }) {
-  const all = useQuery(datacentersQuery).data?.datacenters ?? [];
-  const wanted = all.filter((one) => dc === undefined || toScopeKey(one) === toScopeKey(dc));
-  const groups = groupBy(wanted, (one) => `${one.clusterId} ${one.objectiveMinutes}`);
-  const notes = [...groups].flatMap(([key, its]) => {
-    const [first] = its;
-    const unmet = first && unmetObjective(its, first.objectiveMinutes);
+  const datacenters = useQuery(datacentersQuery).data?.datacenters ?? [];
+  const wanted = datacenters.filter(
+    (datacenter) => dc === undefined || toScopeKey(datacenter) === toScopeKey(dc),
+  );
+  const groups = groupBy(wanted, (datacenter) => `${datacenter.clusterId} ${datacenter.objectiveMinutes}`);
+  const notes = [...groups].flatMap(([key, groupDatacenters]) => {
+    const [first] = groupDatacenters;
+    const unmet = first && describeUnmetRpo(groupDatacenters, first.objectiveMinutes);
     return unmet
       ? [
           <LazyContent key={key}>

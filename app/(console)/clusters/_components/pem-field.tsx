@@ -46,7 +46,7 @@ export function PemField({ label, value, onChange, hint, error }: Props) {
       />
     );
   }
-  const shown = value === "" ? null : (fileName ?? "Certificate stored");
+  const fileLabel = value === "" ? null : (fileName ?? "Certificate stored");
   return (
     <Input.Wrapper
       label={label}
@@ -57,8 +57,8 @@ export function PemField({ label, value, onChange, hint, error }: Props) {
     >
       <fieldset className={css.secret} aria-labelledby={id}>
         <IconFileCertificate size={14} className="t3" aria-hidden />
-        <span className={shown === null ? "grow trunc t3" : "grow trunc"}>{shown ?? "None"}</span>
-        {shown === null ? (
+        <span className={fileLabel === null ? "grow trunc t3" : "grow trunc"}>{fileLabel ?? "None"}</span>
+        {fileLabel === null ? (
           <>
             <Button size="xs" variant="ghost" onClick={() => file.current?.click()}>
               Choose…

@@ -8,13 +8,13 @@ type Props = { cluster: ClusterView; opened: boolean; onClose: () => void };
 export function RemoveClusterDialog({ cluster, ...common }: Props) {
   return (
     <RemoveDialog what={cluster.name} remove={() => removeCluster({ id: cluster.id })} {...common}>
-      Deletes {forgotten(cluster)} from Snapkeep and stops backing it up. Nothing changes in Consul. Existing
-      snapshots are kept and can still be downloaded.
+      Deletes {describeRemovedSettings(cluster)} from Snapkeep and stops backing it up. Nothing changes in
+      Consul. Existing snapshots are kept and can still be downloaded.
     </RemoveDialog>
   );
 }
 
-function forgotten(cluster: ClusterView): string {
+function describeRemovedSettings(cluster: ClusterView): string {
   if (cluster.hasToken && cluster.hasClientKey) return "its addresses, token and client key";
   if (cluster.hasToken) return "its addresses and token";
   return cluster.hasClientKey ? "its addresses and client key" : "its addresses";

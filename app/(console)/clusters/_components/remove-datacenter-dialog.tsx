@@ -1,5 +1,5 @@
 "use client";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { RemoveDialog } from "#app/_ui/dialogs/remove-dialog.tsx";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { removeDatacenter } from "../actions.ts";
@@ -10,7 +10,11 @@ type Props = { cluster: ClusterView; datacenter: string; opened: boolean; onClos
 export function RemoveDatacenterDialog({ cluster, datacenter, ...common }: Props) {
   const dc = { clusterId: cluster.id, datacenter };
   return (
-    <RemoveDialog what={`datacenter ${datacenterLabel(dc)}`} remove={() => removeDatacenter(dc)} {...common}>
+    <RemoveDialog
+      what={`datacenter ${formatDatacenterLabel(dc)}`}
+      remove={() => removeDatacenter(dc)}
+      {...common}
+    >
       Consul no longer lists this datacenter. Removing it stops its scheduled snapshots and alerts until
       Consul lists it again. Existing snapshots are kept and can still be downloaded.
     </RemoveDialog>

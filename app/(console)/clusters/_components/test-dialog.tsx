@@ -2,7 +2,7 @@
 import { Modal } from "@mantine/core";
 import { useEffect } from "react";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
-import { testInputOf } from "./cluster-draft.ts";
+import { toSavedClusterTestInput } from "./cluster-draft.ts";
 import { ConnectionTest } from "./connection-test.tsx";
 import { useConnectionTest } from "./use-connection-test.ts";
 
@@ -12,7 +12,7 @@ type Props = { cluster: ClusterView; opened: boolean; onClose: () => void };
 export function TestDialog({ cluster, opened, onClose }: Props) {
   const { run, report, pending, error } = useConnectionTest();
   useEffect(() => {
-    run(testInputOf(cluster)).catch(() => undefined);
+    run(toSavedClusterTestInput(cluster)).catch(() => undefined);
   }, [run, cluster]);
   return (
     <Modal opened={opened} onClose={onClose} title={`Test ${cluster.name}`}>
@@ -20,7 +20,7 @@ export function TestDialog({ cluster, opened, onClose }: Props) {
         report={report}
         pending={pending}
         error={error}
-        onTest={() => void run(testInputOf(cluster)).catch(() => undefined)}
+        onTest={() => void run(toSavedClusterTestInput(cluster)).catch(() => undefined)}
       />
     </Modal>
   );

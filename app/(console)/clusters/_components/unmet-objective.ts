@@ -1,4 +1,4 @@
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { formatObjective } from "#app/_ui/text/format.ts";
 import { formatShortList } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
@@ -7,13 +7,16 @@ type Scheduled = Pick<DatacenterHealth, "datacenter" | "scheduleGapMinutes"> & {
 export type UnmetObjective = { title: string; text: string };
 
 /** Says which of these datacenters get snapshots too rarely for an objective, or returns null. */
-export function unmetObjective(all: readonly Scheduled[], objectiveMinutes: number): UnmetObjective | null {
-  const gapOf = ({ scheduleGapMinutes = 0 }: Scheduled) => scheduleGapMinutes;
-  const late = all.filter((dc) => gapOf(dc) > objectiveMinutes);
+export function describeUnmetRpo(
+  datacenters: readonly Scheduled[],
+  objectiveMinutes: number,
+): UnmetObjective | null {
+  const getGapMinutes = ({ scheduleGapMinutes = 0 }: Scheduled) => scheduleGapMinutes;
+  const late = datacenters.filter((dc) => getGapMinutes(dc) > objectiveMinutes);
   if (late.length === 0) return null;
-  const names = formatShortList(late.map(datacenterLabel));
+  const names = formatShortList(late.map(formatDatacenterLabel));
   return {
     title: `The schedule for ${names} can't meet the RPO of ${formatObjective(objectiveMinutes)}.`,
-    text: `Runs are up to ${formatObjective(Math.max(...late.map(gapOf)))} apart.`,
+    text: `Runs are up to ${formatObjective(Math.max(...late.map(getGapMinutes)))} apart.`,
   };
 }

@@ -6,14 +6,16 @@ import { useAction } from "#app/_client/use-action.ts";
 import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
 import type { ClusterView, ConnectionReport } from "#core/platform/clusters/contract.ts";
 import { createCluster, updateCluster } from "../actions.ts";
-import { type ClusterDraft, draftOf, newDraft, toInput, toTestInput } from "./cluster-draft.ts";
+import { type ClusterDraft, newDraft, toClusterDraft, toInput, toTestInput } from "./cluster-draft.ts";
 import type { FieldErrors } from "./cluster-fields.tsx";
 import { useClusterConflictCheck } from "./use-cluster-conflict-check.ts";
-import { keyOfInput, useConnectionTest } from "./use-connection-test.ts";
+import { serializeTestInput, useConnectionTest } from "./use-connection-test.ts";
 
 /** The state of the form, its test and its save, for the dialog and for the first run. */
 export function useClusterForm(opened: ClusterView | null, onSaved: (cluster: ClusterView) => void) {
-  const [draft, setDraft] = useState<ClusterDraft>(() => (opened === null ? newDraft() : draftOf(opened)));
+  const [draft, setDraft] = useState<ClusterDraft>(() =>
+    opened === null ? newDraft() : toClusterDraft(opened),
+  );
   const { saved, assertUnchanged } = useClusterConflictCheck(opened, draft, setDraft);
   const testing = useConnectionTest();
   const save = useAction(
@@ -28,7 +30,7 @@ export function useClusterForm(opened: ClusterView | null, onSaved: (cluster: Cl
     assertUnchanged,
   );
   const input = toTestInput(draft, saved?.id ?? null);
-  const outdated = testing.testedKey !== undefined && testing.testedKey !== keyOfInput(input);
+  const outdated = testing.testedKey !== undefined && testing.testedKey !== serializeTestInput(input);
   const tested = testing.report !== undefined && !outdated;
   const test = () => testing.run(input).catch(() => null);
   /** Tests the connection first. After a failed test, a second click still saves it. */
@@ -45,8 +47,8 @@ export function useClusterForm(opened: ClusterView | null, onSaved: (cluster: Cl
     submit,
     save: () => save.mutate(),
     saving: save.isPending,
-    saveError: fieldOf(save.error) === null ? save.error : null,
-    fieldErrors: fieldErrorsOf(save.error ?? testing.error),
+    saveError: getErrorField(save.error) === null ? save.error : null,
+    fieldErrors: toFieldErrors(save.error ?? testing.error),
     /** The current settings were tested and failed. */
     failed: tested && !isFine(testing.report),
   };
@@ -59,12 +61,12 @@ const isFine = (report: ConnectionReport | null | undefined): boolean =>
     ({ name, result }) => result === "pass" || (name !== "address" && name !== "datacenters"),
   );
 
-function fieldOf(error: unknown): string | null {
+function getErrorField(error: unknown): string | null {
   // `addresses.0` is about the field `addresses`.
   return error instanceof ApiError && error.field !== undefined ? (error.field.split(".")[0] ?? null) : null;
 }
 
-function fieldErrorsOf(error: unknown): FieldErrors {
-  const field = fieldOf(error);
+function toFieldErrors(error: unknown): FieldErrors {
+  const field = getErrorField(error);
   return field === null || !(error instanceof Error) ? {} : { [field]: error.message };
 }

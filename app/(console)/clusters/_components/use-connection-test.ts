@@ -1,6 +1,6 @@
 "use client";
 import { useMutation } from "@tanstack/react-query";
-import { unwrapped } from "#app/_client/action-result.ts";
+import { unwrapAsync } from "#app/_client/action-result.ts";
 import type { ConnectionReport, TestConnectionInput } from "#core/platform/clusters/contract.ts";
 import { testConnection } from "../actions.ts";
 
@@ -13,17 +13,17 @@ export type ConnectionTesting = {
   run: (input: TestConnectionInput) => Promise<ConnectionReport>;
 };
 
-export function keyOfInput(input: TestConnectionInput): string {
+export function serializeTestInput(input: TestConnectionInput): string {
   return JSON.stringify(input);
 }
 
 export function useConnectionTest(): ConnectionTesting {
   const test = useMutation({
-    mutationFn: (input: TestConnectionInput) => unwrapped(testConnection(input)),
+    mutationFn: (input: TestConnectionInput) => unwrapAsync(testConnection(input)),
   });
   return {
     report: test.data,
-    testedKey: test.variables === undefined ? undefined : keyOfInput(test.variables),
+    testedKey: test.variables === undefined ? undefined : serializeTestInput(test.variables),
     pending: test.isPending,
     error: test.error,
     run: test.mutateAsync,

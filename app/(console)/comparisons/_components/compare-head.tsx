@@ -11,7 +11,7 @@ import {
 } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
 import { lazy } from "react";
-import { unwrapped } from "#app/_client/action-result.ts";
+import { unwrapAsync } from "#app/_client/action-result.ts";
 import { startDownload } from "#app/_client/start-download.ts";
 import { useCanAll } from "#app/_client/use-can-all.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
@@ -186,7 +186,7 @@ function RestoreButton({ restore, unusable }: { restore: Restore; unusable: stri
 /** Requests a ticket and then starts a normal browser download. */
 function useExport() {
   return useMutation({
-    mutationFn: (id: string) => unwrapped(exportComparison({ id })),
+    mutationFn: (id: string) => unwrapAsync(exportComparison({ id })),
     onSuccess: startDownload,
     onError: sayFailed("Could not start the export"),
   });

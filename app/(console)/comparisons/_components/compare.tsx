@@ -8,8 +8,14 @@ import { pageFill } from "#app/_ui/layout/page-fill.ts";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
-import { type ChangeParams, type CompareParams, compareParams, live, pairOf } from "../_lib/params.ts";
+import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
+import {
+  type ChangeParams,
+  type CompareParams,
+  compareParams,
+  createCompareParams,
+  live,
+} from "../_lib/params.ts";
 import css from "./compare.module.css";
 import { CompareHead } from "./compare-head.tsx";
 import { DifferencesPanel } from "./panel/differences-panel.tsx";
@@ -42,7 +48,7 @@ export function Compare() {
   const state = useComparison(params, setId);
   const differences = useDifferences(state.comparison, params);
   const restore = useRestore(differences);
-  const pick = (a: string | null, b: string | null) => change(pairOf(a, b), "push");
+  const pick = (a: string | null, b: string | null) => change(createCompareParams(a, b), "push");
   const again = () => {
     state.retry();
     // The live cluster at another time is another comparison.
@@ -55,7 +61,7 @@ export function Compare() {
       <Crumbs
         items={[
           { label: "Snapshots", href: "/snapshots" },
-          ...(named ? [{ label: datacenterOf(named) }] : []),
+          ...(named ? [{ label: formatSnapshotDatacenter(named) }] : []),
           { label: name },
         ]}
       />

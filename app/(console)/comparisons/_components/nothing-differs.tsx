@@ -9,7 +9,7 @@ import { Time } from "#app/_ui/text/time.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { churnText } from "../_lib/kinds.ts";
-import { earlierQueries } from "../_lib/listed.ts";
+import { buildEarlierSnapshotQueries } from "../_lib/listed.ts";
 import type { ChangeParams } from "../_lib/params.ts";
 
 type Props = { comparison: Comparison /** The amount of churn. */; hidden: number; onChange: ChangeParams };
@@ -47,7 +47,7 @@ export function NothingDiffers({ comparison, hidden, onChange }: Props) {
 }
 
 function Earlier({ comparison, onPick }: { comparison: Comparison; onPick: (id: string) => void }) {
-  const earlier = earlierQueries(comparison);
+  const earlier = buildEarlierSnapshotQueries(comparison);
   const lists = useQueries({
     queries: earlier.map(({ query }) => ({ ...query, refetchInterval: false as const })),
   });

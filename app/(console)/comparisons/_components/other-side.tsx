@@ -16,8 +16,8 @@ import { Ago, useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { live } from "../_lib/params.ts";
-import { type Side, sideFacts, sideName, toSide } from "../_lib/side-words.ts";
-import { othersQuery } from "../queries.ts";
+import { describeSideDetails, formatSideName, type Side, toSide } from "../_lib/side-words.ts";
+import { otherSideSnapshotsQuery } from "../queries.ts";
 
 type Props = {
   a: string | null;
@@ -33,7 +33,7 @@ export function OtherSide({ a, b, known, onPick }: Props) {
   const times = useTimes();
   const chosen = a ?? b;
   const list = useQuery({
-    ...othersQuery(known),
+    ...otherSideSnapshotsQuery(known),
     enabled: known !== null,
   });
   const rows = (list.data?.rows ?? []).filter((row) => row.id !== chosen && isRestorable(row));
@@ -46,7 +46,7 @@ export function OtherSide({ a, b, known, onPick }: Props) {
     <Panel>
       <PanelHeader
         title="Compare with"
-        {...(known === null ? {} : { sub: `${sideName(known, times)} is selected` })}
+        {...(known === null ? {} : { sub: `${formatSideName(known, times)} is selected` })}
         actions={a !== null && <LiveButton known={known} onClick={() => onPick(a, live)} />}
       />
       {list.data === undefined && <SkeletonList rows={6} />}
@@ -97,11 +97,11 @@ const columnsOf = (times: Times): Column<SnapshotRow>[] => [
     className: "tn",
     cell: (row) => (
       <>
-        <b className="med">{sideName(toSide(row), times)}</b>{" "}
+        <b className="med">{formatSideName(toSide(row), times)}</b>{" "}
         <Ago at={row.takenAt} className="t3" suffix=" ago" />
       </>
     ),
   },
   { head: "Raft index", numeric: true, phone: "hidden", cell: ({ raftIndex }) => formatNumber(raftIndex) },
-  { head: "Details", className: "t3 fs12", phone: "hidden", cell: (row) => sideFacts(toSide(row)) },
+  { head: "Details", className: "t3 fs12", phone: "hidden", cell: (row) => describeSideDetails(toSide(row)) },
 ];

@@ -5,7 +5,7 @@ import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { type Phase, Phases } from "#app/_ui/status/phases.tsx";
 import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { RemoteArchiveNote } from "#app/_ui/status/remote-archive-note.tsx";
-import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
+import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { Ago } from "#app/_ui/text/time.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import classes from "./compare.module.css";
@@ -34,7 +34,7 @@ function phasesOf(comparison: Comparison): Phase[] {
   if (comparison.b.snapshotId === null) {
     phases.push({
       key: "taking",
-      what: `Taking a snapshot of ${datacenterOf(comparison.b)}`,
+      what: `Taking a snapshot of ${formatSnapshotDatacenter(comparison.b)}`,
       state: taking ? "run" : "done",
       icon: IconCamera,
       ...(taking ? progressOf(comparison, "Taking") : {}),

@@ -1,6 +1,6 @@
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Note } from "#app/_ui/status/note.tsx";
-import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
+import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { describeSnapshot, type Side } from "../_lib/side-words.ts";
@@ -24,12 +24,13 @@ export function SideNotes({ state, target }: { state: ComparisonState; target: D
       <Unsound side={b} />
       {areApart && (
         <Note tone="warn" title="Different datacenters.">
-          Expect many differences between {a.datacenter === null ? "the uploaded file" : datacenterOf(a)} and{" "}
-          {b.datacenter === null ? "the uploaded file" : datacenterOf(b)}.
+          Expect many differences between{" "}
+          {a.datacenter === null ? "the uploaded file" : formatSnapshotDatacenter(a)} and{" "}
+          {b.datacenter === null ? "the uploaded file" : formatSnapshotDatacenter(b)}.
         </Note>
       )}
       {target !== null && toScopeKey(target) !== toScopeKey(b) && (
-        <Note tone="warn" title={`This list doesn't show the values in ${datacenterLabel(target)}.`}>
+        <Note tone="warn" title={`This list doesn't show the values in ${formatDatacenterLabel(target)}.`}>
           The plan shows what the restore changes there.
         </Note>
       )}

@@ -4,20 +4,20 @@ import { useDebouncedValue } from "@mantine/hooks";
 import { IconBroadcast, IconCheck } from "@tabler/icons-react";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { isKept, isRestorable } from "#app/_client/snapshot-facts.ts";
 import { snapshotListQuery } from "#app/_client/snapshot-queries.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import popup from "#app/_ui/popups/popup.module.css";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
-import { snapshotState, stateSpec } from "#app/_ui/status/states.ts";
+import { getStateSpec, toSnapshotStateName } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { live as liveChoice } from "../_lib/params.ts";
-import { type Side, sideFacts, sideName, toSide } from "../_lib/side-words.ts";
-import { sameDatacenter } from "../queries.ts";
+import { describeSideDetails, formatSideName, type Side, toSide } from "../_lib/side-words.ts";
+import { toSameDatacenterFilter } from "../queries.ts";
 import classes from "./side-picker.module.css";
 
 type Props = {
@@ -37,7 +37,7 @@ export function SidePicker({ name, chosen, other, liveDc, onPick }: Props) {
   const [text, setText] = useState("");
   const [all, setAll] = useState(false);
   const [q] = useDebouncedValue(text.trim(), pauseMs);
-  const within = sameDatacenter(all ? null : other);
+  const within = toSameDatacenterFilter(all ? null : other);
   // Times are searched among the latest snapshots, because the server only searches notes, IDs and indexes.
   const isTime = /^\d{1,2}:\d{0,2}|^\d{1,2} [A-Za-z]{3}/.test(q);
   const list = useQuery({
@@ -50,7 +50,8 @@ export function SidePicker({ name, chosen, other, liveDc, onPick }: Props) {
   });
   const times = useTimes();
   const rows = (list.data?.rows ?? []).filter(
-    (row) => isKept(row) && (!isTime || sideName(toSide(row), times).toLowerCase().includes(q.toLowerCase())),
+    (row) =>
+      isKept(row) && (!isTime || formatSideName(toSide(row), times).toLowerCase().includes(q.toLowerCase())),
   );
   // The field is rendered after its popup, which therefore can't focus it.
   const field = useRef<HTMLInputElement>(null);
@@ -108,7 +109,7 @@ function Choice({ row, checked, taken, onPick }: ChoiceProps) {
     ? "already selected"
     : isRestorable(row)
       ? null
-      : stateSpec(snapshotState(row)).word.toLowerCase();
+      : getStateSpec(toSnapshotStateName(row)).word.toLowerCase();
   return (
     <button
       type="button"
@@ -119,15 +120,15 @@ function Choice({ row, checked, taken, onPick }: ChoiceProps) {
       data-popup-item
       onClick={() => why === null && onPick(row.id)}
     >
-      <StateIcon state={snapshotState(row)} label={stateSpec(snapshotState(row)).word} />
+      <StateIcon state={toSnapshotStateName(row)} label={getStateSpec(toSnapshotStateName(row)).word} />
       <span className="stack grow">
         <span className={classes.first}>
-          <span className="med trunc">{sideName(side, times)}</span>
+          <span className="med trunc">{formatSideName(side, times)}</span>
           <span className="t3 fs12 tn nowrap">
             {why ?? (row.raftIndex === null ? "" : `index ${formatNumber(row.raftIndex)}`)}
           </span>
         </span>
-        <span className="fs12 t3 trunc">{sideFacts(side)}</span>
+        <span className="fs12 t3 trunc">{describeSideDetails(side)}</span>
       </span>
       {checked && <IconCheck size={14} aria-hidden />}
     </button>
@@ -155,7 +156,7 @@ function LiveChoice(props: LiveProps) {
       <IconBroadcast aria-hidden />
       <span className="stack grow">
         <span className="med">
-          {props.dc === null ? "Live cluster…" : `Live cluster ${datacenterLabel(props.dc)}, now`}
+          {props.dc === null ? "Live cluster…" : `Live cluster ${formatDatacenterLabel(props.dc)}, now`}
         </span>
         <span className="fs12 t3">
           {take.allowed ? "Takes a temporary snapshot for this comparison" : take.reason}

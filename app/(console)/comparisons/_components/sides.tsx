@@ -6,11 +6,11 @@ import { lazy, type ReactNode, Suspense, useId, useRef } from "react";
 import { Popup } from "#app/_ui/popups/popup.tsx";
 import { Tip } from "#app/_ui/popups/tip.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
+import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { parseRestoreNote } from "#core/kernel/restore-note.ts";
 import { type CompareParams, live } from "../_lib/params.ts";
-import { sideName } from "../_lib/side-words.ts";
+import { formatSideName } from "../_lib/side-words.ts";
 import css from "./compare.module.css";
 import type { ComparisonState, SideState } from "./use-comparison.ts";
 
@@ -115,7 +115,7 @@ function Face({ chosen, own: { side, error } }: Pick<SideProps, "chosen" | "own"
         <span className="med">Now</span>{" "}
         {side !== null && (
           <span className="t2 trunc">
-            {datacenterOf(side)}
+            {formatSnapshotDatacenter(side)}
             {side.takenAt !== null && `, read at ${times.exact(side.takenAt)}`}
           </span>
         )}
@@ -128,7 +128,7 @@ function Face({ chosen, own: { side, error } }: Pick<SideProps, "chosen" | "own"
   const note = restoreNote === null ? side.note && `“${side.note}”` : `${restoreNote.when} a restore`;
   return (
     <>
-      <span className="med">Snapshot</span> <span className="t2 trunc">{sideName(side, times)}</span>{" "}
+      <span className="med">Snapshot</span> <span className="t2 trunc">{formatSideName(side, times)}</span>{" "}
       {note !== "" && (
         <span className={`t3 trunc from-768 ${css.sideNote}`} title={note}>
           {note}

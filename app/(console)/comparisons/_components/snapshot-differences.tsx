@@ -6,7 +6,7 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { RemoteArchiveNote } from "#app/_ui/status/remote-archive-note.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
-import { type ChangeParams, type CompareParams, pairOf } from "../_lib/params.ts";
+import { type ChangeParams, type CompareParams, createCompareParams } from "../_lib/params.ts";
 import css from "./compare.module.css";
 import { useComparison } from "./use-comparison.ts";
 import { useDifferences } from "./use-differences.ts";
@@ -28,7 +28,11 @@ const ignoreId = (): void => undefined;
 
 /** Compares two snapshots inside another page, whose address it leaves alone. */
 export function SnapshotDifferences({ a, b, children }: Props) {
-  const [params, setParams] = useState<CompareParams>({ ...pairOf(a, b), cluster: null, datacenter: null });
+  const [params, setParams] = useState<CompareParams>({
+    ...createCompareParams(a, b),
+    cluster: null,
+    datacenter: null,
+  });
   const change = useCallback<ChangeParams>(
     (next) =>
       setParams((current) => ({

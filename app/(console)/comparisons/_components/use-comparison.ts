@@ -5,11 +5,11 @@ import { useEffect } from "react";
 import { ApiError } from "#app/_client/api.ts";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
-import { panelError } from "#app/_client/staleness.ts";
+import { pickPanelError } from "#app/_client/staleness.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Comparison, StartInput } from "#core/inspect/comparisons/contract.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
-import { liveDatacenterOf, restoreTargetOf } from "../_lib/live-datacenter.ts";
+import { chooseLiveDatacenter, getDefaultRestoreTarget } from "../_lib/live-datacenter.ts";
 import { type CompareParams, live } from "../_lib/params.ts";
 import { type Side, toSide } from "../_lib/side-words.ts";
 import { comparisonQuery } from "../queries.ts";
@@ -39,7 +39,7 @@ export function useComparison(params: CompareParams, setId: (id: string) => void
   const detailA = useSnapshot(params.a);
   const detailB = useSnapshot(params.b);
   const datacenters = useQuery(datacentersQuery).data?.datacenters ?? [];
-  const liveDc = detailA.data === undefined ? null : liveDatacenterOf(params, detailA.data, datacenters);
+  const liveDc = detailA.data === undefined ? null : chooseLiveDatacenter(params, detailA.data, datacenters);
   const input = startInput(params, detailA.data, detailB.data, liveDc);
   const isLive = params.b === live;
   const known = isLive ? params.id : null;
@@ -69,19 +69,19 @@ export function useComparison(params: CompareParams, setId: (id: string) => void
 
   // A preflight compares the other way round: from the live cluster to the snapshot in the URL.
   if (comparison?.a.snapshotId === null) {
-    const a = { side: sideOf(detailA, comparison.b), error: panelError(detailA) };
+    const a = { side: sideOf(detailA, comparison.b), error: pickPanelError(detailA) };
     return { a, b: { side: comparison.a, error: null }, liveDc, comparison, error: null, retry };
   }
   const namedDc = [...datacenters, detailA.data].find(
     (dc) => dc && liveDc && toScopeKey(dc) === toScopeKey(liveDc),
   );
   return {
-    a: { side: sideOf(detailA, comparison?.a), error: panelError(detailA) },
+    a: { side: sideOf(detailA, comparison?.a), error: pickPanelError(detailA) },
     b: {
       side: isLive ? (comparison?.b ?? unreadSide(namedDc)) : sideOf(detailB, comparison?.b),
-      error: isLive ? null : panelError(detailB),
+      error: isLive ? null : pickPanelError(detailB),
     },
-    liveDc: isLive && comparison !== undefined ? restoreTargetOf(comparison) : liveDc,
+    liveDc: isLive && comparison !== undefined ? getDefaultRestoreTarget(comparison) : liveDc,
     comparison,
     error: comparison === undefined ? (started.error ?? read.error) : null,
     retry,

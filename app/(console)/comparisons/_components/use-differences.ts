@@ -10,7 +10,7 @@ import type {
 } from "#core/restore/differences/contract.ts";
 import { isForRestore, toOutlineInput } from "../_lib/listed.ts";
 import { type CompareParams, toFocus } from "../_lib/params.ts";
-import { comparisonQuery, outlineQuery, restorableQuery } from "../queries.ts";
+import { comparisonQuery, outlineQuery, restorableDifferencesQuery } from "../queries.ts";
 
 export type Differences = {
   comparison: Comparison;
@@ -46,7 +46,7 @@ export function useDifferences(
     // The folders of another list have the same IDs, but stand for other keys.
     placeholderData: (previous, query) => (query?.meta?.listId === listId ? previous : undefined),
   });
-  const list = useQuery({ ...restorableQuery(input.id, focus), enabled: restores });
+  const list = useQuery({ ...restorableDifferencesQuery(input.id, focus), enabled: restores });
   if (!isReady) return null;
   return {
     comparison,

@@ -7,8 +7,8 @@ import { useCanAll } from "#app/_client/use-can-all.ts";
 import type { Datacenter, Scope } from "#core/kernel/scope.ts";
 import type { DifferenceGroup } from "#core/restore/differences/contract.ts";
 import type { Selection } from "#core/restore/partial/contract.ts";
-import { type DifferenceChoice, firstChoice, toSelection } from "../_lib/difference-choice.ts";
-import { restoreTargetOf } from "../_lib/live-datacenter.ts";
+import { createPreselectedChoice, type DifferenceChoice, toSelection } from "../_lib/difference-choice.ts";
+import { getDefaultRestoreTarget } from "../_lib/live-datacenter.ts";
 import { planDifferences, planOneDifference } from "../actions.ts";
 import type { Differences } from "./use-differences.ts";
 
@@ -42,7 +42,7 @@ export function useRestore(differences: Differences | null): Restore | null {
   const plan = useAction(planDifferences, openPlan);
   const singlePlan = useAction(planOneDifference, openPlan);
   const comparison = differences?.comparison;
-  const target = ownTarget ?? (comparison === undefined ? null : restoreTargetOf(comparison));
+  const target = ownTarget ?? (comparison === undefined ? null : getDefaultRestoreTarget(comparison));
   const scopes = [comparison?.a, comparison?.b, target].filter((scope) => scope != null);
   const isAllowed = useCanAll("restore.run", scopes).allowed;
   if (!differences?.isForRestore) return null;
@@ -51,7 +51,7 @@ export function useRestore(differences: Differences | null): Restore | null {
   const { id, a } = differences.comparison;
   const groups = list?.groups ?? [];
   // In another list, the same IDs stand for other groups.
-  const choice = edited?.listId === listId ? edited.choice : firstChoice(groups);
+  const choice = edited?.listId === listId ? edited.choice : createPreselectedChoice(groups);
   const destination = target && {
     clusterId: target.clusterId,
     datacenter: target.datacenter,

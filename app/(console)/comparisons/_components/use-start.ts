@@ -2,7 +2,7 @@
 
 import { useMutation } from "@tanstack/react-query";
 import { useEffect, useRef } from "react";
-import { unwrapped } from "#app/_client/action-result.ts";
+import { unwrapAsync } from "#app/_client/action-result.ts";
 import { useFollowed } from "#app/_client/use-followed.ts";
 import type { StartInput } from "#core/inspect/comparisons/contract.ts";
 import { startComparison } from "../actions.ts";
@@ -16,7 +16,7 @@ type ComparisonRequest = { pair: string; input: StartInput };
 export function useStart(pair: string, input: StartInput | null) {
   const { follow, followedId } = useFollowed();
   const { mutate, reset, variables, data, error } = useMutation({
-    mutationFn: (asked: ComparisonRequest) => unwrapped(startComparison(asked.input)),
+    mutationFn: (asked: ComparisonRequest) => unwrapAsync(startComparison(asked.input)),
     onSuccess: (started) => void follow(started),
   });
   const begun = useRef<string | null>(null);

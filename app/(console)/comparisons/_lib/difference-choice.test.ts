@@ -5,8 +5,8 @@ import { selectFrom } from "#core/restore/differences/select.ts";
 import {
   countChosen,
   countShownChosen,
+  createPreselectedChoice,
   type DifferenceChoice,
-  firstChoice,
   toggleFolders,
   toggleItem,
   toSelection,
@@ -57,15 +57,15 @@ function planned(choice: DifferenceChoice): number[] {
 }
 
 it("starts with the preselected differences", () => {
-  expect(planned(firstChoice(groups))).toEqual([1, 2, 3]);
+  expect(planned(createPreselectedChoice(groups))).toEqual([1, 2, 3]);
 });
 
 it("plans nothing for an empty choice, although the API's default is everything", () => {
-  expect(planned(firstChoice([]))).toEqual([]);
+  expect(planned(createPreselectedChoice([]))).toEqual([]);
 });
 
 it("doesn't name a group whose items are all cleared, because its type could need an approval", () => {
-  const all = toggleGroups(firstChoice([]), groups.slice(3));
+  const all = toggleGroups(createPreselectedChoice([]), groups.slice(3));
   expect(toSelection([31, 32, 33].reduce(toggleItem, all), groups)).toEqual({
     groups: [],
     items: [],
@@ -77,7 +77,7 @@ it("plans and counts exactly what is ticked, after any clicks", () => {
   const item = fc.constantFrom(...groups.flatMap(({ items }) => items.map(({ id }) => id)));
   fc.assert(
     fc.property(fc.array(fc.oneof(item, fc.subarray(groups, { minLength: 1 }))), (clicks) => {
-      let choice = firstChoice(groups);
+      let choice = createPreselectedChoice(groups);
       let ticked = [1, 2, 3];
       for (const click of clicks) {
         choice = typeof click === "number" ? toggleItem(choice, click) : toggleGroups(choice, click);
@@ -97,7 +97,7 @@ it.each([
   ["takes the whole group if a matching row has no checkbox", 2, [23], [1, 2, 3, 21, 22, 23]],
 ])("the checkbox of a filtered folder %s", (_, groupId, matching, expected) => {
   const shown = groups.filter(({ id }) => id === groupId).map((filtered) => toShown(filtered, matching));
-  const choice = toggleFolders(firstChoice(groups), shown, groups);
+  const choice = toggleFolders(createPreselectedChoice(groups), shown, groups);
   expect(planned(choice)).toEqual(expected);
   expect(countShownChosen(choice, shown)).toBe(matching.filter((id) => expected.includes(id)).length);
 });

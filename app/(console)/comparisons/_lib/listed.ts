@@ -2,8 +2,8 @@ import { snapshotDetailQuery, snapshotListQuery } from "#app/_client/snapshot-qu
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import type { OutlineInput } from "#core/restore/differences/contract.ts";
-import { outlineQuery, restorableQuery } from "../queries.ts";
-import { differing } from "./kinds.ts";
+import { outlineQuery, restorableDifferencesQuery } from "../queries.ts";
+import { sumDifferences } from "./kinds.ts";
 import { type CompareParams, listedChanges, toFocus } from "./params.ts";
 
 /** Whether the page lists what a restore of side A can write. The comparison of a preflight has no snapshot there. */
@@ -31,7 +31,7 @@ const earlier = [
 ];
 
 /** The latest snapshots of the same datacenter that are older than A by at least these times. */
-export function earlierQueries({ a: { clusterId, datacenter, takenAt } }: Comparison) {
+export function buildEarlierSnapshotQueries({ a: { clusterId, datacenter, takenAt } }: Comparison) {
   if (takenAt === null || datacenter === null) return [];
   return earlier.map(({ label, ms }) => ({
     label,
@@ -46,16 +46,16 @@ export function earlierQueries({ a: { clusterId, datacenter, takenAt } }: Compar
 }
 
 /** What the page of a comparison shows after its end. */
-export function pageQueries(comparison: Comparison, params: CompareParams) {
+export function buildComparisonResultQueries(comparison: Comparison, params: CompareParams) {
   if (comparison.state !== "ready") return [];
   const focus = toFocus(params);
   const isSame = comparison.summary?.kinds.every(
-    (counts) => counts.kind === "session" || differing(counts) === 0,
+    (counts) => counts.kind === "session" || sumDifferences(counts) === 0,
   );
   return [
     outlineQuery(toOutlineInput(comparison, params)),
-    ...(isForRestore(comparison, params) ? [restorableQuery(comparison.id, focus)] : []),
+    ...(isForRestore(comparison, params) ? [restorableDifferencesQuery(comparison.id, focus)] : []),
     ...(focus.changedIn === undefined ? [] : [snapshotDetailQuery(focus.changedIn)]),
-    ...(isSame ? earlierQueries(comparison).map(({ query }) => query) : []),
+    ...(isSame ? buildEarlierSnapshotQueries(comparison).map(({ query }) => query) : []),
   ];
 }

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { liveDatacenterOf } from "./live-datacenter.ts";
+import { chooseLiveDatacenter } from "./live-datacenter.ts";
 
 const production = { clusterId: "c-production", datacenter: "dc1" };
 const staging = { clusterId: "c-staging", datacenter: "dc1" };
@@ -12,5 +12,5 @@ it.each([
   ["the only datacenter for an unlabelled upload", unnamed, unlabelled, [staging], staging],
   ["not guessed among several datacenters", unnamed, unlabelled, [production, staging], null],
 ])("the live side is %s", (_, params, snapshot, readable, expected) => {
-  expect(liveDatacenterOf(params, snapshot, readable)).toEqual(expected);
+  expect(chooseLiveDatacenter(params, snapshot, readable)).toEqual(expected);
 });

@@ -9,7 +9,7 @@ const toDatacenter = ({ clusterId, datacenter }: Scope): Datacenter | null =>
  * The datacenter to compare a snapshot with: the one in the URL, the snapshot's own, or the only one that the user can
  * read. null: the user has to choose.
  */
-export function liveDatacenterOf(
+export function chooseLiveDatacenter(
   { cluster, datacenter }: Pick<CompareParams, "cluster" | "datacenter">,
   snapshot: Scope,
   [first, ...others]: readonly Datacenter[],
@@ -19,5 +19,5 @@ export function liveDatacenterOf(
 }
 
 /** Where a restore from this page goes by default: to the live side that it shows, otherwise to the datacenter of A. */
-export const restoreTargetOf = ({ a, b }: Comparison): Datacenter | null =>
+export const getDefaultRestoreTarget = ({ a, b }: Comparison): Datacenter | null =>
   toDatacenter(b.snapshotId === null ? b : a);

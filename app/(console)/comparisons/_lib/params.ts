@@ -1,4 +1,10 @@
-import { fieldParam, offParam, oneOf, someOf, textParam } from "#app/_client/url-params.ts";
+import {
+  createEnumListParam,
+  createEnumParam,
+  fieldParam,
+  offParam,
+  textParam,
+} from "#app/_client/url-params.ts";
 import type { DifferenceFocus } from "#core/restore/differences/contract.ts";
 
 /** null removes a parameter from the URL. */
@@ -25,7 +31,7 @@ export const compareParams = {
   /** Only lists this record type. */
   kind: textParam,
   pattern: fieldParam,
-  changes: someOf(listedChanges),
+  changes: createEnumListParam(listedChanges),
   churn: offParam,
   /** The selected difference: a key's ID, or another record's identity. */
   key: textParam,
@@ -37,7 +43,7 @@ export const compareParams = {
   within: textParam,
   changedIn: textParam,
   /** Lists the writes that the datacenter has lost by going back in time. */
-  view: oneOf(["lost"]),
+  view: createEnumParam(["lost"]),
 };
 
 export type CompareParams = {
@@ -59,7 +65,10 @@ export type CompareParams = {
 };
 
 /** The parameters for a new pair of sides, without anything selected in the old comparison. */
-export function pairOf(a: string | null, b: string | null): Omit<CompareParams, "cluster" | "datacenter"> {
+export function createCompareParams(
+  a: string | null,
+  b: string | null,
+): Omit<CompareParams, "cluster" | "datacenter"> {
   return {
     a,
     b,

@@ -1,6 +1,6 @@
-import { type StateName, snapshotState } from "#app/_ui/status/states.ts";
+import { type StateName, toSnapshotStateName } from "#app/_ui/status/states.ts";
 import { formatBytes } from "#app/_ui/text/format.ts";
-import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
+import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotDetail, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { isTakenForLoss, lossCheckLabel } from "#core/backup/snapshots/names.ts";
@@ -21,7 +21,7 @@ export function toSide(row: SnapshotRow | SnapshotDetail): Side {
     takenAt,
     raftIndex,
     archiveBytes,
-    state: snapshotState(row),
+    state: toSnapshotStateName(row),
     byName,
     note,
     source,
@@ -29,8 +29,11 @@ export function toSide(row: SnapshotRow | SnapshotDetail): Side {
 }
 
 /** `dc1, 00:02:11`, with the date unless it is today; `dc1, now` for a live cluster that hasn't been read yet. */
-export function sideName(side: Pick<Side, "clusterName" | "datacenter" | "takenAt">, times: Times): string {
-  const datacenter = datacenterOf(side);
+export function formatSideName(
+  side: Pick<Side, "clusterName" | "datacenter" | "takenAt">,
+  times: Times,
+): string {
+  const datacenter = formatSnapshotDatacenter(side);
   if (side.takenAt === null) return `${datacenter}, now`;
   return `${datacenter}, ${times.exact(side.takenAt)}`;
 }
@@ -42,7 +45,7 @@ const sourceVerbs = new Map([
 ]);
 
 /** `Taken by ops-primary · “before checkout cutover” · 212.4 MB` */
-export function sideFacts(side: Side): string {
+export function describeSideDetails(side: Side): string {
   const facts = [
     side.byName === "schedule" && side.source === "schedule"
       ? "Scheduled"

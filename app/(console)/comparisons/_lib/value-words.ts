@@ -3,7 +3,7 @@ import type { Times } from "#app/_ui/text/times.ts";
 import type { Comparison, ComparisonSide } from "#core/inspect/comparisons/contract.ts";
 import type { KeyEntry } from "#core/inspect/contents/contract.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
-import { formatSideTimes, sideName } from "./side-words.ts";
+import { formatSideName, formatSideTimes } from "./side-words.ts";
 
 /** The two columns of a value. A restore replaces the left one with the right one. */
 export type Columns = {
@@ -23,7 +23,7 @@ export function describeColumns(comparison: Comparison, isForRestore: boolean, t
       phrases: ["now", "in the snapshot"],
     };
   const describeSide = (side: ComparisonSide) =>
-    toScopeKey(a) === toScopeKey(b) ? times.exact(side.takenAt) : sideName(side, times);
+    toScopeKey(a) === toScopeKey(b) ? times.exact(side.takenAt) : formatSideName(side, times);
   if (!isForRestore)
     return {
       isSwapped: false,
@@ -39,12 +39,12 @@ export function describeColumns(comparison: Comparison, isForRestore: boolean, t
 }
 
 /** Differences in lock and session of a key that is on both sides. */
-export function entryNotes(
+export function describeLockChanges(
   before: KeyEntry | null,
   after: KeyEntry | null,
   [left, right]: Columns["phrases"],
 ): string[] {
-  if (before === null || after === null) return only(after ?? before);
+  if (before === null || after === null) return describeOneSidedEntry(after ?? before);
   const notes: string[] = [];
   if (before.session !== after.session)
     notes.push(`The key is ${describeLock(before)} ${left}, and ${describeLock(after)} ${right}.`);
@@ -67,7 +67,7 @@ export function describeBoth(values: readonly (string | null)[], phrases: Column
 }
 
 /** Unusual flags, lock or session of a key that is on one side only. */
-function only(entry: KeyEntry | null): string[] {
+function describeOneSidedEntry(entry: KeyEntry | null): string[] {
   if (entry === null) return [];
   const notes: string[] = [];
   if (entry.flags !== "0") notes.push(`Flags are ${entry.flags}.`);

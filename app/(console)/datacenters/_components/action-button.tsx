@@ -16,8 +16,8 @@ type Props = { action: DatacenterAction; dc: Datacenter; look: keyof typeof look
 
 /** A button for an action that the server offers. */
 export function ActionButton({ action, dc, look }: Props) {
-  const { effectOf, isPlanning, dialogs } = useActions(dc);
-  const { permission, icon: Picture, run } = effectOf(action);
+  const { resolveEffect, isPlanning, dialogs } = useActions(dc);
+  const { permission, icon: Picture, run } = resolveEffect(action);
   return (
     <>
       <GuardedButton

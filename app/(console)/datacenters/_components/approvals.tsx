@@ -1,9 +1,9 @@
 "use client";
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { newestRestoresQuery } from "#app/_client/restore-queries.ts";
-import { useCanIn, useViewer } from "#app/_client/viewer.tsx";
+import { useScopePermissionCheck, useViewer } from "#app/_client/viewer.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { PendingApproval, useChangesToApprove } from "#app/(console)/schedules/index.ts";
@@ -19,9 +19,9 @@ export function Approvals() {
         <Note
           key={row.id}
           tone="warn"
-          title={`${row.byName} wants to restore ${datacenterLabel(row)}.`}
+          title={`${row.byName} wants to restore ${formatDatacenterLabel(row)}.`}
           action={
-            <Button size="xs" component={Link} href={restoreHref(row)}>
+            <Button size="xs" component={Link} href={buildRestoreHref(row)}>
               Review…
             </Button>
           }
@@ -29,18 +29,18 @@ export function Approvals() {
           Reason: <bdi>{row.reason}</bdi>
         </Note>
       ))}
-      {changes.map((one) => (
-        <PendingApproval key={one.id} one={one} />
+      {changes.map((approval) => (
+        <PendingApproval key={approval.id} one={approval} />
       ))}
     </>
   );
 }
 
-const restoreHref = ({ id }: Pick<RestoreRow, "id">): string => `/restores/${id}`;
+const buildRestoreHref = ({ id }: Pick<RestoreRow, "id">): string => `/restores/${id}`;
 
 function useRestoresToApprove(): RestoreRow[] {
   const { data } = useQuery(newestRestoresQuery);
-  const may = useCanIn("restore.approve");
+  const may = useScopePermissionCheck("restore.approve");
   const { name } = useViewer();
   return (data?.rows ?? []).filter((row) => row.state === "waiting" && row.byName !== name && may(row));
 }

@@ -2,7 +2,7 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { isGone } from "#app/_client/api.ts";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { datacenterParams } from "#app/_client/datacenter-url.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
 import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
@@ -35,7 +35,7 @@ export function DatacenterView({ dc, demo }: { dc: Datacenter; demo: string | nu
   return (
     <WrittenAt value={dataUpdatedAt}>
       <LeftOutTokensProvider>
-        <Crumbs items={[{ label: "Overview", href: "/" }, { label: datacenterLabel(page) }]} />
+        <Crumbs items={[{ label: "Overview", href: "/" }, { label: formatDatacenterLabel(page) }]} />
         <VerdictHead
           tone={verdict.tone}
           headline={<PhraseText phrase={verdict.headlineParts} />}

@@ -1,6 +1,6 @@
 "use client";
 
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { Datacenter } from "#core/kernel/scope.ts";
@@ -21,8 +21,8 @@ export function DismissDialog({ snapshotId, isKept, dc, ...common }: Props) {
       onAct={() => dismiss.mutate({ clusterId: dc.clusterId, datacenter: dc.datacenter, snapshotId })}
     >
       <p className="t2">
-        Review the lost writes first. Confirm that {datacenterLabel(dc)} needs nothing more from the snapshot,
-        and that no revoked ACL token has come back. Snapkeep then stops offering it, and{" "}
+        Review the lost writes first. Confirm that {formatDatacenterLabel(dc)} needs nothing more from the
+        snapshot, and that no revoked ACL token has come back. Snapkeep then stops offering it, and{" "}
         <strong>retention can delete the snapshot</strong>
         {isKept && " once the offer is 30 days old"}. To keep it, pin it first. Nothing changes in Consul.
       </p>

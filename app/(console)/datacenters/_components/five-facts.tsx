@@ -21,7 +21,7 @@ import { stateOfFact } from "../_lib/tones.ts";
 import { markNeeded, runDrill, testDestination } from "../actions.ts";
 import { looks } from "./action-button.tsx";
 import type { FormRequest } from "./fact-form.tsx";
-import { failing } from "./use-actions.tsx";
+import { withFailureToast } from "./use-actions.tsx";
 import css from "./verdict.module.css";
 
 const NotNeededDialog = lazy(() =>
@@ -147,7 +147,8 @@ function GapButton({ action, dc, onOpen }: GapProps) {
   const drill = useQuery({ ...drillQuery(start.data?.id ?? ""), enabled: start.isSuccess });
   const common = { ...looks.link, permission: action.permission, scopes: [dc], children: action.label };
   if (action.kind === "drill") {
-    const run = () => start.mutate({ snapshotId: action.snapshotId }, failing("Could not start the drill"));
+    const run = () =>
+      start.mutate({ snapshotId: action.snapshotId }, withFailureToast("Could not start the drill"));
     const isRunning = start.isPending || drill.isLoading || drill.data?.state === "running";
     return <GuardedButton {...common} loading={isRunning} onClick={run} />;
   }

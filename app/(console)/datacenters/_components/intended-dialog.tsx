@@ -1,11 +1,11 @@
 "use client";
 
 import { useState } from "react";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import { missingReason, ReasonField } from "#app/_ui/restores/reason-field.tsx";
-import { toast } from "#app/_ui/status/toast.ts";
+import { ReasonField, validateReason } from "#app/_ui/restores/reason-field.tsx";
+import { showToast } from "#app/_ui/status/toast.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts";
 import { markIntended } from "../actions.ts";
@@ -22,16 +22,16 @@ export function IntendedDialog({ action: { id, count, what }, dc, ...common }: P
   const [reason, setReason] = useState("");
   const mark = useAction(markIntended, ({ waiting }) => {
     common.onClose();
-    if (waiting) toast({ tone: "warn", title: "Someone else must approve this first." });
+    if (waiting) showToast({ tone: "warn", title: "Someone else must approve this first." });
   });
   return (
     <ActionDialog
       {...common}
-      title={`Mark this deletion in ${datacenterLabel(dc)} as intended`}
+      title={`Mark this deletion in ${formatDatacenterLabel(dc)} as intended`}
       act={mark}
       verb="Mark as intended"
       failed="Could not mark the loss as intended."
-      blocked={missingReason(reason)}
+      blocked={validateReason(reason)}
       onAct={() => mark.mutate({ id, reason: reason.trim(), ...(count === null ? {} : { count }) })}
     >
       <p className="t2">

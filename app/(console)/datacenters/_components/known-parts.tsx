@@ -2,7 +2,7 @@
 
 import { IconArrowBackUp } from "@tabler/icons-react";
 import { lazy, useState } from "react";
-import { whyNotRestorable } from "#app/_client/snapshot-facts.ts";
+import { explainNotRestorable } from "#app/_client/snapshot-facts.ts";
 import { withoutTokens } from "#app/_client/without-tokens.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { OwnToken } from "#app/_ui/controls/own-token.tsx";
@@ -45,7 +45,7 @@ export function KnownParts({ picked: { snapshot, comesBack, note }, dc, onChoose
     comesBack.filter(isChosen).flatMap((group) => group.selections),
     leftOutTokens,
   );
-  const unusable = whyNotRestorable(snapshot);
+  const unusable = explainNotRestorable(snapshot);
   return (
     <>
       {comesBack.length > 0 && (
@@ -68,7 +68,7 @@ export function KnownParts({ picked: { snapshot, comesBack, note }, dc, onChoose
             permission="restore.run"
             scopes={[dc]}
             fullWidth
-            reason={unusable ?? whyNoPlan(selections.length)}
+            reason={unusable ?? explainPlanBlocker(selections.length)}
             leftSection={<IconArrowBackUp aria-hidden />}
             loading={plan.isPending}
             onClick={() =>
@@ -78,7 +78,8 @@ export function KnownParts({ picked: { snapshot, comesBack, note }, dc, onChoose
             Restore selected…
           </GuardedButton>
           {/* The saved token may have lost its permissions with the ACL records. */}
-          {(token !== "" || selections.some((one) => "kind" in one && isAclKind(one.kind))) && (
+          {(token !== "" ||
+            selections.some((selection) => "kind" in selection && isAclKind(selection.kind))) && (
             <div>
               <OwnToken value={token} onChange={setToken} purpose="this plan" />
             </div>
@@ -90,7 +91,7 @@ export function KnownParts({ picked: { snapshot, comesBack, note }, dc, onChoose
   );
 }
 
-function whyNoPlan(count: number): string | null {
+function explainPlanBlocker(count: number): string | null {
   if (count === 0) return "Select something above, or choose keys and records under Details";
   return count > selectionsMax
     ? `A plan can have up to ${selectionsMax} keys, folders and records. Select fewer`

@@ -14,7 +14,7 @@ type Props = { demo: string | null; datacenters: readonly Scope[]; isAfterRestor
 
 /** Shows *Try it* if the page has the demo's datacenter. An installation never loads its code. */
 export function LateTryIt({ demo, datacenters, isAfterRestore = false }: Props) {
-  if (demo === null || !datacenters.some((shown) => toScopeKey(shown) === toScopeKey(dc))) return null;
+  if (demo === null || !datacenters.some((scope) => toScopeKey(scope) === toScopeKey(dc))) return null;
   return (
     <LazyContent>
       <TryIt demo={demo} dc={dc} isAfterRestore={isAfterRestore} />

@@ -6,7 +6,7 @@ import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatDuration } from "#app/_ui/text/format.ts";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
-import { markUtcIn } from "#app/_ui/text/server-times.ts";
+import { markUtcInPhrase } from "#app/_ui/text/server-times.ts";
 import { Ago } from "#app/_ui/text/time.tsx";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
 import { pluralize } from "#core/kernel/words.ts";
@@ -101,7 +101,7 @@ export function KeyNow({ found: { textParts, similar }, onFind }: KeyProps) {
   return (
     <Row>
       <b className={`med ${css.text}`} role="status">
-        <LocalTimes text={markUtcIn(textParts)} />
+        <LocalTimes text={markUtcInPhrase(textParts)} />
       </b>
       {similar.length > 0 && (
         <ul className={css.below} aria-label="Similar names">

@@ -8,7 +8,7 @@ import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { WrittenAt } from "#app/_ui/text/local-times.tsx";
 import { hasCards } from "../_lib/has-cards.ts";
-import { onlyDatacenter } from "../_lib/only-datacenter.ts";
+import { findSoleDatacenter } from "../_lib/only-datacenter.ts";
 import { NotLoaded } from "./not-loaded.tsx";
 
 // An installation needs only one of the three.
@@ -29,7 +29,7 @@ export function Overview({ demo }: { demo: string | null }) {
         <NoCluster />
       </>
     );
-  const only = onlyDatacenter(list);
+  const only = findSoleDatacenter(list);
   const Several = hasCards(list) ? Cards : Fleet;
   const waiting = <NotLoaded title="Overview" error={null} onRetry={refetch} />;
   return (

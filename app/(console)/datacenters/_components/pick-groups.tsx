@@ -90,10 +90,10 @@ function Names({ group, isChosen, onToggleToken }: Choice & { group: PickGroup }
   const labels = formatRecordNames(group);
   const hasBoxes = hasOnlyTokens(group) && isChosen(group);
   const [isAll, setAll] = useState(false);
-  const shown = isAll ? names : names.slice(0, firstNames);
+  const visibleNames = isAll ? names : names.slice(0, firstNames);
   return (
     <ul className={`${css.more} ${css.names}`}>
-      {shown.map((name, at) => {
+      {visibleNames.map((name, at) => {
         const label = <KeyName text={labels[at] ?? name} className="" />;
         return (
           <li key={name}>
@@ -107,14 +107,14 @@ function Names({ group, isChosen, onToggleToken }: Choice & { group: PickGroup }
           </li>
         );
       })}
-      {count > shown.length && (
+      {count > visibleNames.length && (
         <li>
-          {shown.length < names.length ? (
+          {visibleNames.length < names.length ? (
             <button type="button" className="link" onClick={() => setAll(true)}>
-              Show {count === names.length ? `${formatNumber(count - shown.length)} more` : "more"}
+              Show {count === names.length ? `${formatNumber(count - visibleNames.length)} more` : "more"}
             </button>
           ) : (
-            `and ${formatNumber(count - shown.length)} more`
+            `and ${formatNumber(count - visibleNames.length)} more`
           )}
         </li>
       )}

@@ -3,12 +3,12 @@
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { DatacenterUrl } from "#app/_client/datacenter-url.ts";
-import { panelError } from "#app/_client/staleness.ts";
+import { pickPanelError } from "#app/_client/staleness.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import { snapshotState } from "#app/_ui/status/states.ts";
+import { toSnapshotStateName } from "#app/_ui/status/states.ts";
 import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
@@ -50,7 +50,7 @@ export function Picked({ dc, id, url, focus, onKeep, onSteps }: Props) {
           Details
         </Button>
       </header>
-      {panelError({ data, error }) !== null && (
+      {pickPanelError({ data, error }) !== null && (
         <ErrorNote title="Could not load this snapshot." error={error} />
       )}
       {error === null && data === undefined && <SkeletonList rows={6} height={36} />}
@@ -81,7 +81,7 @@ function About({ row }: { row: SnapshotRow }) {
   ];
   return (
     <p className={css.about}>
-      <StateText state={snapshotState(row)} small />
+      <StateText state={toSnapshotStateName(row)} small />
       {facts.map((fact) => (
         <span key={fact}>{fact}</span>
       ))}

@@ -1,9 +1,9 @@
 "use client";
 
 import { IconGitCompare, IconRestore } from "@tabler/icons-react";
-import { whyNotRestorable } from "#app/_client/snapshot-facts.ts";
+import { explainNotRestorable } from "#app/_client/snapshot-facts.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
-import { differencesHref } from "#app/(console)/comparisons/index.ts";
+import { buildDifferencesHref } from "#app/(console)/comparisons/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { PickedSnapshot } from "#core/monitoring/datacenters/contract.ts";
 import type { DifferenceFocus } from "#core/restore/differences/contract.ts";
@@ -12,7 +12,7 @@ import css from "./picked.module.css";
 
 type Props = { picked: PickedSnapshot; dc: Datacenter; focus: DifferenceFocus; onChoose: () => void };
 
-function compareWords({ within, changedIn, view }: DifferenceFocus): string {
+function describeComparison({ within, changedIn, view }: DifferenceFocus): string {
   if (view === "lost") return "Lists the writes of this snapshot that the datacenter may have lost.";
   if (!within) return "Lists what was deleted or changed since this snapshot.";
   return changedIn === undefined
@@ -23,19 +23,19 @@ function compareWords({ within, changedIn, view }: DifferenceFocus): string {
 /** The ways to restore the picked snapshot. A comparison makes Consul take a snapshot, so only the user starts it. */
 export function RestoreChoices({ picked, dc, focus, onChoose }: Props) {
   const { snapshot, everythingText, showsAccident } = picked;
-  const unusable = whyNotRestorable(snapshot);
+  const unusable = explainNotRestorable(snapshot);
   return (
     <>
       <KnownParts preselects={focus.view !== "lost"} picked={picked} dc={dc} onChoose={onChoose} />
       <div className={css.way}>
-        <p>{compareWords(focus)}</p>
+        <p>{describeComparison(focus)}</p>
         <GuardedButton
           permission="snapshot.take"
           scopes={[dc]}
           fullWidth
           reason={unusable}
           leftSection={<IconGitCompare aria-hidden />}
-          href={differencesHref(snapshot.id, dc, focus)}
+          href={buildDifferencesHref(snapshot.id, dc, focus)}
         >
           Compare with now
         </GuardedButton>

@@ -22,7 +22,7 @@ const isOptional = ({ verdict: { kind, actions }, steps }: DatacenterPage): bool
 /** The status's one button, and a menu with its other actions. */
 export function StatusActions({ page, dc }: { page: DatacenterPage; dc: Datacenter }) {
   const [main] = page.verdict.actions;
-  const { effectOf, isPlanning, dialogs } = useActions(dc);
+  const { resolveEffect, isPlanning, dialogs } = useActions(dc);
   const silence = useDialog<null>();
   return (
     <>
@@ -36,7 +36,12 @@ export function StatusActions({ page, dc }: { page: DatacenterPage; dc: Datacent
         icon={isPlanning ? <Loader size={14} /> : undefined}
       >
         {(close) => (
-          <StatusMenu page={page} effectOf={effectOf} onSilence={() => silence.open(null)} close={close} />
+          <StatusMenu
+            page={page}
+            resolveEffect={resolveEffect}
+            onSilence={() => silence.open(null)}
+            close={close}
+          />
         )}
       </MenuButton>
       {dialogs}

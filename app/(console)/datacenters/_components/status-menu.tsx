@@ -7,13 +7,13 @@ import type { Effect } from "./use-actions.tsx";
 
 type Props = {
   page: DatacenterPage;
-  effectOf: (action: DatacenterAction) => Effect;
+  resolveEffect: (action: DatacenterAction) => Effect;
   onSilence: () => void;
   close: () => void;
 };
 
 /** The status's actions after the main one, and the ways to its alerts. */
-export function StatusMenu({ page, effectOf, onSilence, close }: Props) {
+export function StatusMenu({ page, resolveEffect, onSilence, close }: Props) {
   const decide = useDecide();
   const toItem = (label: string, { permission, run }: Effect): MenuAction => {
     const decision = decide(permission, page);
@@ -28,7 +28,7 @@ export function StatusMenu({ page, effectOf, onSilence, close }: Props) {
     .slice(1)
     .filter((action) => action.kind !== "restorePart" || action.snapshotId !== page.offer?.snapshotId);
   const items = [
-    ...others.map((action) => toItem(action.label, effectOf(action))),
+    ...others.map((action) => toItem(action.label, resolveEffect(action))),
     { label: "Show alerts", href: "/alerts", rule: others.length > 0 },
     toItem("Silence…", { permission: "alert.silence", run: { onClick: onSilence } }),
   ];

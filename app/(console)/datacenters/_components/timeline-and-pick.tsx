@@ -2,7 +2,7 @@
 
 import { useInfiniteQuery } from "@tanstack/react-query";
 import { lazy, useRef, useState } from "react";
-import { datacenterParams, timelineHref } from "#app/_client/datacenter-url.ts";
+import { buildTimelineHref, datacenterParams } from "#app/_client/datacenter-url.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { WrittenAt } from "#app/_ui/text/local-times.tsx";
@@ -10,8 +10,8 @@ import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
 import { isIncident } from "../_lib/incident.ts";
-import { focusOf } from "../_lib/picked-focus.ts";
-import { pickedIdOf } from "../_lib/picked-id.ts";
+import { chooseDifferenceFocus } from "../_lib/picked-focus.ts";
+import { chooseShownSnapshotId } from "../_lib/picked-id.ts";
 import { timelineQuery } from "../queries.ts";
 import { FindKey } from "./find-key.tsx";
 import { Picked } from "./picked.tsx";
@@ -35,23 +35,23 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
   const list = useInfiniteQuery(timelineQuery(dc, url, useTimes().timeZone));
   const side = useRef<HTMLDivElement>(null);
   const [hasSearched, setSearched] = useState(false);
-  const found = url.key === "" ? null : list.data?.pages[0]?.key;
+  const keyMatch = url.key === "" ? null : list.data?.pages[0]?.key;
   const find = (key: string) => {
     setSearched(true);
     setUrl({ key, only: null, snapshot: null, row: null }, "push");
   };
   const search = (
-    <FindKey name={url.key} size={found?.versions ? "sm" : "xs"} takesFocus={hasSearched} onFind={find} />
+    <FindKey name={url.key} size={keyMatch?.versions ? "sm" : "xs"} takesFocus={hasSearched} onFind={find} />
   );
-  if (found?.versions !== undefined) {
+  if (keyMatch?.versions !== undefined) {
     return (
       <LazyContent>
         <WrittenAt value={list.dataUpdatedAt}>
           <KeyVersions
             dc={dc}
             name={url.key}
-            versions={found.versions}
-            existsNow={found.existsNow}
+            versions={keyMatch.versions}
+            existsNow={keyMatch.existsNow}
             isOutdated={list.isPlaceholderData}
             search={search}
             onClear={() => find("")}
@@ -63,7 +63,7 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
     );
   }
   const pages = list.isPlaceholderData ? [] : (list.data?.pages ?? []);
-  const pickedId = pickedIdOf(url, page, pages[0]);
+  const pickedId = chooseShownSnapshotId(url, page, pages[0]);
   const hasSteps = page.steps.length > 0;
   const { toRestore } = page;
   const mustChoose = toRestore?.pick === "none" && url.key === "";
@@ -89,7 +89,7 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
               dc={dc}
               id={pickedId}
               url={url}
-              focus={focusOf(url, pages, pickedId === page.offer?.snapshotId)}
+              focus={chooseDifferenceFocus(url, pages, pickedId === page.offer?.snapshotId)}
               onKeep={() => setUrl({ snapshot: pickedId })}
               onSteps={hasSteps ? () => setUrl({ snapshot: null, row: null, key: null }) : null}
             />
@@ -110,7 +110,7 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
               <LazyContent>
                 <BothSnapshots
                   choice={toRestore}
-                  hrefOf={(snapshot) => timelineHref(dc, { ...url, snapshot })}
+                  buildSnapshotHref={(snapshot) => buildTimelineHref(dc, { ...url, snapshot })}
                 />
               </LazyContent>
             </section>

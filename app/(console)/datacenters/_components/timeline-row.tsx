@@ -20,9 +20,9 @@ import { isContactLoud } from "#app/_client/snapshot-facts.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
-import { markUtc, markUtcIn } from "#app/_ui/text/server-times.ts";
+import { markUtc, markUtcInPhrase } from "#app/_ui/text/server-times.ts";
 import { Time, useTimes } from "#app/_ui/text/time.tsx";
-import { contactWords } from "#app/(console)/snapshots/index.ts";
+import { formatStalenessBadge } from "#app/(console)/snapshots/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { TimelineRow } from "#core/monitoring/datacenters/contract.ts";
@@ -79,7 +79,7 @@ export function Row({ row, view }: Props) {
         </span>
         <span className={css.text}>
           <PhraseText phrase={row.title} />{" "}
-          {isContactLoud(snapshot) && <StateBadge state="stale" word={contactWords(snapshot)} />}{" "}
+          {isContactLoud(snapshot) && <StateBadge state="stale" word={formatStalenessBadge(snapshot)} />}{" "}
           <span className={css.detail}>{row.detail}</span>
         </span>
         <span className={css.end}>{snapshot.keys !== null && pluralize(snapshot.keys, "key")}</span>
@@ -94,7 +94,7 @@ function EventRow({ row, view }: Props) {
   // A loss of the offered snapshot is part of the lost writes, and the status has the buttons for those.
   const action = row.kind === "loss" && snapshotId === view.offeredId ? null : row.action;
   const Picture = icons[row.kind] ?? IconX;
-  const phrase = markUtcIn(row.title);
+  const phrase = markUtcInPhrase(row.title);
   const title = <PhraseText phrase={phrase} />;
   // The other details have notes and reasons, which users wrote.
   const hasServerTimes = row.kind === "alert" || row.kind === "failed";

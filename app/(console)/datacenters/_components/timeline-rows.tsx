@@ -3,7 +3,7 @@
 import { IconChevronDown, IconChevronUp } from "@tabler/icons-react";
 import { useInfiniteQuery } from "@tanstack/react-query";
 import { Fragment, useState } from "react";
-import { errorText } from "#app/_ui/status/error-panel.tsx";
+import { getErrorMessage } from "#app/_ui/status/error-panel.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { TimelineRow } from "#core/monitoring/datacenters/contract.ts";
 import { timelineQuery } from "../queries.ts";
@@ -49,7 +49,7 @@ function Folded({ row, cursor, view }: { row: TimelineRow; cursor: string; view:
         </button>
         {isOpen && list.isError && (
           <span className={css.below} role="alert">
-            Could not load these snapshots. {errorText(list.error)}
+            Could not load these snapshots. {getErrorMessage(list.error)}
           </span>
         )}
       </li>

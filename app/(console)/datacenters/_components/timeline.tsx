@@ -3,8 +3,8 @@
 import { Button } from "@mantine/core";
 import type { InfiniteData, UseInfiniteQueryResult } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { type DatacenterUrl, periods, timelineHref } from "#app/_client/datacenter-url.ts";
-import { panelError } from "#app/_client/staleness.ts";
+import { buildTimelineHref, type DatacenterUrl, periods } from "#app/_client/datacenter-url.ts";
+import { pickPanelError } from "#app/_client/staleness.ts";
 import { withQuery } from "#app/_client/with-query.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
@@ -30,12 +30,15 @@ type Props = {
 };
 
 /** `24 h` */
-const periodWords = (period: string): string => period.replace(/(\d+)/, "$1 ");
+const formatPeriod = (period: string): string => period.replace(/(\d+)/, "$1 ");
 
-function countWords({ key, rows, snapshots }: TimelinePage, { only, since }: DatacenterUrl): string {
+function describeTimelineCount(
+  { key, rows, snapshots }: TimelinePage,
+  { only, since }: DatacenterUrl,
+): string {
   if (key !== null) return `${pluralize(snapshots, "snapshot")} searched`;
   if (only === "losses") return pluralize(rows.length, "open loss", "open losses");
-  return `${pluralize(snapshots, "snapshot")} in the last ${periodWords(since ?? periods[0])}`;
+  return `${pluralize(snapshots, "snapshot")} in the last ${formatPeriod(since ?? periods[0])}`;
 }
 
 /** What happened in a datacenter, or to one of its keys, newest first. */
@@ -61,7 +64,7 @@ export function Timeline({ page, list, view, search, onFind, onUrl }: Props) {
                 aria-pressed={period === since && url.only === null}
                 onClick={() => onUrl({ since: period, only: null })}
               >
-                {periodWords(period)}
+                {formatPeriod(period)}
               </button>
             ))}
           </fieldset>
@@ -72,7 +75,7 @@ export function Timeline({ page, list, view, search, onFind, onUrl }: Props) {
           <Now
             now={page.now}
             isOnlyLosses={url.only === "losses"}
-            href={timelineHref(dc, { since: url.since, only: url.only === "losses" ? null : "losses" })}
+            href={buildTimelineHref(dc, { since: url.since, only: url.only === "losses" ? null : "losses" })}
           />
         )}
         <WrittenAt value={list.dataUpdatedAt}>
@@ -81,9 +84,9 @@ export function Timeline({ page, list, view, search, onFind, onUrl }: Props) {
         </WrittenAt>
       </ol>
       {list.isPending && <SkeletonList rows={8} height={32} />}
-      {panelError(list) !== null && <ErrorNote title="Could not load the timeline." error={list.error} />}
+      {pickPanelError(list) !== null && <ErrorNote title="Could not load the timeline." error={list.error} />}
       <footer className={split.foot}>
-        <span className="grow">{first !== undefined && countWords(first, url)}</span>
+        <span className="grow">{first !== undefined && describeTimelineCount(first, url)}</span>
         {list.hasNextPage && (
           <Button {...looks.link} loading={list.isFetchingNextPage} onClick={() => void list.fetchNextPage()}>
             Show earlier

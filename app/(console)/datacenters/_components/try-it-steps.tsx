@@ -2,7 +2,7 @@
 
 import { useRouter } from "next/navigation";
 import type { ReactNode } from "react";
-import { timelineHref } from "#app/_client/datacenter-url.ts";
+import { buildTimelineHref } from "#app/_client/datacenter-url.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import type { Permission } from "#app/_client/use-viewer.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
@@ -21,7 +21,7 @@ type Loss = { headline: string; action: Extract<DatacenterAction, { kind: "resto
 type Commands = Record<"remove" | "save" | "pause" | "resume", string>;
 
 /** The loss that a status reports, if its main button restores it. */
-export const lossOf = ({ kind, headline, actions: [action] }: DatacenterVerdict): Loss | null =>
+export const findRestorableLoss = ({ kind, headline, actions: [action] }: DatacenterVerdict): Loss | null =>
   isLoss(kind) && action?.kind === "restorePart" ? { headline, action } : null;
 
 const aboutTheWeek = "The demo has a week of sample data.";
@@ -29,7 +29,7 @@ const aboutTheWeek = "The demo has a week of sample data.";
 const overwrittenKey = "checkout/config.yaml";
 
 /** A step only links to what the user's role allows. */
-export function stepsToTry(
+export function renderDemoSteps(
   dc: Datacenter,
   loss: Loss | null,
   commands: Commands,
@@ -46,7 +46,7 @@ export function stepsToTry(
     </>,
     <p key="overwritten">
       A deploy overwrote a timeout in{" "}
-      <To href={timelineHref(dc, { key: overwrittenKey })}>{overwrittenKey}</To>.{" "}
+      <To href={buildTimelineHref(dc, { key: overwrittenKey })}>{overwrittenKey}</To>.{" "}
       {may("restore.run")
         ? "Find the changed line in its history, and restore the version before."
         : "Sign in as admin to see the line and restore it."}

@@ -9,7 +9,7 @@ import { useMay } from "#app/_client/viewer.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import css from "./try-it.module.css";
-import { lossOf, stepsToTry } from "./try-it-steps.tsx";
+import { findRestorableLoss, renderDemoSteps } from "./try-it-steps.tsx";
 
 type Position = number | "closed";
 
@@ -38,8 +38,8 @@ export function TryIt({ demo, dc, isAfterRestore }: Props) {
   const [chosen, choose] = usePosition(pause);
   const { data: page } = useQuery(datacenterPageQuery(dc));
   if (chosen === "closed") return null;
-  const loss = page === undefined || isAfterRestore ? null : lossOf(page.verdict);
-  const steps = stepsToTry(dc, loss, { remove, save, pause, resume }, may);
+  const loss = page === undefined || isAfterRestore ? null : findRestorableLoss(page.verdict);
+  const steps = renderDemoSteps(dc, loss, { remove, save, pause, resume }, may);
   // Until the user chooses a step, the first one ends with the loss.
   const at = chosen ?? (loss === null ? 1 : 0);
   return (

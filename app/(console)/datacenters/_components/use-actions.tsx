@@ -27,7 +27,7 @@ export type Effect = {
   run: { href: string } | { onClick: () => void };
 };
 
-export const failing = (title: string) => ({ onError: sayFailed(title) });
+export const withFailureToast = (title: string) => ({ onError: sayFailed(title) });
 
 /** Runs the actions that the server offers. The caller renders `dialogs`, and its page needs a `TakeHost`. */
 export function useActions(dc: Datacenter) {
@@ -36,7 +36,7 @@ export function useActions(dc: Datacenter) {
   // The dialog keeps the losses or the snapshot that the user saw, even if the next check finds others.
   const dialog = useDialog<Extract<DatacenterAction, { kind: "intended" | "dismiss" }>>();
 
-  function effectOf(action: DatacenterAction): Effect {
+  function resolveEffect(action: DatacenterAction): Effect {
     switch (action.kind) {
       case "link":
         return { permission: "snapshot.read", run: { href: action.href } };
@@ -53,7 +53,7 @@ export function useActions(dc: Datacenter) {
         const onClick = () =>
           plan.mutate(
             { ...dc, snapshotId: action.snapshotId, selections },
-            failing("Could not create the plan"),
+            withFailureToast("Could not create the plan"),
           );
         return { permission: "restore.run", icon: IconArrowBackUp, run: { onClick } };
       }
@@ -77,5 +77,5 @@ export function useActions(dc: Datacenter) {
       }
     </DialogSlot>
   );
-  return { effectOf, isPlanning: plan.isPending, dialogs };
+  return { resolveEffect, isPlanning: plan.isPending, dialogs };
 }

@@ -2,7 +2,10 @@ import type { Datacenter } from "#core/kernel/scope.ts";
 import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
 
 /** The datacenter whose page is the overview, because there is no other one and no cluster that never responded. */
-export function onlyDatacenter({ datacenters: [only, second], unreached }: VerdictList): Datacenter | null {
+export function findSoleDatacenter({
+  datacenters: [only, second],
+  unreached,
+}: VerdictList): Datacenter | null {
   if (only === undefined || second !== undefined || unreached.length > 0) return null;
   return { clusterId: only.clusterId, datacenter: only.datacenter };
 }

@@ -3,7 +3,7 @@ import type { Timeline } from "#core/monitoring/datacenters/contract.ts";
 import type { DifferenceFocus } from "#core/restore/differences/contract.ts";
 
 /** What the user has pointed at: the picked change, the searched folder, or an offer's lost writes. A row that isn't loaded selects nothing. */
-export function focusOf(
+export function chooseDifferenceFocus(
   { row, snapshot }: DatacenterUrl,
   pages: readonly Timeline[],
   isOffered: boolean,

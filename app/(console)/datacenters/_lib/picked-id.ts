@@ -5,7 +5,7 @@ import type { DatacenterPage, Timeline } from "#core/monitoring/datacenters/cont
  * The snapshot beside the timeline: the user's choice, the last one with the searched key, or the server's choice. null
  * while the steps for a lost leader or the versions of a key take its place, or if the user has to choose.
  */
-export function pickedIdOf(
+export function chooseShownSnapshotId(
   url: DatacenterUrl,
   page: DatacenterPage | undefined,
   timeline: Timeline | undefined,

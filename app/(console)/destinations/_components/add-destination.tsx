@@ -1,6 +1,6 @@
 "use client";
 import { useState } from "react";
-import { unwrapped } from "#app/_client/action-result.ts";
+import { unwrapAsync } from "#app/_client/action-result.ts";
 import { sayFailed } from "#app/_ui/status/say-failed.ts";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { copyOlder } from "../actions.ts";
@@ -20,7 +20,7 @@ export function AddDestination({ suggestion, onAdded, ...common }: Props) {
   const [unencrypted, setUnencrypted] = useState<{ destination: Destination; enable: Enable } | null>(null);
   const finish = ({ id }: Destination) => {
     common.onClose();
-    unwrapped(copyOlder({ id, onlyLatest: true })).catch(sayFailed("Could not copy the latest snapshot"));
+    unwrapAsync(copyOlder({ id, onlyLatest: true })).catch(sayFailed("Could not copy the latest snapshot"));
     onAdded(id);
   };
   if (unencrypted !== null) {

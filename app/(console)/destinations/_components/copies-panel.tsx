@@ -1,10 +1,10 @@
 "use client";
 import { useMutation } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
-import { unwrapped } from "#app/_client/action-result.ts";
+import { unwrapAsync } from "#app/_client/action-result.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { datacenterColumn, stateColumn } from "#app/_ui/lists/job-columns.tsx";
+import { createStateColumn, datacenterColumn } from "#app/_ui/lists/job-columns.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
@@ -22,7 +22,7 @@ type Props = { page: CopyPage; cursor: string | null; onCursor: (cursor: string 
 export function CopiesPanel(props: Props) {
   const router = useRouter();
   const back = useMutation({
-    mutationFn: (id: string) => unwrapped(bringBack({ id })),
+    mutationFn: (id: string) => unwrapAsync(bringBack({ id })),
     onSuccess: ({ snapshotId }) => router.push(`/snapshots/${snapshotId}`),
   });
   const details: Column<Copy> = {
@@ -50,7 +50,7 @@ export function CopiesPanel(props: Props) {
 }
 
 const columns: readonly Column<Copy>[] = [
-  stateColumn(({ state }) => copyState(state)),
+  createStateColumn(({ state }) => copyState(state)),
   {
     head: "Snapshot",
     sorted: "descending",

@@ -9,7 +9,7 @@ import { Time } from "#app/_ui/text/time.tsx";
 import type { Coverage } from "#core/backup/destinations/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { copyState } from "../_lib/copy-words.ts";
-import { datacenterName } from "../_lib/datacenter-name.ts";
+import { formatDatacenterOrUploads } from "../_lib/datacenter-name.ts";
 import css from "./destinations.module.css";
 import { useRetry } from "./loss-answer.tsx";
 
@@ -34,23 +34,24 @@ export function CopyProblemsPanel({ coverage, mayManage }: Props) {
           <ErrorNote title="Could not retry the copies." error={retry.error} />
         </PanelBody>
       )}
-      {troubles.length === 0 && <PanelBody className="t2">{quietWords(coverage)}</PanelBody>}
+      {troubles.length === 0 && <PanelBody className="t2">{describeNoProblems(coverage)}</PanelBody>}
       <ul className={`lines ${css.list}`} aria-label="Copies with problems">
-        {troubles.map((one) => (
-          <li key={`${one.destinationId}/${one.clusterName}/${one.datacenter}/${one.state}`}>
-            <StateText state={copyState(one.state).name} word={copyState(one.state).word} />
+        {troubles.map((problem) => (
+          <li key={`${problem.destinationId}/${problem.clusterName}/${problem.datacenter}/${problem.state}`}>
+            <StateText state={copyState(problem.state).name} word={copyState(problem.state).word} />
             <div className="grow">
-              <b className="med">{datacenterName({ ...one, clusterId: null })}</b>{" "}
-              {one.copies > 1 && `${pluralize(one.copies, "snapshot")}, latest `}
-              <Time at={one.takenAt} as="short" />{" "}
+              <b className="med">{formatDatacenterOrUploads({ ...problem, clusterId: null })}</b>{" "}
+              {problem.copies > 1 && `${pluralize(problem.copies, "snapshot")}, latest `}
+              <Time at={problem.takenAt} as="short" />{" "}
               <span className="t3">
-                in {destinations.find(({ id }) => id === one.destinationId)?.name}, {formatBytes(one.bytes)}
+                in {destinations.find(({ id }) => id === problem.destinationId)?.name},{" "}
+                {formatBytes(problem.bytes)}
               </span>
               <small className="t3">
-                {one.text}{" "}
-                {one.nextTryAt !== null && (
+                {problem.text}{" "}
+                {problem.nextTryAt !== null && (
                   <>
-                    Next attempt: <Time at={one.nextTryAt} as="short" />.
+                    Next attempt: <Time at={problem.nextTryAt} as="short" />.
                   </>
                 )}
               </small>
@@ -58,8 +59,8 @@ export function CopyProblemsPanel({ coverage, mayManage }: Props) {
             {mayManage && (
               <Button
                 size="xs"
-                loading={retry.isPending && retry.variables === one.destinationId}
-                onClick={() => retry.mutate(one.destinationId)}
+                loading={retry.isPending && retry.variables === problem.destinationId}
+                onClick={() => retry.mutate(problem.destinationId)}
               >
                 Try now
               </Button>
@@ -72,14 +73,14 @@ export function CopyProblemsPanel({ coverage, mayManage }: Props) {
 }
 
 /** The state of copies in a destination on hold is unknown. */
-function quietWords({ datacenters, destinations }: Coverage): string {
-  const held = new Set(
+function describeNoProblems({ datacenters, destinations }: Coverage): string {
+  const onHoldIds = new Set(
     datacenters.flatMap(({ copies }) =>
       copies.filter(({ state }) => state === "held").map(({ destinationId }) => destinationId),
     ),
   );
   const isMade = datacenters.some(({ copies }) => copies.some(({ latestAt }) => latestAt !== null));
-  const names = destinations.filter(({ id }) => held.has(id)).map(({ name }) => name);
+  const names = destinations.filter(({ id }) => onHoldIds.has(id)).map(({ name }) => name);
   if (names.length > 0) return `Copies in ${names.join(", ")} can't be checked now.`;
   return isMade ? "No problems found with the existing copies." : "No copies yet.";
 }

@@ -25,7 +25,7 @@ export function DatabaseDialog({ destination, ...common }: Props) {
     },
   );
   const { data } = useQuery(destinationsQuery);
-  const loss = databaseUse === "none" ? null : lossOf(destination, data?.destinations ?? []);
+  const loss = databaseUse === "none" ? null : describeBackupLoss(destination, data?.destinations ?? []);
   const isDeleting = answer === "no" && databaseUse !== "none";
   return (
     <ActionDialog
@@ -73,8 +73,11 @@ export function DatabaseDialog({ destination, ...common }: Props) {
 }
 
 /** What only this destination has outside the host, or null. */
-function lossOf({ id, isSealed }: Destination, all: readonly Destination[]): string | null {
-  const others = all.flatMap(({ backup, ...one }) =>
+function describeBackupLoss(
+  { id, isSealed }: Destination,
+  destinations: readonly Destination[],
+): string | null {
+  const others = destinations.flatMap(({ backup, ...one }) =>
     one.id !== id && one.enabled && one.hold === null && one.lostWith === null && backup?.lastAt
       ? [backup]
       : [],

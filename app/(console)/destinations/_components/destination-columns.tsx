@@ -2,7 +2,7 @@ import { IconBucket, IconDeviceFloppy, IconFolder } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { Column } from "#app/_ui/table/column.ts";
 import { formatBytes, formatNumber, unknownText } from "#app/_ui/text/format.ts";
 import { Time, useNow } from "#app/_ui/text/time.tsx";
@@ -26,7 +26,7 @@ export const isHost = (row: Destination | Host): row is Host => "folder" in row;
 
 type Props = { destination: Destination };
 
-function column(
+function createColumn(
   head: string,
   Cell: (props: Props) => ReactNode,
   ofHost: (host: Host) => ReactNode = () => null,
@@ -36,24 +36,24 @@ function column(
 
 export const destinationColumns: readonly Column<Destination | Host>[] = [
   {
-    ...column("Destination", DestinationName, ({ folder }) => (
+    ...createColumn("Destination", DestinationName, ({ folder }) => (
       <Name icon={<IconDeviceFloppy aria-hidden />} location={folder}>
         <b className="med">Snapkeep host</b>
       </Name>
     )),
     rowHead: true,
   },
-  column("Copies of", Scope, () => "all datacenters"),
-  column("Good copies", GoodCopies, ({ count }) => pluralize(count, "archive")),
-  column("Size", Size, ({ bytes, freeBytes }) => (
+  createColumn("Copies of", Scope, () => "all datacenters"),
+  createColumn("Good copies", GoodCopies, ({ count }) => pluralize(count, "archive")),
+  createColumn("Size", Size, ({ bytes, freeBytes }) => (
     <>
       {formatBytes(bytes)}
       {freeBytes !== null && <small>{formatBytes(freeBytes, { digits: 0 })} free</small>}
     </>
   )),
-  column("Protection", Protection, () => "disk encryption unknown"),
-  column("Latest copy", LatestCopy),
-  column("Last verified", LastVerified),
+  createColumn("Protection", Protection, () => "disk encryption unknown"),
+  createColumn("Latest copy", LatestCopy),
+  createColumn("Last verified", LastVerified),
 ];
 
 type NameProps = {
@@ -89,12 +89,12 @@ function DestinationName({ destination: { name, kind, location, lostWith, enable
 }
 
 function GoodCopies({ destination: { counts } }: Props) {
-  const all = counts.good + counts.waiting + counts.bad;
+  const total = counts.good + counts.waiting + counts.bad;
   return (
     <span className="tn">
-      {formatNumber(counts.good)} of {formatNumber(all)}
+      {formatNumber(counts.good)} of {formatNumber(total)}
       <span className={css.bar} aria-hidden>
-        <i style={{ width: `${all === 0 ? 0 : (100 * counts.good) / all}%` }} />
+        <i style={{ width: `${total === 0 ? 0 : (100 * counts.good) / total}%` }} />
       </span>
     </span>
   );
@@ -124,10 +124,10 @@ function LatestCopy({ destination: { copiedAt, hold } }: Props) {
 function Scope({ destination: { clusterId, datacenter } }: Props) {
   const { data } = useQuery(datacentersQuery);
   if (clusterId === null) return datacenter ?? "all datacenters";
-  const clusterName = data?.datacenters.find((one) => one.clusterId === clusterId)?.clusterName ?? clusterId;
+  const clusterName = data?.datacenters.find((dc) => dc.clusterId === clusterId)?.clusterName ?? clusterId;
   return datacenter === null
     ? `all datacenters in ${clusterName}`
-    : datacenterLabel({ clusterId, clusterName, datacenter });
+    : formatDatacenterLabel({ clusterId, clusterName, datacenter });
 }
 
 /** Whether the copies are encrypted, and until when they are locked. */

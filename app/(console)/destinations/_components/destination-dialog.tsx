@@ -7,7 +7,7 @@ import type { EveryField } from "#app/_client/every-field.ts";
 import { fetchSaved } from "#app/_client/fetch-saved.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { useConflictCheck } from "#app/_client/use-conflict-check.ts";
-import { choiceOf, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
+import { DatacenterSelect, toDatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
 import { Fold } from "#app/_ui/layout/fold.tsx";
@@ -39,16 +39,16 @@ type Props = {
 type Settings = EveryField<Omit<SaveDestinationInput, "id" | "config" | "placeChanges">>;
 type Config = NonNullable<SaveDestinationInput["config"]>;
 
-const keepingOf = (saved: Destination | null): Keeping => ({
+const toRetentionDraft = (saved: Destination | null): Keeping => ({
   outliveDays: saved?.outliveDays ?? 30,
   rules: saved?.rules ?? null,
 });
 
-const draftOf = (saved: Destination | null, suggestion?: DestinationSuggestion) => ({
+const toDestinationDraft = (saved: Destination | null, suggestion?: DestinationSuggestion) => ({
   name: (saved ?? suggestion)?.name ?? "",
   config: saved?.placeFields ?? {},
-  scope: choiceOf(saved),
-  ...keepingOf(saved),
+  scope: toDatacenterChoice(saved),
+  ...toRetentionDraft(saved),
   giveUpDays: saved?.giveUpDays ?? null,
   adopts: saved?.adopts ?? false,
   enabled: saved?.enabled ?? true,
@@ -56,7 +56,7 @@ const draftOf = (saved: Destination | null, suggestion?: DestinationSuggestion) 
   checkDays: saved?.checkDays,
 });
 
-const settingsOf = ({ config: _, scope, ...settings }: ReturnType<typeof draftOf>): Settings => ({
+const toSettings = ({ config: _, scope, ...settings }: ReturnType<typeof toDestinationDraft>): Settings => ({
   ...settings,
   clusterId: scope?.clusterId ?? null,
   datacenter: scope?.datacenter ?? null,
@@ -66,7 +66,7 @@ const fetchDestination = async ({ id }: { id: string }): Promise<Destination | u
   (await fetchSaved(destinationsQuery)).destinations.find((destination) => destination.id === id);
 
 /** The changed fields of a saved destination. Its secret isn't shown, and stays unless the user types another. */
-function changesOf({ placeFields }: Destination, typed: Record<string, string>) {
+function toLocationChanges({ placeFields }: Destination, typed: Record<string, string>) {
   const changes = Object.entries(typed).filter(([field, text]) => text !== (placeFields[field] ?? ""));
   return changes.length === 0 ? {} : { placeChanges: Object.fromEntries(changes) };
 }
@@ -92,22 +92,22 @@ function isAboutAdvanced(error: unknown): boolean {
 }
 
 export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...props }: Props) {
-  const [draft, setDraft] = useState(draftOf(props.saved, suggestion));
+  const [draft, setDraft] = useState(toDestinationDraft(props.saved, suggestion));
   const { saved, assertUnchanged } = useConflictCheck(props.saved, {
     fetchCurrent: fetchDestination,
-    valuesOf: draftOf,
+    toFormValues: toDestinationDraft,
     typed: draft,
     onMerged: setDraft,
   });
   const { name, config: typed, scope: dc, giveUpDays, adopts, enabled } = draft;
   const keeping: Keeping = { outliveDays: draft.outliveDays, rules: draft.rules };
-  const change = (fields: Partial<typeof draft>) => setDraft((before) => ({ ...before, ...fields }));
-  const setTyped = (config: Record<string, string>) => change({ config });
+  const updateDraft = (fields: Partial<typeof draft>) => setDraft((before) => ({ ...before, ...fields }));
+  const setTyped = (config: Record<string, string>) => updateDraft({ config });
   const [kind, setKind] = useState<DestinationKind>((saved ?? suggestion)?.kind ?? "folder");
   // Only an encrypted destination gets the instance key. An alert is open until one has it.
   const [encrypts, setEncrypts] = useState(saved === null);
   const client = useQueryClient();
-  const given = Object.fromEntries(Object.entries(typed).filter(([, text]) => text !== ""));
+  const filledFields = Object.fromEntries(Object.entries(typed).filter(([, text]) => text !== ""));
 
   // A user can insist after a failed test, for example on a disk that is mounted later, or on a key that only reads.
   const [test, setTest] = useState<"due" | "failed" | "skipped">("due");
@@ -130,21 +130,21 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...pro
       const { id } = output;
       if (sayIfWaiting(output) || saved !== null) return onClose();
       const { destinations } = await client.fetchQuery({ ...destinationsQuery, staleTime: 0 });
-      const added = destinations.find((one) => one.id === id);
-      const enable: Enable = async () => {
+      const added = destinations.find((destination) => destination.id === id);
+      const enableDestination: Enable = async () => {
         // Storing the recovery kit takes a while, in which someone can edit the destination.
         const current = await fetchDestination({ id });
-        return saveDestination({ id, ...settingsOf(current ? draftOf(current) : draft), enabled });
+        return saveDestination({ id, ...toSettings(current ? toDestinationDraft(current) : draft), enabled });
       };
-      if (added !== undefined) onAdded?.(added, encrypts ? enable : null);
+      if (added !== undefined) onAdded?.(added, encrypts ? enableDestination : null);
     },
     assertUnchanged,
   );
   const onSave = () =>
     save.mutate({
       ...(saved === null ? {} : { id: saved.id }),
-      ...(isKnown(saved) ? changesOf(saved, typed) : { config: { kind, ...given } as Config }),
-      ...settingsOf(draft),
+      ...(isKnown(saved) ? toLocationChanges(saved, typed) : { config: { kind, ...filledFields } as Config }),
+      ...toSettings(draft),
       enabled: enabled && !encrypts,
     });
   const location = { kind, typed, onChange: setTyped, isSaved: isKnown(saved) };
@@ -178,7 +178,7 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...pro
         value={name}
         maxLength={60}
         placeholder="Backup disk"
-        onChange={(event) => change({ name: event.currentTarget.value })}
+        onChange={(event) => updateDraft({ name: event.currentTarget.value })}
       />
       <SegmentedControl
         aria-label="Type"
@@ -226,7 +226,7 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...pro
         <DatacenterSelect
           label="Datacenter"
           value={dc}
-          onChange={(choice) => change({ scope: choice })}
+          onChange={(choice) => updateDraft({ scope: choice })}
           none="All datacenters"
           description="A destination for all datacenters also gets Snapkeep's database backups."
         />
@@ -241,20 +241,20 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...pro
         <KeepingFields
           id={saved?.id ?? null}
           value={keeping}
-          onChange={change}
-          isChanged={JSON.stringify(keeping) !== JSON.stringify(keepingOf(saved))}
+          onChange={updateDraft}
+          isChanged={JSON.stringify(keeping) !== JSON.stringify(toRetentionDraft(saved))}
         />
         <Switch
           label={<b className="med">Enabled</b>}
           checked={enabled}
-          onChange={(event) => change({ enabled: event.currentTarget.checked })}
+          onChange={(event) => updateDraft({ enabled: event.currentTarget.checked })}
         />
-        <RemoveLocalField days={giveUpDays} onChange={(days) => change({ giveUpDays: days })} />
+        <RemoveLocalField days={giveUpDays} onChange={(days) => updateDraft({ giveUpDays: days })} />
         <Switch
           label="Import snapshots found here"
           description="Adds .snap files from other tools to the snapshot history, including future files. The files stay where they are."
           checked={adopts}
-          onChange={(event) => change({ adopts: event.currentTarget.checked })}
+          onChange={(event) => updateDraft({ adopts: event.currentTarget.checked })}
         />
       </Fold>
       {test !== "due" && (

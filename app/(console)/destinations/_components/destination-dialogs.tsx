@@ -37,24 +37,24 @@ export function DestinationDialogs({
 }) {
   return (
     <DialogSlot dialog={dialog}>
-      {(common, asked) => {
-        switch (asked.act) {
+      {(common, request) => {
+        switch (request.act) {
           case "add":
             return <AddDestination onAdded={onAdded} {...common} />;
           case "database":
-            return <DatabaseDialog destination={asked.destination} {...common} />;
+            return <DatabaseDialog destination={request.destination} {...common} />;
           case "edit":
-            return <DestinationDialog saved={asked.destination} {...common} />;
+            return <DestinationDialog saved={request.destination} {...common} />;
           case "older":
-            return <CopyOlderDialog destination={asked.destination} {...common} />;
+            return <CopyOlderDialog destination={request.destination} {...common} />;
           case "confirm":
-            return <ConfirmLocationDialog destination={asked.destination} {...common} />;
+            return <ConfirmLocationDialog destination={request.destination} {...common} />;
           case "encrypt":
-            return <EncryptDialog destination={asked.destination} {...common} />;
+            return <EncryptDialog destination={request.destination} {...common} />;
           case "remove":
-            return <RemoveDestinationDialog destination={asked.destination} {...common} />;
+            return <RemoveDestinationDialog destination={request.destination} {...common} />;
           default:
-            return asked satisfies never;
+            return request satisfies never;
         }
       }}
     </DialogSlot>

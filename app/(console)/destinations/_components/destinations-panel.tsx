@@ -3,7 +3,7 @@ import { Button } from "@mantine/core";
 import { IconHistory, IconLock, IconPencil, IconSend, IconTrash } from "@tabler/icons-react";
 import { type UseMutationResult, useQuery } from "@tanstack/react-query";
 import { snapshotStatusQuery } from "#app/_client/snapshot-queries.ts";
-import { panelError } from "#app/_client/staleness.ts";
+import { pickPanelError } from "#app/_client/staleness.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import type { Dialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelBody } from "#app/_ui/layout/panel.tsx";
@@ -26,7 +26,7 @@ type Test = Pick<UseMutationResult<unknown, Error, string>, "error" | "isSuccess
 export function DestinationsPanel({ dialog, test }: { dialog: Dialog<OpenDestinationDialog>; test: Test }) {
   const query = useQuery(destinationsQuery);
   const status = useQuery(snapshotStatusQuery).data;
-  const host = (folder: string): Host => ({
+  const toHostRow = (folder: string): Host => ({
     id: "host",
     folder,
     count: status?.storedCount ?? 0,
@@ -34,7 +34,7 @@ export function DestinationsPanel({ dialog, test }: { dialog: Dialog<OpenDestina
     freeBytes: status?.freeBytes ?? null,
   });
   const ask = (destination: Destination) => (act: Act) => dialog.open({ act, destination });
-  const error = test.error ?? panelError(query);
+  const error = test.error ?? pickPanelError(query);
   return (
     <Panel aria-busy={query.isPending}>
       {(error !== null || test.isSuccess) && (
@@ -55,9 +55,9 @@ export function DestinationsPanel({ dialog, test }: { dialog: Dialog<OpenDestina
           label="Destinations"
           density="tall"
           columns={destinationColumns}
-          rows={[host(query.data.archivesFolder), ...query.data.destinations]}
+          rows={[toHostRow(query.data.archivesFolder), ...query.data.destinations]}
           rowKey={({ id }) => id}
-          below={(row) => (isHost(row) ? null : problemsOf(row, ask(row)))}
+          below={(row) => (isHost(row) ? null : listProblems(row, ask(row)))}
           actions={(row) =>
             !isHost(row) && <Menu destination={row} onTest={() => test.mutate(row.id)} onAsk={ask(row)} />
           }
@@ -69,7 +69,7 @@ export function DestinationsPanel({ dialog, test }: { dialog: Dialog<OpenDestina
 }
 
 /** Why copies are missing, and what waits for a decision. */
-function problemsOf(destination: Destination, onAsk: (act: Act) => void) {
+function listProblems(destination: Destination, onAsk: (act: Act) => void) {
   const { hold, fault, searchText, skippedFolders, older, unaccepted, enabled } = destination;
   const problem = hold?.text ?? fault ?? searchText;
   const lines: { text: string; act?: Act; href?: string; label?: string }[] = [];
@@ -86,7 +86,7 @@ function problemsOf(destination: Destination, onAsk: (act: Act) => void) {
     const text = `${pluralize(unaccepted, "unknown snapshot")} found here. Retention won't delete unknown snapshots until you release them.`;
     lines.push({ text, href: "/schedules#kept", label: "Show list" });
   }
-  if (skippedFolders.length > 0) lines.push({ text: skippedText(skippedFolders) });
+  if (skippedFolders.length > 0) lines.push({ text: describeSkippedFolders(skippedFolders) });
   if (destination.fileSystem === "fuse.rclone") lines.push({ text: rcloneText });
   if (lines.length === 0) return null;
   return lines.map(({ text, act, href, label }) => (
@@ -111,7 +111,7 @@ const rcloneText =
 
 const namedMost = 5;
 
-function skippedText(folders: readonly string[]): string {
+function describeSkippedFolders(folders: readonly string[]): string {
   const more = folders.length > namedMost ? ` and ${folders.length - namedMost} more` : "";
   const names = `${folders.slice(0, namedMost).join(", ")}${more}`;
   return `Snapkeep skips ${pluralize(folders.length, "folder")} that it has no permission to read: ${names}. This doesn't affect any known copy.`;

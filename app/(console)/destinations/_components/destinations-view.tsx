@@ -2,7 +2,7 @@
 import { Button } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { useMutation, useQuery } from "@tanstack/react-query";
-import { unwrapped } from "#app/_client/action-result.ts";
+import { unwrapAsync } from "#app/_client/action-result.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
@@ -26,7 +26,7 @@ export function DestinationsView() {
   const coverage = useQuery(coverageQuery);
   const mayManage = useCan("destination.manage", everywhere).allowed;
   const dialog = useDialog<OpenDestinationDialog>();
-  const test = useMutation({ mutationFn: (id: string) => unwrapped(testDestination({ id })) });
+  const test = useMutation({ mutationFn: (id: string) => unwrapAsync(testDestination({ id })) });
   const add = (
     <Button
       variant="primary"
@@ -50,8 +50,8 @@ export function DestinationsView() {
           [2, 52],
         ]}
       >
-        {(found) =>
-          found.destinations.length === 0 ? (
+        {(destinationList) =>
+          destinationList.destinations.length === 0 ? (
             !mayManage && (
               <Panel>
                 <NoDestinations mayManage={false} />
@@ -59,8 +59,8 @@ export function DestinationsView() {
             )
           ) : (
             <WrittenAt value={coverage.dataUpdatedAt}>
-              <LossAnswer answer={found.answer} dialog={dialog} mayManage={mayManage} />
-              <LossPanel coverage={found} />
+              <LossAnswer answer={destinationList.answer} dialog={dialog} mayManage={mayManage} />
+              <LossPanel coverage={destinationList} />
             </WrittenAt>
           )
         }

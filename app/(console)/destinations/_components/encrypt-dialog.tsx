@@ -3,7 +3,7 @@ import { Button, TextInput } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
-import { type ActionResult, unwrapped } from "#app/_client/action-result.ts";
+import { type ActionResult, unwrapAsync } from "#app/_client/action-result.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { saveFile } from "#app/_ui/controls/save-file.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
@@ -25,7 +25,7 @@ type Props = {
 export function EncryptDialog({ destination, first, ...common }: Props) {
   const [typed, setTyped] = useState("");
   const { id, name } = destination;
-  const kit = useMutation({ mutationFn: () => unwrapped(makeRecoveryKit({ id })) });
+  const kit = useMutation({ mutationFn: () => unwrapAsync(makeRecoveryKit({ id })) });
   // For a new destination, the user has just asked for the kit.
   const isNew = first !== undefined;
   useEffect(() => {
@@ -36,7 +36,7 @@ export function EncryptDialog({ destination, first, ...common }: Props) {
     async () => {
       if (first === undefined) return encryptCopies({ id, recoveryKey: typed });
       // A kit is confirmed only once, so a second attempt only enables the destination.
-      if (!isEncrypted.current) await unwrapped(encryptCopies({ id, recoveryKey: typed }));
+      if (!isEncrypted.current) await unwrapAsync(encryptCopies({ id, recoveryKey: typed }));
       isEncrypted.current = true;
       return first.enable();
     },
@@ -72,11 +72,11 @@ export function EncryptDialog({ destination, first, ...common }: Props) {
       ) : (
         <>
           <pre className="mono" style={{ whiteSpace: "pre-wrap", overflowWrap: "anywhere" }}>
-            {kitText(destination, key)}
+            {formatRecoveryKit(destination, key)}
           </pre>
           <Button
             leftSection={<IconDownload aria-hidden />}
-            onClick={() => saveFile(kitText(destination, key), "snapkeep-recovery-kit.txt")}
+            onClick={() => saveFile(formatRecoveryKit(destination, key), "snapkeep-recovery-kit.txt")}
           >
             Download recovery kit
           </Button>
@@ -86,7 +86,7 @@ export function EncryptDialog({ destination, first, ...common }: Props) {
             value={typed}
             autoComplete="off"
             spellCheck={false}
-            onChange={(event) => setTyped(keyIn(event.currentTarget.value))}
+            onChange={(event) => setTyped(extractRecoveryKey(event.currentTarget.value))}
           />
         </>
       )}
@@ -95,10 +95,10 @@ export function EncryptDialog({ destination, first, ...common }: Props) {
 }
 
 /** Users also paste the whole kit. */
-const keyIn = (text: string): string => /AGE-SECRET-KEY-1[A-Z\d]{58}/.exec(text)?.[0] ?? text;
+const extractRecoveryKey = (text: string): string => /AGE-SECRET-KEY-1[A-Z\d]{58}/.exec(text)?.[0] ?? text;
 
 /** Everything needed to restore a datacenter from a copy, for an engineer who doesn't know Snapkeep. */
-const kitText = (
+const formatRecoveryKit = (
   { name, place: location }: Destination,
   key: string,
 ): string => `Recovery kit for the Consul snapshots in ${name}

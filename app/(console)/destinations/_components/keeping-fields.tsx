@@ -62,8 +62,8 @@ export function KeepingFields({ id, value, onChange, isChanged }: Props) {
 }
 
 function Preview({ id, value: { outliveDays, rules }, isChanged }: Omit<Props, "onChange"> & { id: string }) {
-  const [asked] = useDebouncedValue(JSON.stringify(rules ?? { outliveDays }), 300);
-  const { data } = useQuery(keepPreviewQuery(id, JSON.parse(asked)));
+  const [debouncedRulesJson] = useDebouncedValue(JSON.stringify(rules ?? { outliveDays }), 300);
+  const { data } = useQuery(keepPreviewQuery(id, JSON.parse(debouncedRulesJson)));
   if (data === undefined) return null;
   return <EffectNote effect={data} isChanged={isChanged} words={["copy", "copies"]} />;
 }

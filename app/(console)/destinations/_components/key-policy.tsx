@@ -7,7 +7,7 @@ type Typed = { bucket?: string; prefix?: string; lockBy?: string; lockDays?: str
 
 /** The minimum permissions for the access key of a bucket. */
 export function KeyPolicy({ typed }: { typed: Typed }) {
-  const policy = JSON.stringify(policyFor(typed), null, 2);
+  const policy = JSON.stringify(buildIamPolicy(typed), null, 2);
   return <NeededRights text={policy} copy="Copy policy" />;
 }
 
@@ -26,11 +26,11 @@ export function NeededRights({ text, copy, children }: RightsProps) {
   );
 }
 
-function policyFor(typed: Typed): object {
+function buildIamPolicy(typed: Typed): object {
   const { bucket = "", prefix = "", kmsKeyId = "" } = typed;
-  const lockActions = (...names: string[]) => (isLocked(typed) ? names.map((name) => `s3:${name}`) : []);
+  const listLockActions = (...names: string[]) => (isLocked(typed) ? names.map((name) => `s3:${name}`) : []);
   const whole = `arn:aws:s3:::${bucket}`;
-  const allow = (actions: string[], resource: string) => ({
+  const createAllowStatement = (actions: string[], resource: string) => ({
     Effect: "Allow",
     Action: actions,
     Resource: resource,
@@ -39,22 +39,24 @@ function policyFor(typed: Typed): object {
   return {
     Version: "2012-10-17",
     Statement: [
-      allow(
+      createAllowStatement(
         [
           ...[...objects, "AbortMultipartUpload"].map((name) => `s3:${name}`),
-          ...lockActions("PutObjectRetention", "GetObjectRetention"),
+          ...listLockActions("PutObjectRetention", "GetObjectRetention"),
         ],
         `${whole}/${prefix}*`,
       ),
       // Without ListBucket, S3 answers "access denied" for a missing copy.
-      allow(
+      createAllowStatement(
         [
           ...["ListBucket", "ListBucketVersions", "ListBucketMultipartUploads"].map((name) => `s3:${name}`),
-          ...lockActions("GetBucketObjectLockConfiguration"),
+          ...listLockActions("GetBucketObjectLockConfiguration"),
         ],
         whole,
       ),
-      ...(kmsKeyId.startsWith("arn:") ? [allow(["kms:GenerateDataKey", "kms:Decrypt"], kmsKeyId)] : []),
+      ...(kmsKeyId.startsWith("arn:")
+        ? [createAllowStatement(["kms:GenerateDataKey", "kms:Decrypt"], kmsKeyId)]
+        : []),
     ],
   };
 }

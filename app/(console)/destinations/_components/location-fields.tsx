@@ -50,13 +50,13 @@ type Props = {
 
 /** Where a destination is, and how Snapkeep gets access to it. */
 export function LocationFields({ kind, typed, onChange, isSaved, isRare }: Props) {
-  const shown = fields[kind]
+  const visibleFields = fields[kind]
     .filter(({ rare = false }) => rare === isRare)
     .filter(({ name }) => name !== "key" || typed.signIn !== "identity");
-  if (shown.length === 0) return null;
+  if (visibleFields.length === 0) return null;
   return (
-    <div className={shown.length === 1 ? "stack" : css.two}>
-      {shown.map(({ name, label, placeholder, secret }) => {
+    <div className={visibleFields.length === 1 ? "stack" : css.two}>
+      {visibleFields.map(({ name, label, placeholder, secret }) => {
         const Input = secret ? SecretInput : TextInput;
         return (
           <Input

@@ -1,6 +1,6 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { computeInitialLockEnd } from "#core/backup/destinations/names.ts";
@@ -19,13 +19,14 @@ export function LockDate({ rules, dc }: Props) {
   const { now } = times;
   const { data } = useQuery({ ...retentionsQuery, enabled: rules === null });
   if (rules === null && data === undefined) return null;
-  const its = rules === null ? minimumAges(data, dc) : [{ name: "", leastDays: rules.leastDays }];
-  const without = its.filter(({ leastDays }) => leastDays === null).map(({ name }) => name);
+  const minimumAgeRules =
+    rules === null ? listMinimumAges(data, dc) : [{ name: "", leastDays: rules.leastDays }];
+  const without = minimumAgeRules.filter(({ leastDays }) => leastDays === null).map(({ name }) => name);
   if (without.length > 0)
     return (
       <p className="c-warn">Retention is off for {without.join(", ")}, so the lock would have no end date.</p>
     );
-  const dates = its.map(({ leastDays }) =>
+  const dates = minimumAgeRules.map(({ leastDays }) =>
     computeInitialLockEnd(now, { from: now, leastDays: leastDays ?? 0 }),
   );
   if (dates.length === 0) return null;
@@ -43,12 +44,12 @@ export function LockDate({ rules, dc }: Props) {
 /**
  * Minimum ages of the snapshots that the destination would get. null: nothing is deleted there, so no date is certain.
  */
-function minimumAges(list: RetentionList | undefined, dc: DatacenterChoice | null) {
-  const isChosen = (one: RetentionList["places"][number]): boolean =>
+function listMinimumAges(list: RetentionList | undefined, dc: DatacenterChoice | null) {
+  const isChosen = (entry: RetentionList["places"][number]): boolean =>
     dc === null ||
-    (dc.clusterId === one.clusterId && (dc.datacenter === null || dc.datacenter === one.datacenter));
-  return (list?.places ?? []).filter(isChosen).map((one) => {
-    const retention = list?.retentions.find(({ id, enabled }) => enabled && id === one.retentionId);
-    return { name: datacenterLabel(one), leastDays: retention?.leastDays ?? null };
+    (dc.clusterId === entry.clusterId && (dc.datacenter === null || dc.datacenter === entry.datacenter));
+  return (list?.places ?? []).filter(isChosen).map((entry) => {
+    const retention = list?.retentions.find(({ id, enabled }) => enabled && id === entry.retentionId);
+    return { name: formatDatacenterLabel(entry), leastDays: retention?.leastDays ?? null };
   });
 }

@@ -9,7 +9,7 @@ import { Time } from "#app/_ui/text/time.tsx";
 import type { Coverage } from "#core/backup/destinations/contract.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import { datacenterName } from "../_lib/datacenter-name.ts";
+import { formatDatacenterOrUploads } from "../_lib/datacenter-name.ts";
 
 type Datacenter = Coverage["datacenters"][number];
 type Destination = Coverage["destinations"][number];
@@ -26,23 +26,24 @@ export function LossPanel({ coverage: { datacenters, destinations } }: { coverag
       <SortableTable
         label="If this host is lost"
         density="tall"
-        columns={columnsOf(destinations)}
+        columns={buildColumns(destinations)}
         rows={datacenters}
         rowKey={toScopeKey}
-        filter={{ label: "Filter datacenters", text: nameOf }}
+        filter={{ label: "Filter datacenters", text: formatNameWithCluster }}
       />
     </Panel>
   );
 }
 
-const nameOf = (one: Datacenter): string => `${datacenterName(one)} ${one.clusterName}`;
+const formatNameWithCluster = (dc: Datacenter): string =>
+  `${formatDatacenterOrUploads(dc)} ${dc.clusterName}`;
 
-const columnsOf = (destinations: readonly Destination[]): Column<Datacenter>[] => [
+const buildColumns = (destinations: readonly Destination[]): Column<Datacenter>[] => [
   {
     head: "Datacenter",
     rowHead: true,
-    cell: (dc) => <b className="med">{datacenterName(dc)}</b>,
-    sortBy: nameOf,
+    cell: (dc) => <b className="med">{formatDatacenterOrUploads(dc)}</b>,
+    sortBy: formatNameWithCluster,
   },
   {
     head: "Snapkeep host",
@@ -55,19 +56,19 @@ const columnsOf = (destinations: readonly Destination[]): Column<Datacenter>[] =
   },
   ...destinations.map((destination) => ({
     id: destination.id,
-    head: headOf(destination),
-    cell: (one: Datacenter) => <Copies datacenter={one} destination={destination} />,
+    head: formatColumnHeading(destination),
+    cell: (dc: Datacenter) => <Copies datacenter={dc} destination={destination} />,
   })),
   {
     head: "Only on the Snapkeep host",
     id: "lost",
-    cell: (one) => <Lost datacenter={one} />,
+    cell: (dc) => <Lost datacenter={dc} />,
     sortBy: ({ onlyHere }) => onlyHere,
     sortFirst: "descending",
   },
 ];
 
-const headOf = ({ name, lostWith }: Pick<Destination, "lostWith" | "name">): string =>
+const formatColumnHeading = ({ name, lostWith }: Pick<Destination, "lostWith" | "name">): string =>
   lostWith === null ? name : `${name} (not off-host)`;
 
 /** Green only where the latest copy outlives this host. */

@@ -38,8 +38,9 @@ export function OwnBackupsPanel({ dialog }: { dialog: Dialog<OpenDestinationDial
         </PanelBody>
       </Panel>
     );
-  const shown = data?.destinations.filter((one) => one.enabled || isUndecided(one)) ?? [];
-  if (shown.length === 0) return null;
+  const visibleDestinations =
+    data?.destinations.filter((destination) => destination.enabled || isUndecided(destination)) ?? [];
+  if (visibleDestinations.length === 0) return null;
   return (
     <Panel>
       <PanelHeader
@@ -53,12 +54,12 @@ export function OwnBackupsPanel({ dialog }: { dialog: Dialog<OpenDestinationDial
       <DataTable
         label="Backups of Snapkeep's database"
         density="tall"
-        columns={columnsOf(dialog)}
-        rows={shown}
+        columns={buildColumns(dialog)}
+        rows={visibleDestinations}
         rowKey={({ id }) => id}
-        below={(destination) => reasonOf(destination, dialog)}
+        below={(destination) => renderDecisionPrompt(destination, dialog)}
       />
-      <RestoreCommands destinations={shown} />
+      <RestoreCommands destinations={visibleDestinations} />
     </Panel>
   );
 }
@@ -110,7 +111,7 @@ const reasons: Readonly<Record<Destination["databaseUse"], string | null>> = {
   none: "This destination is limited to one cluster, so it doesn't receive database backups.",
 };
 
-const columnsOf = (dialog: Dialog<OpenDestinationDialog>): Column<Destination>[] => [
+const buildColumns = (dialog: Dialog<OpenDestinationDialog>): Column<Destination>[] => [
   { head: "Destination", rowHead: true, className: "med", cell: ({ name }) => name },
   {
     head: "Latest backup",
@@ -132,7 +133,7 @@ const columnsOf = (dialog: Dialog<OpenDestinationDialog>): Column<Destination>[]
   },
 ];
 
-function reasonOf(destination: Destination, dialog: Dialog<OpenDestinationDialog>) {
+function renderDecisionPrompt(destination: Destination, dialog: Dialog<OpenDestinationDialog>) {
   const why = reasons[destination.databaseUse];
   if (why === null) return null;
   return (

@@ -8,7 +8,7 @@ import { type Fact, Facts } from "#app/_ui/layout/facts.tsx";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import { correlationFact, IdLink } from "#app/_ui/restores/id-facts.tsx";
+import { IdLink, toCorrelationIdFact } from "#app/_ui/restores/id-facts.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
 import { ResultPanel } from "#app/_ui/restores/result-panel.tsx";
@@ -16,10 +16,15 @@ import { LoadError } from "#app/_ui/status/load-error.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { formatDuration, formatNumber, unknownText } from "#app/_ui/text/format.ts";
-import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
+import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { DrillRow } from "#core/restore/drills/contract.ts";
-import { drillMeaning, drillState, drillVerdict, versionWords } from "../_lib/drill-words.ts";
+import {
+  describeDrillVersionMismatch,
+  explainDrillResult,
+  formatDrillTitle,
+  toDrillBadge,
+} from "../_lib/drill-words.ts";
 import { drillQuery } from "../queries.ts";
 import { DrillProgress } from "./drill-progress.tsx";
 import { KindsPanel } from "./kinds-panel.tsx";
@@ -34,7 +39,9 @@ export function DrillDetail({ id }: { id: string }) {
         items={[
           { label: "Restores", href: "/restores" },
           { label: "Drills", href: "/drills" },
-          row === undefined ? { label: id, mono: true } : { label: `Drill for ${datacenterOf(row)}` },
+          row === undefined
+            ? { label: id, mono: true }
+            : { label: `Drill for ${formatSnapshotDatacenter(row)}` },
         ]}
       />
       {row === undefined && query.isError && (
@@ -55,12 +62,12 @@ export function DrillDetail({ id }: { id: string }) {
 }
 
 function Detail({ row }: { row: DrillRow }) {
-  const shown = drillState(row.state);
+  const badge = toDrillBadge(row.state);
   return (
     <>
       <PageHead
-        title={`Restore drill: ${datacenterOf(row)}`}
-        badge={<StateBadge state={shown.name} word={shown.word} size="lg" />}
+        title={`Restore drill: ${formatSnapshotDatacenter(row)}`}
+        badge={<StateBadge state={badge.name} word={badge.word} size="lg" />}
         sub={<Time at={row.startedAt} as="title" />}
       />
       <Result row={row} />
@@ -71,21 +78,21 @@ function Detail({ row }: { row: DrillRow }) {
         </div>
       </Fold>
       <p className="sr-only" role="alert">
-        {row.state === "running" ? "" : `${drillVerdict(row.state)}. ${drillMeaning(row)}`}
+        {row.state === "running" ? "" : `${formatDrillTitle(row.state)}. ${explainDrillResult(row)}`}
       </p>
     </>
   );
 }
 
 function Result({ row }: { row: DrillRow }) {
-  const versions = versionWords(row);
+  const versions = describeDrillVersionMismatch(row);
   const isRunning = row.state === "running";
   return (
     <ResultPanel
       label="Outcome"
-      state={drillState(row.state)}
-      title={drillVerdict(row.state)}
-      meaning={drillMeaning(row)}
+      state={toDrillBadge(row.state)}
+      title={formatDrillTitle(row.state)}
+      meaning={explainDrillResult(row)}
       errorText={row.state === "passed" || isRunning ? null : row.outcomeText}
       actions={
         !isRunning && (
@@ -114,7 +121,7 @@ function DrillFacts({ row }: { row: DrillRow }) {
     },
     {
       label: "Datacenter",
-      value: datacenterOf(row),
+      value: formatSnapshotDatacenter(row),
     },
     { label: "Consul version of the snapshot", value: row.snapshotVersion ?? unknownText },
     { label: "Consul version used for the drill", value: row.consulVersion ?? unknownText },
@@ -133,7 +140,7 @@ function DrillFacts({ row }: { row: DrillRow }) {
             value: `${formatNumber(report.sampledEqual)} of ${formatNumber(report.sampledKeys)} match`,
           },
         ]),
-    correlationFact(row.correlationId),
+    toCorrelationIdFact(row.correlationId),
   ];
   return (
     <Panel>

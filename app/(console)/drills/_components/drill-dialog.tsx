@@ -6,7 +6,7 @@ import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import { exactName } from "#app/_ui/text/snapshot-name.ts";
+import { formatExactSnapshotName } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { DrillAbility } from "#core/restore/drills/contract.ts";
@@ -23,7 +23,7 @@ export function DrillDialog({ row, ...common }: Props) {
   return (
     <ActionDialog
       {...common}
-      title={`Run drill: ${exactName(row, times)}`}
+      title={`Run drill: ${formatExactSnapshotName(row, times)}`}
       act={start}
       verb="Run drill"
       failed="Could not start the drill."

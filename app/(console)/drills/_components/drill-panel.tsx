@@ -4,7 +4,7 @@ import { Button } from "@mantine/core";
 import { IconFlask2 } from "@tabler/icons-react";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { lazy, useEffect, useEffectEvent, useRef } from "react";
-import { whyNotRestorable } from "#app/_client/snapshot-facts.ts";
+import { explainNotRestorable } from "#app/_client/snapshot-facts.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
@@ -15,7 +15,7 @@ import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { drillListQuery, drillsOf } from "../queries.ts";
+import { drillListQuery, toSnapshotDrillsInput } from "../queries.ts";
 import { DrillProgress } from "./drill-progress.tsx";
 import classes from "./drills.module.css";
 
@@ -25,7 +25,7 @@ const DrillDialog = lazy(() =>
 
 const DrillProof = lazy(() => import("./drill-proof.tsx").then((module) => ({ default: module.DrillProof })));
 
-const untested = ({ restored }: SnapshotDetail) => (
+const renderUntestedNote = ({ restored }: SnapshotDetail) => (
   <p className="t2">
     {restored === null
       ? "This snapshot has never been fully restored or tested in a drill."
@@ -42,11 +42,11 @@ type Props = {
 
 /** The latest proof that this archive can be restored, the drill in progress, and the button to start one. */
 export function DrillPanel({ row, isAsked, onAnswered }: Props) {
-  const query = useQuery(drillListQuery(drillsOf(row.id)));
+  const query = useQuery(drillListQuery(toSnapshotDrillsInput(row.id)));
   const dialog = useDialog<string>();
   const latest = query.data?.rows[0];
   const running = latest?.state === "running" ? latest : undefined;
-  const reason = running ? "A drill is running" : whyNotRestorable(row);
+  const reason = running ? "A drill is running" : explainNotRestorable(row);
   const canRun = useCan("drill.run", row).allowed && reason === null;
   const answer = useEffectEvent(() => {
     onAnswered();
@@ -86,10 +86,10 @@ export function DrillPanel({ row, isAsked, onAnswered }: Props) {
         {query.data !== undefined && (
           <>
             {running !== undefined && <DrillProgress row={running} />}
-            {running === undefined && !isTried && untested(row)}
+            {running === undefined && !isTried && renderUntestedNote(row)}
             {running === undefined && isTried && (
               <LazyContent>
-                <DrillProof row={row} drills={query.data.rows} unproven={untested(row)} />
+                <DrillProof row={row} drills={query.data.rows} unproven={renderUntestedNote(row)} />
               </LazyContent>
             )}
           </>

@@ -7,7 +7,13 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { DrillRow } from "#core/restore/drills/contract.ts";
-import { drillMeaning, drillState, drillVerdict, proofWords, versionWords } from "../_lib/drill-words.ts";
+import {
+  describeDrillVersionMismatch,
+  explainDrillResult,
+  formatDrillTitle,
+  summarizeDrillResult,
+  toDrillBadge,
+} from "../_lib/drill-words.ts";
 import classes from "./drills.module.css";
 
 type Props = {
@@ -31,14 +37,14 @@ export function DrillProof({ row, drills, unproven }: Props) {
       {drill === undefined && row.drill !== null && (
         <p>
           <Link className="link" href={`/drills/${row.drill.id}`}>
-            {proofWords(row.drill)}
+            {summarizeDrillResult(row.drill)}
           </Link>
         </p>
       )}
       {ended !== undefined && ended.id !== (drill?.id ?? row.drill?.id) && (
         <Note
           tone="idle"
-          title={`The latest drill was inconclusive: ${drillState(ended.state).word.toLowerCase()}.`}
+          title={`The latest drill was inconclusive: ${toDrillBadge(ended.state).word.toLowerCase()}.`}
         >
           {ended.outcomeText}
         </Note>
@@ -48,18 +54,18 @@ export function DrillProof({ row, drills, unproven }: Props) {
 }
 
 function Verdict({ drill }: { drill: DrillRow }) {
-  const shown = drillState(drill.state);
-  const versions = versionWords(drill);
+  const badge = toDrillBadge(drill.state);
+  const versions = describeDrillVersionMismatch(drill);
   return (
     <>
       <p>
-        <StateText state={shown.name} word={<b className="med">{drillVerdict(drill.state)}</b>} />{" "}
+        <StateText state={badge.name} word={<b className="med">{formatDrillTitle(drill.state)}</b>} />{" "}
         <Link className="link fs12" href={`/drills/${drill.id}`} aria-label="Open the drill">
           <Time at={drill.finishedAt} />
         </Link>
       </p>
       <p className="t2">
-        {drillMeaning(drill)}
+        {explainDrillResult(drill)}
         {drill.state === "passed" &&
           " This count leaves out Consul's own bookkeeping, such as table indexes."}
       </p>
@@ -67,13 +73,13 @@ function Verdict({ drill }: { drill: DrillRow }) {
         <p className={`mono ${classes.said}`}>{drill.outcomeText}</p>
       )}
       <p className="t3 fs12">
-        {drill.state === "passed" && proofLine(drill)}
+        {drill.state === "passed" && describePassedDrill(drill)}
         {versions !== null && ` ${versions}`}
       </p>
     </>
   );
 }
 
-function proofLine({ consulVersion, durationMs }: DrillRow): string {
-  return `${proofWords({ state: "passed", consulVersion, ms: durationMs ?? 0 })}.`;
+function describePassedDrill({ consulVersion, durationMs }: DrillRow): string {
+  return `${summarizeDrillResult({ state: "passed", consulVersion, ms: durationMs ?? 0 })}.`;
 }

@@ -7,7 +7,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Phases } from "#app/_ui/status/phases.tsx";
 import { Ago } from "#app/_ui/text/time.tsx";
 import type { DrillRow } from "#core/restore/drills/contract.ts";
-import { drillPhases, drillPhaseWords } from "../_lib/drill-words.ts";
+import { drillPhaseWords, listDrillPhases } from "../_lib/drill-words.ts";
 import { cancelDrill } from "../actions.ts";
 
 /** The progress of a drill, the same for every user. */
@@ -15,7 +15,7 @@ export function DrillSteps({ row }: { row: DrillRow }) {
   const cancel = useAction(() => cancelDrill({ id: row.id }));
   return (
     <div className="stack" style={{ gap: 12 }}>
-      <Phases phases={drillPhases(row.phase)} />
+      <Phases phases={listDrillPhases(row.phase)} />
       <div className="row between">
         <span className="t3 fs12">
           Started by {row.byName} <Ago at={row.startedAt} suffix=" ago" />

@@ -7,7 +7,7 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { formatDuration } from "#app/_ui/text/format.ts";
 import type { DrillPage, DrillRow } from "#core/restore/drills/contract.ts";
-import { drillPhaseWords, drillState } from "../_lib/drill-words.ts";
+import { drillPhaseWords, toDrillBadge } from "../_lib/drill-words.ts";
 
 type Props = { page: DrillPage; cursor: string | null; onCursor: (cursor: string | null) => void };
 
@@ -25,7 +25,7 @@ const columns: readonly Column<DrillRow>[] = [
     numeric: true,
     cell: ({ durationMs }) => (durationMs === null ? null : formatDuration(durationMs)),
   },
-  { head: "Consul", cell: versionOf },
+  { head: "Consul", cell: renderConsulVersion },
   {
     head: "By",
     className: "t2",
@@ -50,7 +50,7 @@ export function DrillsPanel(props: Props) {
 }
 
 function State({ row: { state, phase } }: { row: DrillRow }) {
-  const { name, word } = drillState(state);
+  const { name, word } = toDrillBadge(state);
   return (
     <StateText
       state={name}
@@ -61,7 +61,7 @@ function State({ row: { state, phase } }: { row: DrillRow }) {
 }
 
 /** Adds the snapshot's Consul version if the drill used another. */
-function versionOf({ consulVersion, sameVersion, snapshotVersion }: DrillRow) {
+function renderConsulVersion({ consulVersion, sameVersion, snapshotVersion }: DrillRow) {
   if (consulVersion === null) return null;
   return (
     <>

@@ -1,7 +1,7 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
-import { settingsHref } from "#app/_client/settings-url.ts";
+import { buildScheduleSettingsHref } from "#app/_client/settings-url.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
@@ -23,7 +23,7 @@ export function DrillsView() {
         title="Drills"
         sub="A drill restores a snapshot into a temporary Consul server."
         actions={
-          <GuardedButton permission="drill.run" href={settingsHref("add", "drill")}>
+          <GuardedButton permission="drill.run" href={buildScheduleSettingsHref("add", "drill")}>
             Schedule drills…
           </GuardedButton>
         }

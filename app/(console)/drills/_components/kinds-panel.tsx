@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { DoneByConsul } from "#app/_ui/restores/done-by-consul.tsx";
-import { exampleWords } from "#app/_ui/restores/example-words.ts";
+import { describeStoredDifference } from "#app/_ui/restores/example-words.ts";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
@@ -25,7 +25,7 @@ export function KindsPanel({ report }: { report: DrillReport }) {
         label="Records by type"
         density="compact"
         narrow
-        columns={columnsOf(report)}
+        columns={buildColumns(report)}
         rows={kinds}
         rowKey={({ kind, typeName }) => `${kind}-${typeName}`}
       />
@@ -33,7 +33,7 @@ export function KindsPanel({ report }: { report: DrillReport }) {
         <ul className={`${classes.examples} mono`} aria-label="Examples of differences">
           {report.examples.map((example) => (
             <li key={example}>
-              <bdi>{exampleWords(example)}</bdi>
+              <bdi>{describeStoredDifference(example)}</bdi>
             </li>
           ))}
         </ul>
@@ -47,10 +47,10 @@ export function KindsPanel({ report }: { report: DrillReport }) {
   );
 }
 
-const movedOf = ({ moved, writtenSince, migrated, lost }: Counts): number =>
+const countExplainedDifferences = ({ moved, writtenSince, migrated, lost }: Counts): number =>
   moved + writtenSince + migrated + lost;
 
-function columnsOf(report: DrillReport): Column<DrillReport["kinds"][number]>[] {
+function buildColumns(report: DrillReport): Column<DrillReport["kinds"][number]>[] {
   const count = (head: string, cell: (counts: Counts) => ReactNode) => ({
     head,
     numeric: true,
@@ -67,7 +67,9 @@ function columnsOf(report: DrillReport): Column<DrillReport["kinds"][number]>[] 
     count("In archive", ({ wanted }) => formatNumber(wanted)),
     { ...count("Restored", ({ found }) => formatNumber(found)), phone: "hidden" },
     { ...count("Identical", ({ equal }) => formatNumber(equal)), phone: "hidden" },
-    count("Changed by Consul", (counts) => <span className="t3">{formatNumber(movedOf(counts))}</span>),
+    count("Changed by Consul", (counts) => (
+      <span className="t3">{formatNumber(countExplainedDifferences(counts))}</span>
+    )),
     count("Different", ({ unexplained }) => (
       <span className={unexplained > 0 ? "c-bad med" : undefined}>{formatNumber(unexplained)}</span>
     )),

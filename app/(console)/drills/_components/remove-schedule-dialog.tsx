@@ -1,6 +1,6 @@
 "use client";
 
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { RemoveDialog } from "#app/_ui/dialogs/remove-dialog.tsx";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import { removeDrillSchedule } from "../actions.ts";
@@ -10,11 +10,11 @@ type Props = { schedule: DrillSchedule; opened: boolean; onClose: () => void };
 export function RemoveDrillScheduleDialog({ schedule, ...common }: Props) {
   return (
     <RemoveDialog
-      what={`drill schedule for ${datacenterLabel(schedule)}`}
+      what={`drill schedule for ${formatDatacenterLabel(schedule)}`}
       remove={() => removeDrillSchedule({ id: schedule.id })}
       {...common}
     >
-      Snapkeep stops running scheduled drills for {datacenterLabel(schedule)}. Past drills are kept.
+      Snapkeep stops running scheduled drills for {formatDatacenterLabel(schedule)}. Past drills are kept.
     </RemoveDialog>
   );
 }

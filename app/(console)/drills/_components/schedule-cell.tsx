@@ -1,12 +1,12 @@
 "use client";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { settingsHref } from "#app/_client/settings-url.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
+import { buildScheduleSettingsHref } from "#app/_client/settings-url.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Ago, Until } from "#app/_ui/text/time.tsx";
-import { describeDays, scheduleWords } from "#app/_ui/timetable/repeats.ts";
+import { describeDays, describeScheduleWithZone } from "#app/_ui/timetable/repeats.ts";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
-import { drillState } from "../_lib/drill-words.ts";
+import { toDrillBadge } from "../_lib/drill-words.ts";
 
 type Props = {
   dc: { clusterId: string; clusterName: string; datacenter: string };
@@ -21,8 +21,8 @@ export function DrillScheduleCell({ dc, schedule }: Props) {
       <Link
         className="link"
         prefetch={false}
-        aria-label={`Schedule restore drills of ${datacenterLabel(dc)}`}
-        href={settingsHref("add", "drill", dc)}
+        aria-label={`Schedule restore drills of ${formatDatacenterLabel(dc)}`}
+        href={buildScheduleSettingsHref("add", "drill", dc)}
       >
         Schedule…
       </Link>
@@ -31,7 +31,11 @@ export function DrillScheduleCell({ dc, schedule }: Props) {
     );
   return (
     <>
-      <Link prefetch={false} title={scheduleWords(schedule)} href={settingsHref("edit", "drill", dc)}>
+      <Link
+        prefetch={false}
+        title={describeScheduleWithZone(schedule)}
+        href={buildScheduleSettingsHref("edit", "drill", dc)}
+      >
         {schedule.nextAt === null ? "Disabled" : describeDays(schedule.cron)}
       </Link>
       <LastDrill schedule={schedule} />
@@ -41,7 +45,7 @@ export function DrillScheduleCell({ dc, schedule }: Props) {
 
 function LastDrill({ schedule: { lastDrill, lastSlotAt, nextAt } }: { schedule: DrillSchedule }) {
   if (lastDrill !== null) {
-    const { word, tone } = drillState(lastDrill.state);
+    const { word, tone } = toDrillBadge(lastDrill.state);
     return (
       <small className={tone === "bad" || tone === "warn" ? `c-${tone}` : undefined}>
         <Link href={`/drills/${lastDrill.id}`} prefetch={false}>

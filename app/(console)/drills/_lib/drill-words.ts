@@ -14,7 +14,7 @@ const stateNames = {
 } as const satisfies Record<DrillState, readonly [StateName, string]>;
 
 /** The state of a drill as shown in a row. */
-export function drillState(state: DrillState): Shown {
+export function toDrillBadge(state: DrillState): Shown {
   const [name, word] = stateNames[state];
   return { name, word, tone: states[name].tone };
 }
@@ -28,19 +28,19 @@ const verdicts = {
 } as const satisfies Record<DrillState, string>;
 
 /** The sentence that a drill's page opens with. */
-export function drillVerdict(state: DrillState): string {
+export function formatDrillTitle(state: DrillState): string {
   return verdicts[state];
 }
 
 /** What the result means for a restore from this archive. */
-export function drillMeaning(row: Pick<DrillRow, "state" | "report">): string {
+export function explainDrillResult(row: Pick<DrillRow, "state" | "report">): string {
   switch (row.state) {
     case "running":
       return "You can close this page.";
     case "passed":
       return row.report === null
         ? "Consul restored the archive, and all data matches."
-        : provenWords(row.report);
+        : describeMatchingRecords(row.report);
     case "differs":
       return "Consul restored the archive, but some data is different.";
     case "failed":
@@ -53,7 +53,7 @@ export function drillMeaning(row: Pick<DrillRow, "state" | "report">): string {
 }
 
 /** `All 227,163 records match.`, or which of them Consul changed on purpose. */
-function provenWords({ equal, wanted, migrated, lost }: DrillReport): string {
+function describeMatchingRecords({ equal, wanted, migrated, lost }: DrillReport): string {
   if (equal === wanted) return `All ${pluralize(wanted, "record")} match.`;
   return [
     `${formatNumber(equal)} of ${pluralize(wanted, "record")} match.`,
@@ -74,7 +74,7 @@ export const drillPhaseWords = {
 const steps = ["starting", "restoring", "comparing", "removing"] as const satisfies readonly DrillPhase[];
 
 /** The four steps of a drill that runs. */
-export function drillPhases(phase: DrillPhase): Phase[] {
+export function listDrillPhases(phase: DrillPhase): Phase[] {
   const at = phase === "done" ? steps.length : steps.indexOf(phase);
   return steps.map((step, index) => ({
     key: step,
@@ -86,7 +86,11 @@ export function drillPhases(phase: DrillPhase): Phase[] {
 type Versions = Pick<DrillRow, "consulVersion" | "snapshotVersion" | "sameVersion">;
 
 /** null if the versions are equal. A proof on another version is weaker. */
-export function versionWords({ consulVersion, snapshotVersion, sameVersion }: Versions): string | null {
+export function describeDrillVersionMismatch({
+  consulVersion,
+  snapshotVersion,
+  sameVersion,
+}: Versions): string | null {
   if (sameVersion !== false) return null;
   return `The drill used Consul ${consulVersion}, but the snapshot is from Consul ${snapshotVersion}.`;
 }
@@ -98,7 +102,7 @@ type Proof = {
 };
 
 /** One line for a snapshot: `Restored on Consul 1.21.3 in 4 min 6 s`. */
-export function proofWords({ state, consulVersion, ms }: Proof): string {
+export function summarizeDrillResult({ state, consulVersion, ms }: Proof): string {
   const where = consulVersion === null ? "" : ` on Consul ${consulVersion}`;
   const took = formatDuration(ms);
   return state === "passed" ? `Restored${where} in ${took}` : `${verdicts[state]}${where} after ${took}`;

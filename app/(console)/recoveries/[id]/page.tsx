@@ -1,5 +1,5 @@
 import type { Metadata } from "next";
-import { Prefetch, prefetched } from "#app/_server/prefetch.tsx";
+import { Prefetch, prefetchResult } from "#app/_server/prefetch.tsx";
 import { getRuntime } from "#app/_server/runtime.ts";
 import { PartialRestoreDetail } from "../_components/partial-restore-detail.tsx";
 import { findDefaultFilter } from "../_lib/item-words.ts";
@@ -14,7 +14,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 
 export default async function PartialRestorePage({ params }: Props) {
   const { id } = await params;
-  const row = await prefetched(partialRestoreQuery(id));
+  const row = await prefetchResult(partialRestoreQuery(id));
   const queries = [
     partialRestoreQuery(id),
     partialRestoreItemsQuery(id, (row && findDefaultFilter(row)) ?? ""),

@@ -7,7 +7,7 @@ import { ChangeSymbol } from "#app/_ui/values/change-symbol.tsx";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
 import type { PartialRestoreDetail, PartialRestoreItem } from "#core/restore/partial/contract.ts";
 import { canShowItemValues } from "#core/restore/partial/names.ts";
-import { actionWords, partsWords, resultStates, sizeWords } from "../_lib/item-words.ts";
+import { actionWords, describeChangedParts, describeItemSize, resultStates } from "../_lib/item-words.ts";
 import classes from "./partial-restores.module.css";
 
 const ItemValues = lazy(() => import("./item-values.tsx").then((module) => ({ default: module.ItemValues })));
@@ -32,8 +32,8 @@ export function ItemRow({ plan, item, startsOpen }: Props) {
         />
       }
       isRedacted={item.closed !== null}
-      parts={opens && item.kind === "kv" ? "" : partsWords(item)}
-      sizes={sizeWords(item)}
+      parts={opens && item.kind === "kv" ? "" : describeChangedParts(item)}
+      sizes={describeItemSize(item)}
       outcome={
         result === null ? (
           <span className="t3 fs12">{word}</span>

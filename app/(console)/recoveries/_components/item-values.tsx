@@ -2,14 +2,14 @@
 
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { unwrapped } from "#app/_client/action-result.ts";
+import { unwrapAsync } from "#app/_client/action-result.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { FieldChanges } from "#app/_ui/values/field-changes.tsx";
 import { ValueView } from "#app/_ui/values/value-view.tsx";
 import type { LiveItem, PartialRestore, PartialRestoreItem } from "#core/restore/partial/contract.ts";
-import { valueHeadings } from "../_lib/value-headings.ts";
+import { chooseValueHeadings } from "../_lib/value-headings.ts";
 import { revealPlannedValue } from "../actions.ts";
 import { itemValuesQuery } from "../queries.ts";
 import classes from "./partial-restores.module.css";
@@ -28,7 +28,7 @@ export function ItemValues({ plan, item }: { plan: PartialRestore; item: Partial
   }
   if (values === undefined) return <SkeletonList rows={2} />;
   const { live, fields } = values;
-  const headings = valueHeadings(item.result, live?.state ?? null);
+  const headings = chooseValueHeadings(item.result, live?.state ?? null);
   return (
     <>
       {live !== null && <LiveNote live={live} noun={item.kind === "kv" ? "key" : "record"} />}
@@ -40,7 +40,7 @@ export function ItemValues({ plan, item }: { plan: PartialRestore; item: Partial
             layout="split"
             headings={headings}
             scopes={[plan]}
-            onReveal={(reason) => unwrapped(revealPlannedValue({ id: plan.id, item: item.key, reason }))}
+            onReveal={(reason) => unwrapAsync(revealPlannedValue({ id: plan.id, item: item.key, reason }))}
           />
         ) : (
           <>

@@ -13,7 +13,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { ChangeSymbol } from "#app/_ui/values/change-symbol.tsx";
 import type { PartialRestoreDetail, PartialRestoreItem } from "#core/restore/partial/contract.ts";
 import { countWrites } from "#core/restore/partial/names.ts";
-import { type Filter, filtersOf, findDefaultFilter, isShow, type Show } from "../_lib/item-words.ts";
+import { type Filter, findDefaultFilter, isShow, listItemFilters, type Show } from "../_lib/item-words.ts";
 import { partialRestoreItemsQuery } from "../queries.ts";
 import { ItemRow } from "./item-row.tsx";
 import classes from "./partial-restores.module.css";
@@ -32,8 +32,8 @@ type Props = { row: PartialRestoreDetail; isApprover: boolean };
 
 /** Every key and record of the plan, with its action and result. */
 export function ItemList({ row, isApprover }: Props) {
-  const [{ show: asked }, setParams] = useUrlState(params);
-  const show = asked !== null && isShow(asked) ? asked : null;
+  const [{ show: requestedFilter }, setParams] = useUrlState(params);
+  const show = requestedFilter !== null && isShow(requestedFilter) ? requestedFilter : null;
   const total = countItems(row);
   const startsOpen = isApprover
     ? countWrites(row.counts) <= openForApproverMax
@@ -52,7 +52,7 @@ export function ItemList({ row, isApprover }: Props) {
     <div className={classes.list}>
       {(total > unfilteredMax || show !== null) && (
         <Filters
-          filters={filtersOf(row.counts)}
+          filters={listItemFilters(row.counts)}
           chosen={show}
           onChoose={(next) => setParams({ show: next })}
         />

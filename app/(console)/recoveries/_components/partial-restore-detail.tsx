@@ -4,7 +4,7 @@ import { Button } from "@mantine/core";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { lazy, useEffect, useRef, useState } from "react";
 import { isGone } from "#app/_client/api.ts";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
@@ -15,7 +15,7 @@ import type { ApprovalRole } from "#app/_ui/restores/approval-rail.tsx";
 import { withDataFrom } from "#app/_ui/restores/foreign-source.ts";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
-import { pointInTime } from "#app/_ui/restores/restore-words.ts";
+import { formatRestorePoint } from "#app/_ui/restores/restore-words.ts";
 import { Announcement } from "#app/_ui/status/announcement.tsx";
 import { LoadError } from "#app/_ui/status/load-error.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
@@ -23,10 +23,10 @@ import { useTimes } from "#app/_ui/text/time.tsx";
 import type { PartialRestoreState, PartialRestoreDetail as Row } from "#core/restore/partial/contract.ts";
 import { LateTryIt } from "../../datacenters/index.ts";
 import {
+  explainPartialRestore,
+  formatPartialRestoreTitle,
   isMoving,
-  partialRestoreMeaning,
-  partialRestoreState,
-  partialRestoreVerdict,
+  toPartialRestoreBadge,
 } from "../_lib/partial-restore-words.ts";
 import { partialRestoreItemsQuery, partialRestoreQuery } from "../queries.ts";
 import { ItemList } from "./items-panel.tsx";
@@ -53,7 +53,7 @@ export function PartialRestoreDetail({ id, demo }: { id: string; demo: string | 
           { label: "Restores", href: "/restores" },
           row === undefined
             ? { label: id, mono: true }
-            : { label: `Partial restore of ${datacenterLabel(row)}` },
+            : { label: `Partial restore of ${formatDatacenterLabel(row)}` },
         ]}
       />
       {row === undefined && query.isError && (
@@ -76,20 +76,20 @@ export function PartialRestoreDetail({ id, demo }: { id: string; demo: string | 
 
 function Detail({ row }: { row: Row }) {
   const times = useTimes();
-  const shown = partialRestoreState(row.state, row.requestState);
+  const shown = toPartialRestoreBadge(row.state, row.requestState);
   const viewerRole = useApprovalRole(row);
   const isApprover = viewerRole === "approver" && row.requestState === "waiting";
   useItemsAfter(row.id, row.state);
   return (
     <>
       <PageHead
-        title={`Partial restore of ${datacenterLabel(row)}`}
+        title={`Partial restore of ${formatDatacenterLabel(row)}`}
         badge={<StateBadge state={shown.name} word={shown.word} size="lg" />}
         sub={
           <>
             Snapshot from{" "}
             <Link className="link" href={`/snapshots/${row.snapshotId}`}>
-              {pointInTime(row.snapshotTakenAt, times)}
+              {formatRestorePoint(row.snapshotTakenAt, times)}
             </Link>
             {withDataFrom(row.origin)}
           </>
@@ -121,7 +121,7 @@ function Detail({ row }: { row: Row }) {
       </Fold>
       <Announcement
         goesOn={isMoving(row) || row.state === "planned"}
-        words={`${partialRestoreVerdict(row)}. ${partialRestoreMeaning(row)}`}
+        words={`${formatPartialRestoreTitle(row)}. ${explainPartialRestore(row)}`}
       />
     </>
   );

@@ -1,14 +1,14 @@
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { type Fact, Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import { foreignSource } from "#app/_ui/restores/foreign-source.ts";
-import { correlationFact, IdLink } from "#app/_ui/restores/id-facts.tsx";
+import { describeForeignSource } from "#app/_ui/restores/foreign-source.ts";
+import { IdLink, toCorrelationIdFact } from "#app/_ui/restores/id-facts.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { unknownText } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
-import { keyWords } from "#app/_ui/values/key-name.tsx";
+import { formatKeyName } from "#app/_ui/values/key-name.tsx";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
-import { keyTextOf, selectionWords } from "../_lib/partial-restore-words.ts";
+import { decodeKeyName, formatSelectionLabel } from "../_lib/partial-restore-words.ts";
 import classes from "./partial-restores.module.css";
 
 const chipsMax = 12;
@@ -21,12 +21,15 @@ export function PartialRestoreFacts({ row }: { row: PartialRestore }) {
       value: <IdLink href={`/snapshots/${row.snapshotId}`} id={row.snapshotId} />,
     },
     { label: "Taken", value: <Time at={row.snapshotTakenAt} /> },
-    { label: "Source datacenter", value: foreignSource(row.origin) ?? row.snapshotDatacenter ?? unknownText },
-    { label: "Target", value: datacenterLabel(row) },
+    {
+      label: "Source datacenter",
+      value: describeForeignSource(row.origin) ?? row.snapshotDatacenter ?? unknownText,
+    },
+    { label: "Target", value: formatDatacenterLabel(row) },
     { label: "Planned", value: <Time at={row.plannedAt} /> },
     ...(row.appliedAt === null ? [{ label: "Planned by", value: row.byName }] : []),
     ...(row.undoneAt === null ? [] : [{ label: "Undone", value: <Time at={row.undoneAt} /> }]),
-    correlationFact(row.correlationId),
+    toCorrelationIdFact(row.correlationId),
   ];
   return (
     <Panel>
@@ -44,7 +47,9 @@ function Selections({ row }: { row: PartialRestore }) {
     <ul className={classes.chips} aria-label="Selected keys and records">
       {row.selections.slice(0, chipsMax).map((selection) => (
         <li key={JSON.stringify(selection)} className={classes.chip}>
-          <bdi className="mono trunc">{keyWords(selectionWords(selection, keyTextOf), 60)}</bdi>
+          <bdi className="mono trunc">
+            {formatKeyName(formatSelectionLabel(selection, decodeKeyName), 60)}
+          </bdi>
         </li>
       ))}
       {row.selections.length > chipsMax && (

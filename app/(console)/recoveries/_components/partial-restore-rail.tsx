@@ -18,7 +18,7 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { reasonCharsMax, reasonCharsMin } from "#core/restore/full/names.ts";
 import type { OnePartialRestore } from "#core/restore/partial/contract.ts";
 import { countWrites } from "#core/restore/partial/names.ts";
-import { describeDeletions, partialRestoreSentence } from "../_lib/partial-restore-words.ts";
+import { describeDeletions, formatPartialRestoreButton } from "../_lib/partial-restore-words.ts";
 import { applyPartialRestore, requestPartialRestore } from "../actions.ts";
 
 /** The last step. Not a form on purpose: Enter never writes to a datacenter. */
@@ -36,7 +36,7 @@ export function PartialRestoreRail({ row }: { row: OnePartialRestore }) {
       ? requestPartialRestore(input)
       : applyPartialRestore({ ...input, ...(token === "" ? {} : { token }) });
   });
-  const missing = missingFor(row, reason, accepted);
+  const missing = explainApplyBlocker(row, reason, accepted);
   const reasonField = useRef<HTMLTextAreaElement>(null);
   const { allowed } = useCan("restore.run", row);
   useEffect(() => {
@@ -89,7 +89,7 @@ export function PartialRestoreRail({ row }: { row: OnePartialRestore }) {
             loading={apply.isPending}
             onClick={() => apply.mutate()}
           >
-            {needsApproval ? "Request approval" : partialRestoreSentence(row)}
+            {needsApproval ? "Request approval" : formatPartialRestoreButton(row)}
           </GuardedButton>
           <div className="row">
             <span className="fs12 t3 grow" role="status">
@@ -109,7 +109,11 @@ export function PartialRestoreRail({ row }: { row: OnePartialRestore }) {
   );
 }
 
-function missingFor(row: OnePartialRestore, reason: string, accepted: readonly string[]): string | null {
+function explainApplyBlocker(
+  row: OnePartialRestore,
+  reason: string,
+  accepted: readonly string[],
+): string | null {
   if (countWrites(row.counts) === 0) return "Nothing to restore";
   if (!row.canApply) return "This plan has expired. Create a new plan";
   if (accepted.length < row.warnings.length) return "Accept the warnings";

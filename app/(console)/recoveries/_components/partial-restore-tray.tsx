@@ -3,16 +3,20 @@
 import { Button } from "@mantine/core";
 import { IconX } from "@tabler/icons-react";
 import { useState } from "react";
-import { whyNotRestorable } from "#app/_client/snapshot-facts.ts";
-import { choiceOf, type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
+import { explainNotRestorable } from "#app/_client/snapshot-facts.ts";
+import {
+  type DatacenterChoice,
+  DatacenterSelect,
+  toDatacenterChoice,
+} from "#app/_ui/clusters/datacenter-select.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { OwnToken } from "#app/_ui/controls/own-token.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { keyWords } from "#app/_ui/values/key-name.tsx";
+import { formatKeyName } from "#app/_ui/values/key-name.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { PlanInput } from "#core/restore/partial/contract.ts";
-import { type Chosen, clearChosen, unchoose } from "../_lib/chosen-store.ts";
+import { type Chosen, clearChosen, deselectItem } from "../_lib/chosen-store.ts";
 import { useCreatePlan } from "../_lib/use-create-plan.ts";
 import classes from "./tray.module.css";
 
@@ -23,10 +27,10 @@ type Props = {
 
 /** Shows the selected items and asks for the target. The next step is a plan, which writes nothing. */
 export function PartialRestoreTray({ row, chosen }: Props) {
-  const [target, setTarget] = useState(choiceOf(row));
+  const [target, setTarget] = useState(toDatacenterChoice(row));
   const [token, setToken] = useState("");
   const plan = useCreatePlan(row.id);
-  const reason = whyNotRestorable(row);
+  const reason = explainNotRestorable(row);
   return (
     <Panel className={classes.tray} aria-label="Partial restore">
       <PanelHeader
@@ -65,7 +69,7 @@ function Chips({ id, chosen }: { id: string; chosen: readonly Chosen[] }) {
   return (
     <ul className={classes.chips} aria-label="Selected keys and records">
       {chosen.map((item) => {
-        const words = keyWords(item.words, 60);
+        const words = formatKeyName(item.words, 60);
         return (
           <li key={item.id} className={classes.chip}>
             <bdi className="mono trunc">{words}</bdi>
@@ -73,7 +77,7 @@ function Chips({ id, chosen }: { id: string; chosen: readonly Chosen[] }) {
               type="button"
               className={classes.remove}
               aria-label={`Remove ${words}`}
-              onClick={() => unchoose(id, item.id)}
+              onClick={() => deselectItem(id, item.id)}
             >
               <IconX size={13} aria-hidden />
             </button>

@@ -1,6 +1,6 @@
 import { Button } from "@mantine/core";
 import type { ReactNode } from "react";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
 import { ResultPanel } from "#app/_ui/restores/result-panel.tsx";
@@ -9,11 +9,11 @@ import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import type { PartialRestore, PartialRestoreDetail } from "#core/restore/partial/contract.ts";
 import {
+  explainPartialRestore,
+  findMissingSelection,
+  formatPartialRestoreTitle,
   isMoving,
-  missingIn,
-  partialRestoreMeaning,
-  partialRestoreState,
-  partialRestoreVerdict,
+  toPartialRestoreBadge,
 } from "../_lib/partial-restore-words.ts";
 import { findWarningDocs } from "../_lib/warning-docs.ts";
 import { AddFolders } from "./add-folders.tsx";
@@ -23,8 +23,8 @@ import { TokensPanel } from "./tokens-panel.tsx";
 
 /** Says first what the plan does or did, and what it skips. */
 export function PartialRestoreVerdict({ row, list }: { row: PartialRestoreDetail; list?: ReactNode }) {
-  const isLacking = row.state === "planned" && missingIn(row) !== null;
-  const shown = partialRestoreState(isLacking ? "partial" : row.state);
+  const isLacking = row.state === "planned" && findMissingSelection(row) !== null;
+  const badge = toPartialRestoreBadge(isLacking ? "partial" : row.state);
   const percent = row.progress === null ? null : row.progress * 100;
   const undo = row.state === "undone" ? row.undos.at(-1) : undefined;
   // An open request lists the warnings itself, and its plan must stay as it was requested.
@@ -33,19 +33,19 @@ export function PartialRestoreVerdict({ row, list }: { row: PartialRestoreDetail
     <ResultPanel
       label={row.state === "planned" ? "Plan" : "Result"}
       list={list}
-      state={shown}
-      title={partialRestoreVerdict(row)}
+      state={badge}
+      title={formatPartialRestoreTitle(row)}
       meaning={
         undo === undefined ? (
-          (row.waitingText ?? partialRestoreMeaning(row))
+          (row.waitingText ?? explainPartialRestore(row))
         ) : (
           <EventText verb="Undone" event={undo} />
         )
       }
-      errorText={saysItAll(row) ? null : row.outcomeText}
+      errorText={hasCountsInTitle(row) ? null : row.outcomeText}
       actions={<BackToDatacenter row={row} />}
     >
-      {isMoving(row) && <ProgressBar percent={percent} label={partialRestoreVerdict(row)} />}
+      {isMoving(row) && <ProgressBar percent={percent} label={formatPartialRestoreTitle(row)} />}
       {!isRequested && row.warnings.length > 0 && (
         <ul className={classes.warnings} aria-label="Warnings">
           {row.warnings.map(({ name, title, detail, todo, folders = [] }) => (
@@ -76,12 +76,12 @@ function BackToDatacenter({ row }: { row: PartialRestore }) {
   if (clusterId === null || state === "planned" || isMoving(row)) return null;
   return (
     <Button variant="primary" component={Link} href={buildDatacenterHref({ clusterId, datacenter })}>
-      Back to {datacenterLabel(row)}
+      Back to {formatDatacenterLabel(row)}
     </Button>
   );
 }
 
 /** In these states, the verdict already contains the counts. */
-function saysItAll({ state }: PartialRestore): boolean {
+function hasCountsInTitle({ state }: PartialRestore): boolean {
   return state === "planned" || state === "applied" || state === "undone";
 }

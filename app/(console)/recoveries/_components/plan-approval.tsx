@@ -1,6 +1,6 @@
 "use client";
 
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { ApprovalRail, type ApprovalRole } from "#app/_ui/restores/approval-rail.tsx";
 import type { ApprovalRequest, PartialRestoreDetail } from "#core/restore/partial/contract.ts";
 import { describeApproval, describeDeletions } from "../_lib/partial-restore-words.ts";
@@ -10,7 +10,7 @@ type Props = { row: PartialRestoreDetail; request: ApprovalRequest; id: string; 
 
 /** The rail of a plan whose request nobody has decided. */
 export function PlanApproval({ row, request, id, viewerRole }: Props) {
-  const name = datacenterLabel(row);
+  const name = formatDatacenterLabel(row);
   const isExpired = request.state === "expired";
   return (
     <ApprovalRail

@@ -3,7 +3,7 @@
 import { IconArrowBackUp, IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { whyNotRestorable } from "#app/_client/snapshot-facts.ts";
+import { explainNotRestorable } from "#app/_client/snapshot-facts.ts";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { sayFailed } from "#app/_ui/status/say-failed.ts";
@@ -36,10 +36,10 @@ export function RestoreButtons({ id, choice, label, isMain = false }: Props) {
       clusterId === snapshot.clusterId && datacenter === snapshot.datacenter && state === "ok",
   );
   const item = "chosen" in choice ? choice.chosen : null;
-  const whyNot = "reason" in choice ? choice.reason : whyNotRestorable(snapshot);
+  const whyNot = "reason" in choice ? choice.reason : explainNotRestorable(snapshot);
   const sharedProps = { permission: "restore.run", scopes: [snapshot], size: isMain ? "sm" : "xs" } as const;
 
-  function restore(): void {
+  function startRestore(): void {
     if (item === null) return;
     if (target === undefined) choose(id, item);
     else
@@ -77,7 +77,7 @@ export function RestoreButtons({ id, choice, label, isMain = false }: Props) {
           leftSection={<IconArrowBackUp size={14} aria-hidden />}
           aria-label={`Restore ${label}…`}
           loading={plan.isPending}
-          onClick={restore}
+          onClick={startRestore}
         >
           Restore…
         </GuardedButton>

@@ -1,7 +1,7 @@
 "use client";
 
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { differencesHref } from "#app/_client/restore-url.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
+import { buildDifferencesHref } from "#app/_client/restore-url.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { NextSteps } from "#app/_ui/restores/next-steps.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
@@ -33,14 +33,15 @@ function ResultSteps({ row, clusterId }: { row: PartialRestore; clusterId: strin
         <li>
           <div className="med">Check what still differs</div>
           <p className="t2">
-            An application may have written defaults to {datacenterLabel(row)} before Snapkeep saw a deletion.
+            An application may have written defaults to {formatDatacenterLabel(row)} before Snapkeep saw a
+            deletion.
           </p>
           <div>
             <GuardedButton
               permission="snapshot.take"
               scopes={[dc]}
               size="xs"
-              href={differencesHref(row.snapshotId, dc)}
+              href={buildDifferencesHref(row.snapshotId, dc)}
             >
               Compare with now
             </GuardedButton>

@@ -4,7 +4,7 @@ import { useState } from "react";
 import { useAction } from "#app/_client/use-action.ts";
 import { OwnToken } from "#app/_ui/controls/own-token.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import { missingReason, ReasonField } from "#app/_ui/restores/reason-field.tsx";
+import { ReasonField, validateReason } from "#app/_ui/restores/reason-field.tsx";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { undoSentence } from "../_lib/partial-restore-words.ts";
 import { undoPartialRestore } from "../actions.ts";
@@ -23,7 +23,7 @@ export function UndoDialog({ row, ...common }: Props) {
       act={undo}
       verb={undoSentence(row)}
       failed="Could not undo the restore."
-      blocked={missingReason(reason)}
+      blocked={validateReason(reason)}
       onAct={() => undo.mutate({ id: row.id, reason: reason.trim(), ...(token === "" ? {} : { token }) })}
     >
       <p>

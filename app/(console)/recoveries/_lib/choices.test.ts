@@ -1,20 +1,26 @@
 import { afterEach, describe, expect, it } from "vitest";
 import { selectionsMax as mostOfContract } from "#core/restore/partial/contract.ts";
 import { selectionsMax } from "#core/restore/partial/names.ts";
-import { folderChoice, keyChoice, prefixChoice, prefixOfPattern, recordChoice } from "./choices.ts";
-import { choose, chosenOf, clearChosen, unchoose } from "./chosen-store.ts";
+import {
+  parsePrefixPattern,
+  toFolderChoice,
+  toKeyChoice,
+  toPrefixChoice,
+  toRecordChoice,
+} from "./choices.ts";
+import { choose, clearChosen, deselectItem, getChosenItems } from "./chosen-store.ts";
 
 const folder = { path: { keyId: "Y2hlY2tvdXQv", text: "checkout/", isUtf8: true } };
-const policy = recordChoice("acl-policy", "0d4f", "operators");
+const policy = toRecordChoice("acl-policy", "0d4f", "operators");
 
 afterEach(() => clearChosen("s-1"));
 
 describe("selectable items", () => {
   it("identify a key by its bytes, and a folder by its prefix", () => {
-    expect(keyChoice({ keyId: "YQ", text: "a" })).toEqual({
+    expect(toKeyChoice({ keyId: "YQ", text: "a" })).toEqual({
       chosen: { id: "key:YQ", selection: { keyId: "YQ" }, words: "a" },
     });
-    expect(folderChoice(folder)).toMatchObject({
+    expect(toFolderChoice(folder)).toMatchObject({
       chosen: { selection: { prefix: "checkout/" }, words: "checkout/…" },
     });
   });
@@ -29,19 +35,19 @@ describe("selectable items", () => {
 
   it("exclude a folder whose name is too long or isn't UTF-8, with the reason", () => {
     const binary = { path: { ...folder.path, isUtf8: false } };
-    expect(folderChoice(binary)).toHaveProperty("reason");
-    expect(prefixChoice("x".repeat(2_001))).toHaveProperty("reason");
-    expect(prefixChoice("x".repeat(2_000))).toHaveProperty("chosen");
+    expect(toFolderChoice(binary)).toHaveProperty("reason");
+    expect(toPrefixChoice("x".repeat(2_001))).toHaveProperty("reason");
+    expect(toPrefixChoice("x".repeat(2_000))).toHaveProperty("chosen");
   });
 
   it("include the prefix of a search, but not the matches of other patterns", () => {
-    expect(prefixOfPattern("checkout/")).toBe("checkout/");
-    expect(prefixOfPattern("checkout/*")).toBe("checkout/");
-    expect(prefixOfPattern("checkout/*_key")).toBeNull();
+    expect(parsePrefixPattern("checkout/")).toBe("checkout/");
+    expect(parsePrefixPattern("checkout/*")).toBe("checkout/");
+    expect(parsePrefixPattern("checkout/*_key")).toBeNull();
     // A blank at an end is part of a name.
-    expect(prefixOfPattern(" my ")).toBe(" my ");
-    expect(prefixChoice(" my ")).toMatchObject({ chosen: { selection: { prefix: " my " } } });
-    expect(prefixOfPattern("che?kout/*")).toBeNull();
+    expect(parsePrefixPattern(" my ")).toBe(" my ");
+    expect(toPrefixChoice(" my ")).toMatchObject({ chosen: { selection: { prefix: " my " } } });
+    expect(parsePrefixPattern("che?kout/*")).toBeNull();
   });
 });
 
@@ -49,19 +55,19 @@ describe("the choice", () => {
   it("contains each item once, and only from one snapshot", () => {
     choose("s-1", policy);
     choose("s-1", policy);
-    expect(chosenOf("s-1")).toEqual([policy]);
-    expect(chosenOf("s-2")).toEqual([]);
+    expect(getChosenItems("s-1")).toEqual([policy]);
+    expect(getChosenItems("s-2")).toEqual([]);
     choose("s-2", policy);
-    expect(chosenOf("s-1")).toEqual([]);
-    unchoose("s-2", policy.id);
-    expect(chosenOf("s-2")).toEqual([]);
+    expect(getChosenItems("s-1")).toEqual([]);
+    deselectItem("s-2", policy.id);
+    expect(getChosenItems("s-2")).toEqual([]);
   });
 
   it("is limited to the maximum of a plan", () => {
     expect(selectionsMax).toBe(mostOfContract);
     for (let number = 0; number <= selectionsMax; number++) {
-      choose("s-1", recordChoice("acl-policy", `p-${number}`, ""));
+      choose("s-1", toRecordChoice("acl-policy", `p-${number}`, ""));
     }
-    expect(chosenOf("s-1")).toHaveLength(selectionsMax);
+    expect(getChosenItems("s-1")).toHaveLength(selectionsMax);
   });
 });

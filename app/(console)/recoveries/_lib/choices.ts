@@ -9,31 +9,31 @@ const prefixCharsMax = 2_000;
 /** An item that can be selected, or the reason why it can't. */
 export type Choice = { chosen: Chosen } | { reason: string };
 
-export function keyChoice({ keyId, text }: Pick<KeyEntry, "keyId" | "text">): Choice {
+export function toKeyChoice({ keyId, text }: Pick<KeyEntry, "keyId" | "text">): Choice {
   if (isOneOfSeveral(keyId))
     return { reason: "Partial restores don't support keys that exist in several namespaces or partitions" };
   return { chosen: { id: `key:${keyId}`, selection: { keyId }, words: text } };
 }
 
 /** A folder is selected by its text, so its name has to be valid UTF-8. */
-export function folderChoice({ path }: { path: Omit<KeyChild["path"], "keyId"> }): Choice {
+export function toFolderChoice({ path }: { path: Omit<KeyChild["path"], "keyId"> }): Choice {
   if (!path.isUtf8) return { reason: "The name isn't valid UTF-8. Select its keys individually" };
-  return prefixChoice(path.text);
+  return toPrefixChoice(path.text);
 }
 
-export function prefixChoice(prefix: string): Choice {
+export function toPrefixChoice(prefix: string): Choice {
   if (prefix.length > prefixCharsMax) return { reason: "The name is too long. Select its keys individually" };
   const words = prefix === "" ? "All keys" : `${prefix}…`;
   return { chosen: { id: `prefix:${prefix}`, selection: { prefix }, words } };
 }
 
 /** The prefix that a search looks for; null for a pattern that finds something else than a prefix. */
-export function prefixOfPattern(pattern: string): string | null {
+export function parsePrefixPattern(pattern: string): string | null {
   const prefix = pattern.replace(/\*+$/, "");
   return /[*?]/.test(prefix) ? null : prefix;
 }
 
 /** @param name shown instead of the identity, which can be an ID. */
-export function recordChoice(kind: RestorableKind, identity: string, name: string): Chosen {
+export function toRecordChoice(kind: RestorableKind, identity: string, name: string): Chosen {
   return { id: `${kind}:${identity}`, selection: { kind, identity }, words: `${kindWords[kind]} ${name}` };
 }

@@ -9,23 +9,24 @@ type State = { snapshotId: string; chosen: readonly Chosen[] };
 const nothing: readonly Chosen[] = [];
 const store = createStore<State>({ snapshotId: "", chosen: nothing });
 
-const of = (snapshotId: string) => (state: State) =>
+const selectChosenItems = (snapshotId: string) => (state: State) =>
   state.snapshotId === snapshotId ? state.chosen : nothing;
 
-export const chosenOf = (snapshotId: string): readonly Chosen[] => of(snapshotId)(store.get());
+export const getChosenItems = (snapshotId: string): readonly Chosen[] =>
+  selectChosenItems(snapshotId)(store.get());
 
 /**
  * Only one snapshot has a selection at a time; selecting in another one starts again. Ignores items beyond the maximum
  * of a plan.
  */
 export function choose(snapshotId: string, item: Chosen): void {
-  const before = chosenOf(snapshotId);
+  const before = getChosenItems(snapshotId);
   if (before.length >= selectionsMax || before.some(({ id }) => id === item.id)) return;
   store.set({ snapshotId, chosen: [...before, item] });
 }
 
-export function unchoose(snapshotId: string, id: string): void {
-  store.set({ snapshotId, chosen: chosenOf(snapshotId).filter((item) => item.id !== id) });
+export function deselectItem(snapshotId: string, id: string): void {
+  store.set({ snapshotId, chosen: getChosenItems(snapshotId).filter((item) => item.id !== id) });
 }
 
 export function clearChosen(snapshotId: string): void {
@@ -34,5 +35,5 @@ export function clearChosen(snapshotId: string): void {
 
 /** The selected items of this snapshot. */
 export function useChosen(snapshotId: string): readonly Chosen[] {
-  return store.useValue(of(snapshotId));
+  return store.useValue(selectChosenItems(snapshotId));
 }

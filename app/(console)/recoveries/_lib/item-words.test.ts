@@ -4,7 +4,7 @@ import {
   partialRestoreActions,
   partialRestoreResults,
 } from "#core/restore/partial/contract.ts";
-import { filtersOf, isShow, partsWords, sizeWords } from "./item-words.ts";
+import { describeChangedParts, describeItemSize, isShow, listItemFilters } from "./item-words.ts";
 
 const item: PartialRestoreItem = {
   key: "kv:YQ",
@@ -23,13 +23,13 @@ const item: PartialRestoreItem = {
 
 describe("an item of a plan", () => {
   it("shows the size before and after, or one size if it is new or equal", () => {
-    expect(sizeWords(item)).toBe("812 B to 846 B");
-    expect(sizeWords({ ...item, liveBytes: 846 })).toBe("846 B, same size");
-    expect(sizeWords({ ...item, action: "create", liveBytes: null, snapshotBytes: 0 })).toBe("0 B");
+    expect(describeItemSize(item)).toBe("812 B to 846 B");
+    expect(describeItemSize({ ...item, liveBytes: 846 })).toBe("846 B, same size");
+    expect(describeItemSize({ ...item, action: "create", liveBytes: null, snapshotBytes: 0 })).toBe("0 B");
   });
   it("shows the changed fields", () => {
-    expect(partsWords(item)).toBe("value, flags");
-    expect(partsWords({ ...item, action: "create" })).toBe("");
+    expect(describeChangedParts(item)).toBe("value, flags");
+    expect(describeChangedParts({ ...item, action: "create" })).toBe("");
   });
 });
 
@@ -37,13 +37,13 @@ describe("the filters", () => {
   const none = { create: 0, update: 0, unchanged: 0, applied: 0, conflict: 0, refused: 0 };
   const counts = { ...none, delete: 0, unknown: 0, undone: 0, undoConflict: 0, matched: 0 };
   it("include only existing results, problems first", () => {
-    const filters = filtersOf({ ...counts, create: 12, applied: 11, conflict: 1 });
+    const filters = listItemFilters({ ...counts, create: 12, applied: 11, conflict: 1 });
     expect(filters.map(({ show, count }) => `${show} ${count}`)).toEqual([
       "conflict 1",
       "applied 11",
       "create 12",
     ]);
-    expect(filtersOf(counts)).toEqual([]);
+    expect(listItemFilters(counts)).toEqual([]);
   });
   it("are those that the server knows", () => {
     for (const show of [...partialRestoreActions, ...partialRestoreResults])

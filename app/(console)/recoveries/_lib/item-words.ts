@@ -27,14 +27,14 @@ export const resultStates = {
 } as const satisfies Record<Result, { state: StateName; word: string }>;
 
 /** `812 B`, `812 B to 846 B`, `0 B`: the size of the live value and of the restored one. */
-export function sizeWords({ action, liveBytes, snapshotBytes }: PartialRestoreItem): string {
+export function describeItemSize({ action, liveBytes, snapshotBytes }: PartialRestoreItem): string {
   if (action !== "update" || liveBytes === null) return formatBytes(snapshotBytes ?? liveBytes);
   if (liveBytes === snapshotBytes) return `${formatBytes(liveBytes)}, same size`;
   return `${formatBytes(liveBytes)} to ${formatBytes(snapshotBytes)}`;
 }
 
 /** The fields that an update changes, named as in Consul. */
-export function partsWords({ action, parts }: PartialRestoreItem): string {
+export function describeChangedParts({ action, parts }: PartialRestoreItem): string {
   return action === "update" ? parts.join(", ") : "";
 }
 
@@ -42,7 +42,7 @@ export type Show = Action | Result;
 export type Filter = { show: Show; word: string; count: number };
 
 /** The filters with at least one item: planned actions, then results. */
-export function filtersOf(counts: PartialRestoreCounts): Filter[] {
+export function listItemFilters(counts: PartialRestoreCounts): Filter[] {
   const filters: Filter[] = [
     { show: "conflict", word: "Skipped", count: counts.conflict },
     { show: "refused", word: "Rejected", count: counts.refused },

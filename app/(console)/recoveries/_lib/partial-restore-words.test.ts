@@ -5,14 +5,14 @@ import {
   type Selection,
 } from "#core/restore/partial/contract.ts";
 import {
+  decodeKeyName,
+  describePlanCounts,
+  explainPartialRestore,
+  formatPartialRestoreButton,
+  formatPartialRestoreTitle,
+  formatSelectionLabel,
   isMoving,
-  keyTextOf,
-  partialRestoreMeaning,
-  partialRestoreSentence,
-  partialRestoreState,
-  partialRestoreVerdict,
-  planWords,
-  selectionWords,
+  toPartialRestoreBadge,
   undoSentence,
 } from "./partial-restore-words.ts";
 import { isRestorable } from "./restorable.ts";
@@ -41,23 +41,23 @@ const plan = (counts: Partial<PartialRestoreCounts>, selections: Selection[] = [
 
 describe("a plan", () => {
   it("counts created, changed and unchanged items", () => {
-    expect(planWords(plan({ create: 12, update: 3, unchanged: 1_040 }))).toBe(
+    expect(describePlanCounts(plan({ create: 12, update: 3, unchanged: 1_040 }))).toBe(
       "12 keys to create, 3 to update, 1,040 unchanged",
     );
-    expect(planWords(plan({ create: 1, update: 1, unchanged: 1 }))).toBe(
+    expect(describePlanCounts(plan({ create: 1, update: 1, unchanged: 1 }))).toBe(
       "1 key to create, 1 to update, 1 unchanged",
     );
-    expect(planWords(plan({ update: 1 }))).toBe("1 key to update");
-    expect(planWords(plan({}))).toBe("Nothing to restore");
+    expect(describePlanCounts(plan({ update: 1 }))).toBe("1 key to update");
+    expect(describePlanCounts(plan({}))).toBe("Nothing to restore");
   });
 
   it('says "records" or "keys and records", depending on the selection', () => {
-    expect(planWords(plan({ create: 2 }, [policy]))).toBe("2 records to create");
-    expect(planWords(plan({ create: 2 }, [policy, prefix]))).toBe("2 keys and records to create");
+    expect(describePlanCounts(plan({ create: 2 }, [policy]))).toBe("2 records to create");
+    expect(describePlanCounts(plan({ create: 2 }, [policy, prefix]))).toBe("2 keys and records to create");
   });
 
   it("counts on its button only what is written", () => {
-    expect(partialRestoreSentence(plan({ create: 12, update: 3, unchanged: 40 }))).toBe(
+    expect(formatPartialRestoreButton(plan({ create: 12, update: 3, unchanged: 40 }))).toBe(
       "Restore 15 keys in dc1",
     );
     expect(undoSentence(plan({ create: 12, update: 3, applied: 14 }))).toBe(
@@ -69,30 +69,30 @@ describe("a plan", () => {
 describe("the result of a partial restore", () => {
   it('begins with "Only" unless everything was restored', () => {
     const row = { ...plan({ create: 3, applied: 2, conflict: 1 }), state: "partial" } as const;
-    expect(partialRestoreVerdict(row)).toBe("Only 2 keys restored");
+    expect(formatPartialRestoreTitle(row)).toBe("Only 2 keys restored");
     expect(
-      partialRestoreVerdict({ ...row, state: "applied", counts: { ...none, create: 3, applied: 3 } }),
+      formatPartialRestoreTitle({ ...row, state: "applied", counts: { ...none, create: 3, applied: 3 } }),
     ).toBe("3 keys restored in dc1");
   });
 
   it("is green only if everything was restored", () => {
-    expect(partialRestoreStates.filter((state) => partialRestoreState(state).tone === "good")).toEqual([
+    expect(partialRestoreStates.filter((state) => toPartialRestoreBadge(state).tone === "good")).toEqual([
       "applied",
     ]);
   });
 
   it("never says that nothing was written where it is not known", () => {
     const row = { ...plan({ create: 3, applied: 1, unknown: 2 }), state: "interrupted" } as const;
-    expect(partialRestoreMeaning(row)).toBe(
+    expect(explainPartialRestore(row)).toBe(
       "2 keys may or may not have been written. See the list for details.",
     );
-    expect(partialRestoreMeaning(row)).not.toContain("sent");
+    expect(explainPartialRestore(row)).not.toContain("sent");
   });
 
   it("shows as in progress only while planning, applying or undoing", () => {
     const moving = partialRestoreStates.filter((state) => isMoving({ state }));
     expect(moving).toEqual(["planning", "applying", "undoing"]);
-    for (const state of moving) expect(partialRestoreState(state).tone).toBe("run");
+    for (const state of moving) expect(toPartialRestoreBadge(state).tone).toBe("run");
   });
 });
 
@@ -110,11 +110,11 @@ describe("selectable items", () => {
 describe("the selected items", () => {
   it("are described as a key, a folder, all keys or a record", () => {
     const id = Buffer.from("checkout/ü").toString("base64url");
-    expect(selectionWords({ keyId: id }, keyTextOf)).toBe("checkout/ü");
-    expect(selectionWords(prefix, keyTextOf)).toBe("checkout/…");
-    expect(selectionWords({ prefix: "" }, keyTextOf)).toBe("All keys");
-    expect(selectionWords(policy, keyTextOf)).toBe("Policy operators");
-    expect(keyTextOf("%%%")).toBe("%%%");
+    expect(formatSelectionLabel({ keyId: id }, decodeKeyName)).toBe("checkout/ü");
+    expect(formatSelectionLabel(prefix, decodeKeyName)).toBe("checkout/…");
+    expect(formatSelectionLabel({ prefix: "" }, decodeKeyName)).toBe("All keys");
+    expect(formatSelectionLabel(policy, decodeKeyName)).toBe("Policy operators");
+    expect(decodeKeyName("%%%")).toBe("%%%");
   });
 });
 
@@ -125,6 +125,6 @@ it.each([
 ] as const)("names what is missing in the state %s, and what to do", (state, names, count, headline) => {
   const missing = { count, names: [...names], todos: ["Create a new plan."] };
   const row = { ...plan({}, []), state, missing };
-  expect(partialRestoreVerdict(row)).toBe(headline);
-  expect(partialRestoreMeaning(row)).toMatch(/\. Create a new plan\.$/);
+  expect(formatPartialRestoreTitle(row)).toBe(headline);
+  expect(explainPartialRestore(row)).toMatch(/\. Create a new plan\.$/);
 });

@@ -1,4 +1,4 @@
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { Shown } from "#app/_ui/status/states.ts";
 import { type StateName, states } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
@@ -33,7 +33,7 @@ const requestStateNames = {
 } as const;
 
 /** The state of a partial restore as shown in a row. A plan has the state of its request, if there is one. */
-export function partialRestoreState(
+export function toPartialRestoreBadge(
   state: PartialRestoreState,
   requestState?: PartialRestore["requestState"],
 ): Shown {
@@ -54,7 +54,7 @@ export const isInEffect = ({ state, undoneAt }: Pick<PartialRestore, "state" | "
   undoneAt === null && (state === "applied" || state === "partial" || state === "interrupted");
 
 /** "Keys" if only keys are selected, "records" if there are none. */
-function nounOf(selections: readonly PlannedSelection[]): readonly [one: string, many: string] {
+function chooseNouns(selections: readonly PlannedSelection[]): readonly [one: string, many: string] {
   const records = selections.filter((selection) => "kind" in selection).length;
   if (records === 0) return ["key", "keys"];
   return records === selections.length ? ["record", "records"] : ["key or record", "keys and records"];
@@ -66,12 +66,12 @@ type Plan = Chosen & Pick<PartialRestore, "clusterName" | "datacenter">;
 
 /** The count with its noun: `15 keys`. */
 export function countOfSelected({ selections }: Pick<Chosen, "selections">, count: number): string {
-  const [one, many] = nounOf(selections);
-  return pluralize(count, one, many);
+  const [singular, many] = chooseNouns(selections);
+  return pluralize(count, singular, many);
 }
 
 /** `12 keys to create, 3 to change, 40 unchanged`. */
-export function planWords({ counts, selections }: Chosen): string {
+export function describePlanCounts({ counts, selections }: Chosen): string {
   const { create, update, unchanged } = counts;
   const parts = [
     { count: create, words: "to create" },
@@ -88,15 +88,15 @@ export function planWords({ counts, selections }: Chosen): string {
 }
 
 /** The text of the button: what is restored, and where. */
-export function partialRestoreSentence(row: Plan): string {
+export function formatPartialRestoreButton(row: Plan): string {
   const { create, update, delete: deleted } = row.counts;
   if (deleted > 0 && create + update === 0)
-    return `Delete ${countOfSelected(row, deleted)} in ${datacenterLabel(row)}`;
+    return `Delete ${countOfSelected(row, deleted)} in ${formatDatacenterLabel(row)}`;
   const what =
     deleted > 0
       ? `${formatNumber(create + update)} and delete ${formatNumber(deleted)}`
       : countOfSelected(row, create + update);
-  return `Restore ${what} in ${datacenterLabel(row)}`;
+  return `Restore ${what} in ${formatDatacenterLabel(row)}`;
 }
 
 /** The text of the approver's button: everything that it does. */
@@ -125,36 +125,36 @@ export const describeDeletions = ({
     : "Snapkeep keeps a copy of everything that this plan deletes.";
 
 export function undoSentence(row: Plan): string {
-  return `Undo the restore of ${countOfSelected(row, row.counts.applied)} in ${datacenterLabel(row)}`;
+  return `Undo the restore of ${countOfSelected(row, row.counts.applied)} in ${formatDatacenterLabel(row)}`;
 }
 
 type Row = Plan & Pick<PartialRestore, "state"> & Partial<Pick<PartialRestore, "missing" | "requestState">>;
 
 /** What the plan or its result lacks of the selection. null: nothing, or the state is about something else. */
-export function missingIn({ state, missing }: Row): Missing | null {
+export function findMissingSelection({ state, missing }: Row): Missing | null {
   const isAboutIt = state === "planned" || state === "partial" || state === "failed";
   return isAboutIt && missing !== undefined && missing.count > 0 ? missing : null;
 }
 
 /** The sentence that the page opens with. */
-export function partialRestoreVerdict(row: Row): string {
-  const missing = missingIn(row);
-  if (missing === null) return stateVerdict(row);
-  const named = missing.names.slice(0, 2);
-  const more = missing.count - named.length;
-  const what = formatAndList(more === 0 ? named : [...named, `${formatNumber(more)} more`]);
+export function formatPartialRestoreTitle(row: Row): string {
+  const missing = findMissingSelection(row);
+  if (missing === null) return formatStateTitle(row);
+  const firstNames = missing.names.slice(0, 2);
+  const more = missing.count - firstNames.length;
+  const what = formatAndList(more === 0 ? firstNames : [...firstNames, `${formatNumber(more)} more`]);
   if (row.state === "planned") return `The plan doesn't include ${what}`;
   return `${what} ${missing.count === 1 ? "wasn't" : "weren't"} restored`;
 }
 
-function stateVerdict(row: Row): string {
+function formatStateTitle(row: Row): string {
   const { state, counts } = row;
-  const datacenter = datacenterLabel(row);
+  const datacenter = formatDatacenterLabel(row);
   switch (state) {
     case "planning":
       return "Checking what would change";
     case "planned":
-      return planWords(row);
+      return describePlanCounts(row);
     case "applying":
       return `Restoring to ${datacenter}`;
     case "applied":
@@ -181,17 +181,17 @@ function stateVerdict(row: Row): string {
 }
 
 /** What the state means for the datacenter, and what to do if something is missing. Empty if the title says it all. */
-export function partialRestoreMeaning(row: Row): string {
+export function explainPartialRestore(row: Row): string {
   if (row.requestState === "declined" || row.requestState === "expired") return "Nothing was written.";
-  const todo = missingIn(row)?.todos.join(" ");
-  if (todo === undefined) return stateMeaning(row);
-  if (row.state === "planned") return `${planWords(row)}. Nothing has been written yet. ${todo}`;
-  return `${row.counts.applied + row.counts.matched === 0 ? "Nothing was written" : stateVerdict(row)}. ${todo}`;
+  const todo = findMissingSelection(row)?.todos.join(" ");
+  if (todo === undefined) return explainState(row);
+  if (row.state === "planned") return `${describePlanCounts(row)}. Nothing has been written yet. ${todo}`;
+  return `${row.counts.applied + row.counts.matched === 0 ? "Nothing was written" : formatStateTitle(row)}. ${todo}`;
 }
 
-function stateMeaning(row: Row): string {
+function explainState(row: Row): string {
   const { state, counts } = row;
-  const datacenter = datacenterLabel(row);
+  const datacenter = formatDatacenterLabel(row);
   switch (state) {
     case "planning":
       return `Comparing the archive with ${datacenter}. Nothing has been written yet.`;
@@ -229,7 +229,10 @@ function stateMeaning(row: Row): string {
 }
 
 /** The label of a selected item. */
-export function selectionWords(selection: PlannedSelection, keyText: (keyId: string) => string): string {
+export function formatSelectionLabel(
+  selection: PlannedSelection,
+  keyText: (keyId: string) => string,
+): string {
   if ("differences" in selection) return selection.differences;
   if ("prefix" in selection) return selection.prefix === "" ? "All keys" : `${selection.prefix}…`;
   if ("keyId" in selection) return keyText(selection.keyId);
@@ -239,7 +242,7 @@ export function selectionWords(selection: PlannedSelection, keyText: (keyId: str
 }
 
 /** Decodes the name of a key from its ID. Invalid bytes are replaced. */
-export function keyTextOf(keyId: string): string {
+export function decodeKeyName(keyId: string): string {
   try {
     const binary = atob(keyId.replaceAll("-", "+").replaceAll("_", "/"));
     return new TextDecoder().decode(Uint8Array.from(binary, (character) => character.charCodeAt(0)));

@@ -4,7 +4,7 @@ import type { LiveItem, PartialRestoreItem } from "#core/restore/partial/contrac
  * The names of the two stored values. The first is never "Now", because Consul can change while the page is open.
  * @param live null once the plan was applied.
  */
-export function valueHeadings(
+export function chooseValueHeadings(
   result: PartialRestoreItem["result"],
   live: LiveItem["state"] | null,
 ): [string, string] {

@@ -1,5 +1,5 @@
 import type { Metadata } from "next";
-import { Prefetch, prefetched } from "#app/_server/prefetch.tsx";
+import { Prefetch, prefetchResult } from "#app/_server/prefetch.tsx";
 import { RestoreDetail } from "../_components/restore-detail.tsx";
 import { preflightQuery, restoreDetailQuery } from "../queries.ts";
 
@@ -11,7 +11,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 
 export default async function RestorePage({ params }: Props) {
   const { id } = await params;
-  const row = await prefetched(restoreDetailQuery(id));
+  const row = await prefetchResult(restoreDetailQuery(id));
   // The approver sees the preflight of the request.
   const preflightId = row?.state === "waiting" ? row.preflightId : null;
   return (

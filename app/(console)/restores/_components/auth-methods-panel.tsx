@@ -3,7 +3,7 @@
 import { IconKey } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
@@ -68,8 +68,8 @@ export function AuthMethodsPanel({ row }: { row: RestoreDetail }) {
           <TokenActionDialog
             id={id}
             act={writeAuthMethods}
-            title={`Recreate auth methods in ${datacenterLabel(row)}`}
-            verb={`Recreate in ${datacenterLabel(row)}`}
+            title={`Recreate auth methods in ${formatDatacenterLabel(row)}`}
+            verb={`Recreate in ${formatDatacenterLabel(row)}`}
             failed="Could not recreate all auth methods."
             note={<AgentNote id={id} />}
             {...common}

@@ -2,7 +2,7 @@
 
 import { IconGitCompare } from "@tabler/icons-react";
 import { lazy } from "react";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
@@ -34,12 +34,13 @@ export function CheckAgain({ row, isSuggested = true }: { row: RestoreDetail; is
             id={id}
             act={checkAgain}
             savesFor={row.clusterId}
-            title={`Compare current data in ${datacenterLabel(row)}`}
+            title={`Compare current data in ${formatDatacenterLabel(row)}`}
             verb="Compare"
             failed="Could not compare the data."
             {...common}
           >
-            Snapkeep takes a new snapshot of {datacenterLabel(row)} and compares it with the restored snapshot
+            Snapkeep takes a new snapshot of {formatDatacenterLabel(row)} and compares it with the restored
+            snapshot
             {row.safetySnapshot === null ? "" : " and the safety snapshot"}. This doesn't change any data.
           </TokenActionDialog>
         )}

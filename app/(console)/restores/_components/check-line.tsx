@@ -11,7 +11,7 @@ import { LocalTimes, WrittenAt } from "#app/_ui/text/local-times.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { checkHref } from "#core/kernel/manual.ts";
 import type { PreflightLine } from "#core/restore/full/contract.ts";
-import { isStanding, lineAct, startsOpen } from "../_lib/preflight-words.ts";
+import { isStanding, startsOpen, suggestCheckAction } from "../_lib/preflight-words.ts";
 import classes from "./restores.module.css";
 
 export type CheckActions = {
@@ -82,7 +82,7 @@ function CheckText({ text }: { text: string }) {
 }
 
 function Act({ line, snapshotId, again, onToken }: LineProps) {
-  const act = lineAct(line);
+  const act = suggestCheckAction(line);
   switch (act) {
     case null:
       return null;

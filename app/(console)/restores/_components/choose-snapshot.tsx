@@ -2,7 +2,7 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { redirect } from "next/navigation";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
@@ -31,10 +31,10 @@ export function ChooseSnapshot({ dc, hasNewServers }: Props) {
   return (
     <>
       <Crumbs items={[{ label: "Restores", href: "/restores" }, { label: "New restore" }]} />
-      <PageHead title={`Choose a snapshot of ${datacenterLabel(data)}`} />
+      <PageHead title={`Choose a snapshot of ${formatDatacenterLabel(data)}`} />
       <div className={layout.grid}>
         <Panel aria-label="Snapshots">
-          <BothSnapshots choice={choice} hrefOf={(id) => newRestoreHref(id, hasNewServers)} />
+          <BothSnapshots choice={choice} buildSnapshotHref={(id) => newRestoreHref(id, hasNewServers)} />
         </Panel>
       </div>
     </>

@@ -3,11 +3,11 @@
 import { IconUsers } from "@tabler/icons-react";
 import { useRouter } from "next/navigation";
 import { lazy, type Ref, Suspense, useState } from "react";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import { foreignSource } from "#app/_ui/restores/foreign-source.ts";
+import { describeForeignSource } from "#app/_ui/restores/foreign-source.ts";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { formatDuration } from "#app/_ui/text/format.ts";
@@ -15,15 +15,15 @@ import { Ago, useNow } from "#app/_ui/text/time.tsx";
 import type { Preflight } from "#core/restore/full/contract.ts";
 import {
   type ActDraft,
-  blockedBy,
-  decisionsOf,
+  describeMissingConfirmation,
+  describeMissingRestoreInput,
+  explainPreflightBlocker,
   includesRepairs,
-  missingInDraft,
+  listWarningsToConfirm,
   needsSourceToken,
   toStartInput,
-  unconfirmed,
 } from "../_lib/confirm-draft.ts";
-import { hasBlocker, hasTokenBlocker, safetyBytesOf } from "../_lib/preflight-words.ts";
+import { estimateSafetySnapshotBytes, hasBlocker, hasTokenBlocker } from "../_lib/preflight-words.ts";
 import { requestRestore, startRestore } from "../actions.ts";
 import { ActFields, SafetyField } from "./act-fields.tsx";
 import { RestoreButtons } from "./restore-buttons.tsx";
@@ -48,7 +48,7 @@ type Props = {
 export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props) {
   const [confirmedId, setConfirmedId] = useState<string | null>(null);
   const { preflight } = review;
-  const name = review.target === null ? "" : datacenterLabel(review.target);
+  const name = review.target === null ? "" : formatDatacenterLabel(review.target);
   const asks = preflight?.target.needsApproval ?? false;
   const start = useStart(asks);
   const missing = useMissing(review, draft, confirmedId, name);
@@ -64,7 +64,7 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
           draft={draft}
           onChange={onChange}
           name={name === "" ? "the datacenter" : name}
-          lastBytes={safetyBytesOf(preflight)}
+          lastBytes={estimateSafetySnapshotBytes(preflight)}
           lastMs={preflight?.target.lastSnapshotMs ?? null}
           without={preflight?.target.withoutSafety}
         />
@@ -117,7 +117,7 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
         <RestoreButtons
           facts={facts}
           name={name}
-          copied={preflight?.isCopy ? foreignSource(preflight.origin) : null}
+          copied={preflight?.isCopy ? describeForeignSource(preflight.origin) : null}
           asks={asks}
           isBlocked={isBlocked}
           missing={missing}
@@ -139,7 +139,7 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
         <p className="fs12 t3">
           {isBlocked
             ? "Blockers can't be overridden. Fix the cause, then run the preflight again."
-            : `${expected(preflight, draft.safety)}Reads may fail for a few seconds while Consul applies the snapshot. You can cancel until Snapkeep starts sending it.`}
+            : `${describeEstimatedTime(preflight, draft.safety)}Reads may fail for a few seconds while Consul applies the snapshot. You can cancel until Snapkeep starts sending it.`}
         </p>
       </div>
     </Panel>
@@ -147,7 +147,7 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
 }
 
 /** Expected duration from the last restore of this datacenter; empty if there was none. */
-function expected(preflight: Preflight | undefined, withSafety: boolean): string {
+function describeEstimatedTime(preflight: Preflight | undefined, withSafety: boolean): string {
   const { expectedMs = null, lastSnapshotMs = null } = preflight?.target ?? {};
   if (expectedMs === null) return "";
   const ms = expectedMs + (withSafety ? (lastSnapshotMs ?? 0) : 0);
@@ -165,11 +165,11 @@ function useMissing(
   if (!can.allowed) return can.reason;
   if (review.target === null) return "Select a target first";
   if (review.hasNewServers && preflight === undefined) return "Check the servers first";
-  const blocked = blockedBy(preflight, now);
+  const blocked = explainPreflightBlocker(preflight, now);
   if (blocked !== null || preflight === undefined) return blocked;
   if (review.hasNewServers && review.health?.tokenProblem !== undefined && draft.token.trim() === "")
     return "Enter the bootstrap token";
-  return missingInDraft(draft, name) ?? unconfirmed(preflight, confirmedId);
+  return describeMissingRestoreInput(draft, name) ?? describeMissingConfirmation(preflight, confirmedId);
 }
 
 /** Sends a request if the policy needs an approval. The restore starts when it is approved. */
@@ -186,7 +186,7 @@ type DecisionsProps = {
 };
 
 function Decisions({ preflight, confirmedId, onConfirm }: DecisionsProps) {
-  const decisions = decisionsOf(preflight);
+  const decisions = listWarningsToConfirm(preflight);
   if (decisions.length === 0) return null;
   return (
     <fieldset className={classes.warnings}>

@@ -3,15 +3,15 @@
 import { UnstyledButton } from "@mantine/core";
 import { IconArrowRight } from "@tabler/icons-react";
 import { lazy, Suspense, useState } from "react";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
-import { foreignSource } from "#app/_ui/restores/foreign-source.ts";
-import { pointInTime } from "#app/_ui/restores/restore-words.ts";
+import { describeForeignSource } from "#app/_ui/restores/foreign-source.ts";
+import { formatRestorePoint } from "#app/_ui/restores/restore-words.ts";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { type StateName, states } from "#app/_ui/status/states.ts";
-import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
+import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { noteText } from "#app/_ui/text/snapshot-note.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Preflight } from "#core/restore/full/contract.ts";
@@ -50,13 +50,13 @@ function From({ review }: Pick<Props, "review">) {
   const { origin, target } = review.preflight ?? {};
   const name =
     origin?.kind === "other"
-      ? foreignSource(origin)
-      : datacenterOf((origin?.kind === "same" ? target : review.snapshot) ?? snapshot);
+      ? describeForeignSource(origin)
+      : formatSnapshotDatacenter((origin?.kind === "same" ? target : review.snapshot) ?? snapshot);
   return (
     <div className={classes.side} title={describeSnapshot(snapshot)}>
       <span className="t3">Snapshot</span>
       <Link className="med" href={`/snapshots/${snapshot.id}`}>
-        {name}, <span className="tn nowrap">{pointInTime(snapshot.takenAt, times)}</span>
+        {name}, <span className="tn nowrap">{formatRestorePoint(snapshot.takenAt, times)}</span>
       </Link>
       {snapshot.note !== "" && <span className="t3">“{noteText(review.snapshot ?? snapshot, times)}”</span>}
       {isStateName(snapshot.state) && <StateText state={snapshot.state} />}
@@ -92,7 +92,7 @@ function To({ review, onTarget }: Props) {
     <>
       <div className={classes.side} title={preflight && describeTarget(preflight.target)}>
         <span className="t3">Target</span>
-        <b className="med">{datacenterLabel(target)}</b>
+        <b className="med">{formatDatacenterLabel(target)}</b>
         {preflight !== undefined && <Health target={preflight.target} />}
       </div>
       {onTarget !== null && (

@@ -2,13 +2,13 @@
 
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { DoneByConsul } from "#app/_ui/restores/done-by-consul.tsx";
-import { exampleWords } from "#app/_ui/restores/example-words.ts";
+import { describeStoredDifference } from "#app/_ui/restores/example-words.ts";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
-import { keyWords } from "#app/_ui/values/key-name.tsx";
+import { formatKeyName } from "#app/_ui/values/key-name.tsx";
 import { getRecordKindLabels } from "#core/engine/archive/names.ts";
 import { formatAndList, pluralize } from "#core/kernel/words.ts";
 import type { IdentityView, RestoreDetail } from "#core/restore/full/contract.ts";
@@ -49,7 +49,7 @@ export function IdentityPanel({ row }: { row: RestoreDetail }) {
         <ul className={classes.examples} aria-label="Examples of differences">
           {examples.map((name) => (
             <li key={name} className="mono">
-              {keyWords(exampleWords(name))}
+              {formatKeyName(describeStoredDifference(name))}
             </li>
           ))}
         </ul>

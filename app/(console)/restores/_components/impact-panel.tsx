@@ -1,11 +1,11 @@
 "use client";
 
 import { IconAlertTriangle } from "@tabler/icons-react";
-import { differencesHref } from "#app/_client/restore-url.ts";
+import { buildDifferencesHref } from "#app/_client/restore-url.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
-import { foreignSource } from "#app/_ui/restores/foreign-source.ts";
-import { pointInTime } from "#app/_ui/restores/restore-words.ts";
+import { describeForeignSource } from "#app/_ui/restores/foreign-source.ts";
+import { formatRestorePoint } from "#app/_ui/restores/restore-words.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { formatNumber, formatSentence } from "#app/_ui/text/format.ts";
@@ -13,7 +13,7 @@ import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { Preflight } from "#core/restore/full/contract.ts";
 import { describeImpact } from "../_lib/impact-text.ts";
-import { isTargetEmpty, preflightDoing } from "../_lib/preflight-words.ts";
+import { describePreflightPhase, isTargetEmpty } from "../_lib/preflight-words.ts";
 import classes from "./impact.module.css";
 import { ImpactRows } from "./impact-rows.tsx";
 
@@ -30,8 +30,8 @@ type Props = {
 /** What a full restore does to the target. It is red even without differences, because all data is replaced. */
 export function ImpactPanel({ preflight, name, takenAt, isStarting }: Props) {
   const times = useTimes();
-  const source = foreignSource(preflight?.origin);
-  const time = pointInTime(takenAt, times);
+  const source = describeForeignSource(preflight?.origin);
+  const time = formatRestorePoint(takenAt, times);
   const from = source === null ? time : `${source}, as of ${time}`;
   if (isTargetEmpty(preflight))
     return (
@@ -45,7 +45,7 @@ export function ImpactPanel({ preflight, name, takenAt, isStarting }: Props) {
   const comparison = preflight !== undefined && (
     <span className={classes.partial}>
       To restore only some keys:{" "}
-      <Link className="link" href={differencesHref(preflight.snapshot.id, preflight.target)}>
+      <Link className="link" href={buildDifferencesHref(preflight.snapshot.id, preflight.target)}>
         Compare with now
       </Link>
     </span>
@@ -106,7 +106,7 @@ function Progress({ preflight }: Pick<Props, "preflight">) {
   return (
     <div className={classes.progress}>
       <div className="row between fs12 t2">
-        <span>{preflight === undefined ? "Starting the preflight" : preflightDoing(preflight)}</span>
+        <span>{preflight === undefined ? "Starting the preflight" : describePreflightPhase(preflight)}</span>
         {percent !== null && <span className="tn">{Math.floor(percent)}%</span>}
       </div>
       <ProgressBar percent={percent} label="Preflight" />

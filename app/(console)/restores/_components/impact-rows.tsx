@@ -18,7 +18,7 @@ import {
   keyChanges,
   sortKeys,
 } from "../_lib/impact-text.ts";
-import { comparisonHref } from "../_lib/preflight-words.ts";
+import { buildPreflightComparisonHref } from "../_lib/preflight-words.ts";
 import classes from "./impact.module.css";
 
 const ImpactTable = lazy(() =>
@@ -71,7 +71,7 @@ export function ImpactRows({ preflight, impact, children }: Props & { children: 
           </button>
         )}
         {listedCount === 0 && hiddenCount > 0 && (
-          <Link className="link" {...lossMark} href={comparisonHref(preflight, impact)}>
+          <Link className="link" {...lossMark} href={buildPreflightComparisonHref(preflight, impact)}>
             See {hiddenKeys} in the comparison
           </Link>
         )}

@@ -2,7 +2,7 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { LeaderText } from "#app/_ui/clusters/leader-text.tsx";
 import { Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
@@ -26,7 +26,7 @@ export function LivePanel({ row }: { row: RestoreDetail }) {
   return (
     <Panel>
       <PanelHeader
-        title={`Current state of ${datacenterLabel(row)}`}
+        title={`Current state of ${formatDatacenterLabel(row)}`}
         actions={
           health.checkedAt !== null && (
             <span className="t3 fs12">

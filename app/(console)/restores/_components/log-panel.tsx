@@ -7,7 +7,7 @@ import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
-import { logText } from "../_lib/log-words.ts";
+import { formatRestoreLog } from "../_lib/log-words.ts";
 import classes from "./restores.module.css";
 
 type Props = { row: Pick<RestoreDetail, "log" | "logTotal"> };
@@ -15,13 +15,17 @@ type Props = { row: Pick<RestoreDetail, "log" | "logTotal"> };
 /** Every step with its response, for a later investigation. */
 export function LogPanel({ row }: Props) {
   if (row.log.length === 0) return null;
-  const all = pluralize(row.logTotal, "line");
+  const totalLinesText = pluralize(row.logTotal, "line");
   return (
     <Panel>
       <PanelHeader
         title="Log"
-        sub={row.log.length < row.logTotal ? `last ${formatNumber(row.log.length)} of ${all}` : all}
-        actions={<CopyAll text={logText(row.log)} />}
+        sub={
+          row.log.length < row.logTotal
+            ? `last ${formatNumber(row.log.length)} of ${totalLinesText}`
+            : totalLinesText
+        }
+        actions={<CopyAll text={formatRestoreLog(row.log)} />}
       />
       <section
         className={classes.log}
@@ -29,7 +33,7 @@ export function LogPanel({ row }: Props) {
         // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to be reachable by the keyboard
         tabIndex={0}
       >
-        <pre>{logText(row.log)}</pre>
+        <pre>{formatRestoreLog(row.log)}</pre>
       </section>
     </Panel>
   );

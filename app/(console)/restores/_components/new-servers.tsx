@@ -11,7 +11,7 @@ import layout from "#app/_ui/restores/restore-page.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatSentence } from "#app/_ui/text/format.ts";
-import { draftOf, toInput, useWhyAddressesFixed } from "#app/(console)/clusters/index.ts";
+import { toClusterDraft, toInput, useWhyAddressesFixed } from "#app/(console)/clusters/index.ts";
 import type { ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { toMove } from "../_lib/move.ts";
 import classes from "./restores.module.css";
@@ -53,7 +53,7 @@ function Fields({
   const tls = typedTls ?? { caPem: cluster.caPem, tlsServerName: cluster.tlsServerName };
   const whyFixed = useWhyAddressesFixed(cluster);
   const move = useMoveCluster(cluster, health.datacenter, onConnected);
-  const input = toInput({ ...draftOf(cluster), addresses: addresses.replace(/\s+/g, "\n") });
+  const input = toInput({ ...toClusterDraft(cluster), addresses: addresses.replace(/\s+/g, "\n") });
   const changes = toMove(cluster, { addresses: input.addresses, token, httpAuth });
   const hasMoved = changes !== null;
   const hasTls = input.addresses.some((address) => /^https:/i.test(address));

@@ -1,6 +1,6 @@
 "use client";
 
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatSentence } from "#app/_ui/text/format.ts";
@@ -24,7 +24,7 @@ export function Obstacles({ preflight, again, onToken }: CheckActions & { prefli
       )}
       {preflight.state === "ready" && isOutdated(preflight, now) && (
         <Note tone="warn" role="status" title="This preflight is out of date.">
-          {datacenterLabel(preflight.target)} may have changed since then.
+          {formatDatacenterLabel(preflight.target)} may have changed since then.
           {preflight.restoreId === null && " Run the preflight again."}
         </Note>
       )}

@@ -6,7 +6,12 @@ import type { ReactNode } from "react";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Ago } from "#app/_ui/text/time.tsx";
 import type { Preflight } from "#core/restore/full/contract.ts";
-import { countChecks, isStanding, preflightDoing, preflightSummary } from "../_lib/preflight-words.ts";
+import {
+  countChecks,
+  describePreflightPhase,
+  formatPreflightCounts,
+  isStanding,
+} from "../_lib/preflight-words.ts";
 import { describeSnapshot, describeTarget } from "../_lib/side-facts.ts";
 import { type Acceptance, type CheckActions, CheckLine, CheckWarning } from "./check-line.tsx";
 import classes from "./restores.module.css";
@@ -23,7 +28,7 @@ type Props = CheckActions & {
 export function PreflightPanel({ preflight, again, onToken, starting = false, acceptance, children }: Props) {
   const lines = preflight?.lines ?? [];
   const isRunning = preflight === undefined || preflight.state === "running";
-  const summary = isRunning ? "running" : `${preflightSummary(lines)},`;
+  const summary = isRunning ? "running" : `${formatPreflightCounts(lines)},`;
   return (
     <Panel aria-label="Preflight" aria-busy={isRunning} className={classes.preflight}>
       <PanelHeader
@@ -59,7 +64,7 @@ export function PreflightPanel({ preflight, again, onToken, starting = false, ac
       {/* Screen readers hear one sentence, not each step of the bar. */}
       <p className="sr-only" role="status">
         {preflight !== undefined &&
-          (isRunning ? preflightDoing(preflight) : `Preflight: ${preflightSummary(lines)}`)}
+          (isRunning ? describePreflightPhase(preflight) : `Preflight: ${formatPreflightCounts(lines)}`)}
       </p>
       {preflight !== undefined && (
         <ul className="lines" aria-label="Preflight checks">

@@ -2,7 +2,7 @@ import { Note } from "#app/_ui/status/note.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 
 /** After a copy, the token that took the snapshot is the source's, which the target never had. */
-export const previousTokenVerb = ({ isCopy }: RestoreDetail): string =>
+export const formatPreviousTokenLabel = ({ isCopy }: RestoreDetail): string =>
   isCopy ? "Use the source's token" : "Use the previous token again";
 
 /** For dialogs that need a working ACL token after a restore has removed the saved one. */
@@ -13,7 +13,7 @@ export function RejectedTokenNote({ row }: { row: RestoreDetail }) {
     <Note tone="warn" title="Consul rejects the cluster's saved ACL token.">
       Enter a token from the restored snapshot below
       {openRepairs.whyNoPreviousToken === null &&
-        `, or close this dialog and select ${previousTokenVerb(row)}`}
+        `, or close this dialog and select ${formatPreviousTokenLabel(row)}`}
       .
     </Note>
   );

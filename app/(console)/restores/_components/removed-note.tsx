@@ -1,6 +1,6 @@
 "use client";
 
-import { differencesHref } from "#app/_client/restore-url.ts";
+import { buildDifferencesHref } from "#app/_client/restore-url.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
@@ -28,7 +28,7 @@ export function RemovedNote({ row }: { row: RestoreDetail }) {
           permission="restore.run"
           scopes={[row]}
           size="xs"
-          href={differencesHref(safetySnapshot.id)}
+          href={buildDifferencesHref(safetySnapshot.id)}
         >
           Select records to restore…
         </GuardedButton>

@@ -3,8 +3,8 @@
 import { Checkbox } from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
-import { unwrapped } from "#app/_client/action-result.ts";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { unwrapAsync } from "#app/_client/action-result.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
@@ -29,7 +29,7 @@ export function RepairNodesDialog({ row, ...common }: Props) {
   const [endSessions, setEndSessions] = useState(false);
   const input = { id: row.id, token: token.trim() };
   // Not cached, because the input can contain a token.
-  const list = useMutation({ gcTime: 0, mutationFn: () => unwrapped(planNodeRepair(input)) });
+  const list = useMutation({ gcTime: 0, mutationFn: () => unwrapAsync(planNodeRepair(input)) });
   useFirstRun(true, list.mutate);
   const repair = useAction(repairNodes, common.onClose);
   const plan = list.data;
@@ -38,13 +38,13 @@ export function RepairNodesDialog({ row, ...common }: Props) {
       ? { act: list, verb: "List nodes", failed: "Could not list the nodes.", onAct: () => list.mutate() }
       : {
           act: repair,
-          verb: `${verbOf(plan, endSessions)} in ${datacenterLabel(row)}`,
+          verb: `${formatButtonLabel(plan, endSessions)} in ${formatDatacenterLabel(row)}`,
           failed: "Could not repair the nodes.",
-          blocked: missingIn(plan, { reason, endSessions }),
+          blocked: explainRepairBlocker(plan, { reason, endSessions }),
           onAct: () => repair.mutate({ ...input, reason, endSessions }),
         };
   return (
-    <ActionDialog {...common} {...step} title={`Repair nodes in ${datacenterLabel(row)}`} size={560}>
+    <ActionDialog {...common} {...step} title={`Repair nodes in ${formatDatacenterLabel(row)}`} size={560}>
       <RejectedTokenNote row={row} />
       {list.isPending && <SkeletonList rows={3} />}
       {plan !== undefined && <Nodes plan={plan} />}
@@ -61,12 +61,12 @@ export function RepairNodesDialog({ row, ...common }: Props) {
   );
 }
 
-function verbOf({ nodes, sessions }: NodeRepairPlan, endSessions: boolean): string {
+function formatButtonLabel({ nodes, sessions }: NodeRepairPlan, endSessions: boolean): string {
   if (nodes.length > 0) return `Repair ${pluralize(nodes.length, "node")}`;
   return endSessions ? `End ${pluralize(sessions.length, "session")}` : "Repair nodes";
 }
 
-function missingIn(
+function explainRepairBlocker(
   { nodes }: NodeRepairPlan,
   draft: { reason: string; endSessions: boolean },
 ): string | null {

@@ -2,7 +2,7 @@
 
 import { IconKey, IconTool } from "@tabler/icons-react";
 import { lazy } from "react";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
@@ -16,7 +16,7 @@ import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { uncheckedRepairsText } from "#core/restore/full/names.ts";
 import { oldIdsText, unsyncedText } from "#core/restore/new-servers/names.ts";
 import { dismissRepairs, restorePreviousToken } from "../actions.ts";
-import { previousTokenVerb } from "./rejected-token-note.tsx";
+import { formatPreviousTokenLabel } from "./rejected-token-note.tsx";
 
 const RepairNodesDialog = lazy(() =>
   import("./repair-nodes-dialog.tsx").then((module) => ({ default: module.RepairNodesDialog })),
@@ -78,12 +78,12 @@ function PreviousToken({ row, whyNot }: { row: RestoreDetail; whyNot: string | n
         ? { loading: act.isPending, onClick: () => act.mutate({ id: row.id }) }
         : { href: `/clusters?edit=${row.clusterId}` })}
     >
-      {whyNot === null ? previousTokenVerb(row) : "Replace token…"}
+      {whyNot === null ? formatPreviousTokenLabel(row) : "Replace token…"}
     </GuardedButton>
   );
   return (
     <>
-      <Note tone="bad" title={`Snapshots of ${datacenterLabel(row)} are failing.`} action={button}>
+      <Note tone="bad" title={`Snapshots of ${formatDatacenterLabel(row)} are failing.`} action={button}>
         Consul rejects the cluster's saved ACL token.{" "}
         {whyNot ?? "The token that took the snapshot works again."}
       </Note>
@@ -133,9 +133,9 @@ function Nodes({ row }: { row: RestoreDetail }) {
       )}
       {row.nodeSource === "preflight" && (
         <Note tone="warn" title="Nodes that joined after the preflight aren't checked.">
-          None of the cluster's addresses belongs to an agent of {datacenterLabel(row)}. To check and repair
-          all nodes, run <span className="mono">snapkeep restore --repair-only FILE</span> against such an
-          agent.
+          None of the cluster's addresses belongs to an agent of {formatDatacenterLabel(row)}. To check and
+          repair all nodes, run <span className="mono">snapkeep restore --repair-only FILE</span> against such
+          an agent.
         </Note>
       )}
       <DialogSlot dialog={dialog}>{(common) => <RepairNodesDialog row={row} {...common} />}</DialogSlot>

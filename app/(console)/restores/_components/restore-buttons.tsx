@@ -5,7 +5,7 @@ import { IconBan, IconRestore, IconUsers } from "@tabler/icons-react";
 import { useRouter } from "next/navigation";
 import { useEffect, useRef } from "react";
 import layout from "#app/_ui/restores/restore-page.module.css";
-import { restoreSentence } from "#app/_ui/restores/restore-words.ts";
+import { formatRestoreSentence } from "#app/_ui/restores/restore-words.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 
 type Props = {
@@ -45,7 +45,7 @@ export function RestoreButtons({
   const sentence =
     copied !== null
       ? `Replace ${name} with ${copied}`
-      : restoreSentence(name === "" ? "a datacenter" : name, facts.takenAt, times);
+      : formatRestoreSentence(name === "" ? "a datacenter" : name, facts.takenAt, times);
   return (
     <div className={layout.submit}>
       <Button

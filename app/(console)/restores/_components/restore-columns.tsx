@@ -1,9 +1,9 @@
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { datacenterColumn, startColumn, stateColumn } from "#app/_ui/lists/job-columns.tsx";
-import { foreignSource } from "#app/_ui/restores/foreign-source.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
+import { createStateColumn, datacenterColumn, startColumn } from "#app/_ui/lists/job-columns.tsx";
+import { describeForeignSource } from "#app/_ui/restores/foreign-source.ts";
 import type { Column } from "#app/_ui/table/column.ts";
 import { formatDuration } from "#app/_ui/text/format.ts";
-import { PartialRestoreSummary, partialRestoreState } from "#app/(console)/recoveries/index.ts";
+import { PartialRestoreSummary, toPartialRestoreBadge } from "#app/(console)/recoveries/index.ts";
 import type { RestoreRow } from "#core/restore/full/contract.ts";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { BackTo, RowState } from "./restore-row-parts.tsx";
@@ -12,20 +12,21 @@ export type ListedRestore = RestoreRow | PartialRestore;
 
 export const isPartial = (row: ListedRestore): row is PartialRestore => "plannedAt" in row;
 /** The time by which the server sorts its lists. */
-export const createdAtOf = (row: ListedRestore): string => (isPartial(row) ? row.plannedAt : row.startedAt);
+export const getRestoreCreationTime = (row: ListedRestore): string =>
+  isPartial(row) ? row.plannedAt : row.startedAt;
 
-function typeOf(row: ListedRestore): string {
+function describeRestoreType(row: ListedRestore): string {
   if (isPartial(row)) return "Partial restore";
   return row.returnOf === null ? "Full restore" : "Rollback";
 }
 
 const started = startColumn<ListedRestore>("Started", (row) => ({
-  at: (isPartial(row) ? row.appliedAt : null) ?? createdAtOf(row),
+  at: (isPartial(row) ? row.appliedAt : null) ?? getRestoreCreationTime(row),
   href: `${isPartial(row) ? "/recoveries" : "/restores"}/${row.id}`,
-  name: `${isPartial(row) ? "partial restore" : "restore"} of ${datacenterLabel(row)}`,
+  name: `${isPartial(row) ? "partial restore" : "restore"} of ${formatDatacenterLabel(row)}`,
 }));
-const partialState = stateColumn<PartialRestore>(({ state, requestState }) =>
-  partialRestoreState(state, requestState),
+const partialState = createStateColumn<PartialRestore>(({ state, requestState }) =>
+  toPartialRestoreBadge(state, requestState),
 );
 
 export const restoreColumns: readonly Column<ListedRestore>[] = [
@@ -44,7 +45,7 @@ export const restoreColumns: readonly Column<ListedRestore>[] = [
     ),
   },
   datacenterColumn,
-  { head: "Type", phone: "value", cell: typeOf },
+  { head: "Type", phone: "value", cell: describeRestoreType },
   {
     head: "Contents",
     phone: "line",
@@ -78,7 +79,7 @@ function Users({ row }: { row: ListedRestore }) {
 }
 
 function PartialSummary({ row }: { row: PartialRestore }) {
-  const source = foreignSource(row.origin);
+  const source = describeForeignSource(row.origin);
   return (
     <>
       <PartialRestoreSummary row={row} />

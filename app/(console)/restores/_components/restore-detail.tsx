@@ -2,7 +2,7 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { isGone } from "#app/_client/api.ts";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { isMoving } from "#app/_client/restore-facts.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { Fold } from "#app/_ui/layout/fold.tsx";
@@ -11,13 +11,13 @@ import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { NextSteps } from "#app/_ui/restores/next-steps.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
-import { restoreStages, stageOf } from "#app/_ui/restores/restore-words.ts";
+import { getRestoreStage, restoreStages } from "#app/_ui/restores/restore-words.ts";
 import { LoadError } from "#app/_ui/status/load-error.tsx";
 import { Phases } from "#app/_ui/status/phases.tsx";
 import { Stepper } from "#app/_ui/status/stepper.tsx";
 import { Time, useNow, useTimes } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail as Detail } from "#core/restore/full/contract.ts";
-import { stepPhases } from "../_lib/step-phases.tsx";
+import { listRestorePhases } from "../_lib/step-phases.tsx";
 import { restoreDetailQuery } from "../queries.ts";
 import { ApprovalPanel } from "./approval-panel.tsx";
 import { AuthMethodsPanel } from "./auth-methods-panel.tsx";
@@ -44,7 +44,7 @@ export function RestoreDetail({ id }: { id: string }) {
           { label: "Restores", href: "/restores" },
           row === undefined
             ? { label: id, mono: true }
-            : { label: `${row.returnOf === null ? "Restore" : "Rollback"} of ${datacenterLabel(row)}` },
+            : { label: `${row.returnOf === null ? "Restore" : "Rollback"} of ${formatDatacenterLabel(row)}` },
         ]}
       />
       {row === undefined && !query.isError && <RestoreWaiting />}
@@ -63,14 +63,16 @@ export function RestoreDetail({ id }: { id: string }) {
       {row !== undefined && row.state !== "waiting" && (
         <>
           <PageHead
-            title={`${row.returnOf === null ? "Restore" : "Roll back"} ${datacenterLabel(row)}`}
+            title={`${row.returnOf === null ? "Restore" : "Roll back"} ${formatDatacenterLabel(row)}`}
             sub={
               <>
                 {row.approval === null ? "Started" : "Requested"} by {row.byName}, <Time at={row.startedAt} />
                 . Reason: {row.reason}
               </>
             }
-            actions={isMoving(row) ? <Stepper steps={restoreStages} active={stageOf(row)} /> : undefined}
+            actions={
+              isMoving(row) ? <Stepper steps={restoreStages} active={getRestoreStage(row)} /> : undefined
+            }
           />
           <Result row={row} />
         </>
@@ -101,7 +103,7 @@ function Result({ row }: { row: Detail }) {
             {!isMoving(row) && <Steps row={row} />}
             <LogPanel row={row} />
             {row.preflightId !== null && (
-              <EarlierPreflight preflightId={row.preflightId} name={datacenterLabel(row)} />
+              <EarlierPreflight preflightId={row.preflightId} name={formatDatacenterLabel(row)} />
             )}
           </div>
           <div className={layout.column}>
@@ -128,7 +130,7 @@ function Steps({ row }: { row: Detail }) {
     <Panel>
       <PanelHeader title="Steps" actions={<span className="t3 fs12 mono">{row.id}</span>} />
       <PanelBody style={{ padding: 16 }}>
-        <Phases phases={stepPhases(row, times)} />
+        <Phases phases={listRestorePhases(row, times)} />
       </PanelBody>
     </Panel>
   );

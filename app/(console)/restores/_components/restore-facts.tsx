@@ -1,10 +1,10 @@
 "use client";
 
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { type Fact, Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import { foreignSource } from "#app/_ui/restores/foreign-source.ts";
-import { correlationFact, IdLink } from "#app/_ui/restores/id-facts.tsx";
+import { describeForeignSource } from "#app/_ui/restores/foreign-source.ts";
+import { IdLink, toCorrelationIdFact } from "#app/_ui/restores/id-facts.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { formatDuration } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
@@ -13,12 +13,12 @@ import { acceptedWords } from "../_lib/check-names.ts";
 
 /** Includes the ID that the audit log uses. */
 export function RestoreFacts({ row }: { row: RestoreDetail }) {
-  const source = foreignSource(row.origin);
+  const source = describeForeignSource(row.origin);
   const facts: Fact[] = [
     { label: "Snapshot", value: <IdLink href={`/snapshots/${row.snapshotId}`} id={row.snapshotId} /> },
     { label: "Taken", value: <Time at={row.snapshotTakenAt} /> },
     ...(source === null ? [] : [{ label: "Data from", value: source }]),
-    { label: "Target", value: datacenterLabel(row) },
+    { label: "Target", value: formatDatacenterLabel(row) },
     { label: "Started", value: <Time at={row.startedAt} /> },
     ...(row.finishedAt === null
       ? []
@@ -40,8 +40,8 @@ export function RestoreFacts({ row }: { row: RestoreDetail }) {
     ...(row.unaccepted.length === 0
       ? []
       : [{ label: "Other warnings", value: acceptedWords(row.unaccepted.map(({ name }) => name)) }]),
-    ...linkFacts(row),
-    correlationFact(row.correlationId),
+    ...toLinkFacts(row),
+    toCorrelationIdFact(row.correlationId),
   ];
   return (
     <Panel>
@@ -51,7 +51,7 @@ export function RestoreFacts({ row }: { row: RestoreDetail }) {
   );
 }
 
-function linkFacts(row: RestoreDetail): Fact[] {
+function toLinkFacts(row: RestoreDetail): Fact[] {
   const facts: Fact[] = [];
   if (row.safetySnapshot !== null) {
     const { id } = row.safetySnapshot;

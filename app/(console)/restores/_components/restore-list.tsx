@@ -15,7 +15,7 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { partialRestoreListQuery } from "#app/(console)/recoveries/index.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { mergePages } from "../_lib/merge-pages.ts";
-import { createdAtOf, isPartial, type ListedRestore, restoreColumns } from "./restore-columns.tsx";
+import { getRestoreCreationTime, isPartial, type ListedRestore, restoreColumns } from "./restore-columns.tsx";
 import { WaitingAct } from "./restore-row-parts.tsx";
 
 const failure = { failed: "Could not load restores", goesOn: "This doesn't affect a running restore." };
@@ -58,7 +58,7 @@ const isWaiting = (row: ListedRestore): boolean =>
   (isPartial(row) ? row.requestState : row.state) === "waiting";
 
 function Page({ lists, cursor, onCursor }: PageProps) {
-  const page = mergePages(lists, createdAtOf);
+  const page = mergePages(lists, getRestoreCreationTime);
   const waiting = page.rows.filter(isWaiting).length;
   return (
     <>

@@ -1,14 +1,14 @@
 "use client";
 
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ApprovalRail } from "#app/_ui/restores/approval-rail.tsx";
-import { foreignSource, withDataFrom } from "#app/_ui/restores/foreign-source.ts";
+import { describeForeignSource, withDataFrom } from "#app/_ui/restores/foreign-source.ts";
 import { RequestPanel } from "#app/_ui/restores/request-panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
-import { pointInTime } from "#app/_ui/restores/restore-words.ts";
+import { formatRestorePoint } from "#app/_ui/restores/restore-words.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
@@ -32,8 +32,8 @@ const tokenPlanTexts: Record<TokenPlan, (cluster: string) => string> = {
 /** A full restore that waits for approval: who wants it, why, and what it does. */
 export function RestoreRequest({ row }: { row: RestoreDetail }) {
   const { id, byName, approval } = row;
-  const name = datacenterLabel(row);
-  const time = pointInTime(row.snapshotTakenAt, useTimes());
+  const name = formatDatacenterLabel(row);
+  const time = formatRestorePoint(row.snapshotTakenAt, useTimes());
   const { allowed } = useCan("restore.approve", row);
   // With the permission, only the requester can't approve.
   const isOwn = allowed && approval?.mayApprove !== true;
@@ -68,7 +68,7 @@ export function RestoreRequest({ row }: { row: RestoreDetail }) {
           expiresAt={approval?.expiresAt ?? null}
           approveText={
             row.isCopy
-              ? `Approve: replace ${name} with ${foreignSource(row.origin)}`
+              ? `Approve: replace ${name} with ${describeForeignSource(row.origin)}`
               : `Approve: restore ${name} to ${time}`
           }
           consequences={`Approving starts the restore at once. It replaces all data in ${name}.`}

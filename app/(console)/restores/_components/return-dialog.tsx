@@ -3,19 +3,24 @@
 import { Button } from "@mantine/core";
 import { useRouter } from "next/navigation";
 import { useState } from "react";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import { pointInTime } from "#app/_ui/restores/restore-words.ts";
+import { formatRestorePoint } from "#app/_ui/restores/restore-words.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatSentence } from "#app/_ui/text/format.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { formatAndList, pluralize } from "#core/kernel/words.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { newRestoreHref } from "#core/restore/full/names.ts";
-import { type ActDraft, emptyDraft, missingInDraft, toReturnInput } from "../_lib/confirm-draft.ts";
-import { hasTokenBlocker, isStanding, safetyBytesOf } from "../_lib/preflight-words.ts";
+import {
+  type ActDraft,
+  describeMissingRestoreInput,
+  emptyDraft,
+  toReturnInput,
+} from "../_lib/confirm-draft.ts";
+import { estimateSafetySnapshotBytes, hasTokenBlocker, isStanding } from "../_lib/preflight-words.ts";
 import { returnToSafety } from "../actions.ts";
 import { ActFields, SafetyField } from "./act-fields.tsx";
 import { ImpactPanel } from "./impact-panel.tsx";
@@ -45,8 +50,8 @@ export function ReturnDialog({ row, snapshotId, takenAt, reason = "", ...common 
   const checkAgain = () => check.run(draft.token.trim());
   const blockers = check.preflight?.lines.filter(({ result }) => result === "block") ?? [];
   const lacksToken = row.openRepairs?.isTokenRejected === true && draft.token.trim() === "";
-  const name = datacenterLabel(row);
-  const point = pointInTime(takenAt, times);
+  const name = formatDatacenterLabel(row);
+  const point = formatRestorePoint(takenAt, times);
   return (
     <ActionDialog
       {...common}
@@ -56,13 +61,15 @@ export function ReturnDialog({ row, snapshotId, takenAt, reason = "", ...common 
       act={act}
       verb={`Roll back ${name} to ${point}`}
       failed="Could not start the rollback."
-      blocked={blockers[0]?.title ?? missingInDraft(draft, name) ?? waitWords(check, draft)}
+      blocked={
+        blockers[0]?.title ?? describeMissingRestoreInput(draft, name) ?? explainPreflightWait(check, draft)
+      }
       onAct={() => act.mutate(toReturnInput(row.id, draft))}
     >
       <Note tone="bad" title={`All data in ${name} will be reset to ${point}.`}>
         You lose everything written since then, including the data from this restore.
         <div role="status">
-          <b>{summaryOf(check)}</b>
+          <b>{summarizeRollbackImpact(check)}</b>
         </div>
       </Note>
       {lacksToken && <RejectedTokenNote row={row} />}
@@ -86,7 +93,7 @@ export function ReturnDialog({ row, snapshotId, takenAt, reason = "", ...common 
         draft={draft}
         onChange={setDraft}
         name={name}
-        lastBytes={safetyBytesOf(check.preflight)}
+        lastBytes={estimateSafetySnapshotBytes(check.preflight)}
         lastMs={null}
         without={row.withoutSafety}
       />
@@ -123,7 +130,7 @@ function TokenAfterRollback({ row, isSavedToken }: { row: RestoreDetail; isSaved
   if (!isSavedToken) return null;
   return (
     <Note tone="warn" title="This rollback can't switch Snapkeep's ACL token back.">
-      Snapshots of {datacenterLabel(row)} may fail until the token is replaced. {whyNot}
+      Snapshots of {formatDatacenterLabel(row)} may fail until the token is replaced. {whyNot}
     </Note>
   );
 }
@@ -132,11 +139,13 @@ function TokenAfterRollback({ row, isSavedToken }: { row: RestoreDetail; isSaved
  * A rollback can be urgent, so a preflight that fails or hangs doesn't block it. Without a safety snapshot, it does wait:
  * then only the preflight finds a leader that the rollback would crash.
  */
-const waitWords = ({ isRunning, isOverdue }: RollbackCheck, { safety }: ActDraft): string | null =>
-  isRunning && !(isOverdue && safety) ? "Wait until the impact has been checked" : null;
+const explainPreflightWait = (
+  { isRunning, isOverdue }: RollbackCheck,
+  { safety }: ActDraft,
+): string | null => (isRunning && !(isOverdue && safety) ? "Wait until the impact has been checked" : null);
 
 /** One line above the fields, so that they don't move when the result arrives. */
-function summaryOf({ preflight, problem }: RollbackCheck): string {
+function summarizeRollbackImpact({ preflight, problem }: RollbackCheck): string {
   const total = preflight?.impact?.total;
   if (total === undefined) return problem === null ? "Checking the impact…" : "The impact is unknown.";
   const effects = Object.entries({

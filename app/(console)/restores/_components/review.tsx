@@ -2,7 +2,7 @@
 
 import { useRouter } from "next/navigation";
 import { lazy, Suspense, useEffect, useRef, useState } from "react";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
@@ -53,7 +53,7 @@ export function Review(params: ReviewParams) {
     );
   if (facts === undefined || (review.target === null && review.isLoading)) return <RestoreWaiting />;
   const unchosenName = review.isCopy ? "another cluster" : "a datacenter";
-  const name = review.target === null ? unchosenName : datacenterLabel(review.target);
+  const name = review.target === null ? unchosenName : formatDatacenterLabel(review.target);
   return (
     <>
       <PageHead

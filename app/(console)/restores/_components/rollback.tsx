@@ -3,7 +3,7 @@
 import { IconArrowBackUp } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { lazy, type ReactNode } from "react";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
@@ -86,7 +86,7 @@ export function NoRollbackNote({ row }: { row: RestoreDetail }) {
   if (row.safetySnapshot !== null || row.withoutSafetyReason === null) return null;
   return (
     <Note tone="warn" title="No safety snapshot.">
-      Snapkeep can't roll back {datacenterLabel(row)}. Reason for skipping the snapshot:{" "}
+      Snapkeep can't roll back {formatDatacenterLabel(row)}. Reason for skipping the snapshot:{" "}
       {row.withoutSafetyReason}
     </Note>
   );

@@ -1,6 +1,6 @@
 "use client";
 
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { isWatched } from "#app/_client/restore-facts.ts";
 import { Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
@@ -9,8 +9,8 @@ import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { formatNumber, unknownText } from "#app/_ui/text/format.ts";
 import { Time, useTimes } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail, RestoreSample } from "#core/restore/full/contract.ts";
-import { type ChecksChart, chartHeight, chartWidth, checksChart } from "../_lib/checks-chart.ts";
-import { appliedAt } from "../_lib/step-phases.tsx";
+import { buildChecksChart, type ChecksChart, chartHeight, chartWidth } from "../_lib/checks-chart.ts";
+import { findAppliedTime } from "../_lib/step-phases.tsx";
 import classes from "./restores.module.css";
 
 /** How leader, servers, index and service checks changed after the restore. */
@@ -19,15 +19,15 @@ export function SincePanel({ row }: { row: RestoreDetail }) {
   const first = row.samples[0];
   const last = row.samples.at(-1);
   if (first === undefined || last === undefined) return null;
-  const chart = checksChart(row.samples, row.state === "unknown" ? null : appliedAt(row), times);
+  const chart = buildChecksChart(row.samples, row.state === "unknown" ? null : findAppliedTime(row), times);
   const when = row.phase === "done" ? "after" : "since";
   return (
     <Panel>
       <PanelHeader
-        title={`${datacenterLabel(row)} ${when} the ${row.returnOf === null ? "restore" : "rollback"}`}
+        title={`${formatDatacenterLabel(row)} ${when} the ${row.returnOf === null ? "restore" : "rollback"}`}
         actions={row.watch !== null && <WatchBadge watch={row.watch} isLive={isWatched(row)} />}
       />
-      <Facts className={layout.facts} facts={factsOf(row, first, last)} />
+      <Facts className={layout.facts} facts={toMonitoringFacts(row, first, last)} />
       {chart !== null && <Chart chart={chart} isLive={isWatched(row)} lastAt={last.at} />}
     </Panel>
   );
@@ -42,7 +42,7 @@ function WatchBadge({ watch, isLive }: { watch: "steady" | "unsettled"; isLive: 
   );
 }
 
-function factsOf(row: RestoreDetail, first: RestoreSample, last: RestoreSample) {
+function toMonitoringFacts(row: RestoreDetail, first: RestoreSample, last: RestoreSample) {
   const servers =
     last.serversTotal === null ? unknownText : `${last.serversHealthy ?? "?"}/${last.serversTotal} healthy`;
   const latest = row.samples.findLast(({ raftIndex }) => raftIndex !== null)?.raftIndex ?? null;

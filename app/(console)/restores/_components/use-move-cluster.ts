@@ -1,12 +1,12 @@
 "use client";
 
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { unwrapped } from "#app/_client/action-result.ts";
+import { unwrapAsync } from "#app/_client/action-result.ts";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import {
-  draftOf,
   fetchCluster,
   testConnection,
+  toClusterDraft,
   toInput,
   updateCluster,
 } from "#app/(console)/clusters/index.ts";
@@ -25,14 +25,14 @@ export function useMoveCluster(cluster: ClusterView, datacenter: string, onMoved
     // The input contains a token.
     gcTime: 0,
     async mutationFn(changes: Partial<ClusterInput>): Promise<MoveObstacle | null> {
-      const input = { ...toInput(draftOf(await fetchCluster(cluster))), ...changes, id: cluster.id };
-      const { checks, datacenters } = await unwrapped(testConnection(input));
+      const input = { ...toInput(toClusterDraft(await fetchCluster(cluster))), ...changes, id: cluster.id };
+      const { checks, datacenters } = await unwrapAsync(testConnection(input));
       const blocker = checks.find(({ result }) => result === "block");
       if (blocker !== undefined) return blocker;
       const saved = await client.fetchQuery({ ...datacentersQuery, networkMode: "always" });
       const obstacle = findMoveObstacle({ clusterId: input.id, datacenter }, datacenters, saved.datacenters);
       if (obstacle !== null) return obstacle;
-      return (await unwrapped(updateCluster(input))).waiting ? approval : null;
+      return (await unwrapAsync(updateCluster(input))).waiting ? approval : null;
     },
     onSuccess(obstacle) {
       if (obstacle === null) onMoved();

@@ -2,7 +2,7 @@
 
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
-import { unwrapped } from "#app/_client/action-result.ts";
+import { unwrapAsync } from "#app/_client/action-result.ts";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { useCanAll } from "#app/_client/use-can-all.ts";
@@ -13,7 +13,7 @@ import type { Scope } from "#core/kernel/scope.ts";
 import type { AccessDecision } from "#core/platform/access/contract.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { Preflight } from "#core/restore/full/contract.ts";
-import { defaultTarget } from "../_lib/default-target.ts";
+import { chooseDefaultTarget } from "../_lib/default-target.ts";
 import { startPreflight } from "../actions.ts";
 import { preflightQuery } from "../queries.ts";
 
@@ -75,15 +75,15 @@ export function useReview({
     chosen ??
     (isCopy && linkedTarget === undefined
       ? null
-      : defaultTarget(linkedTarget, detail.data, datacenters.data?.datacenters ?? []));
+      : chooseDefaultTarget(linkedTarget, detail.data, datacenters.data?.datacenters ?? []));
   // Needs the role on both sides, because a restore can copy secrets from one datacenter to another.
-  const can = useCanAll("restore.run", scopesOf(detail.data, target));
+  const can = useCanAll("restore.run", listInvolvedScopes(detail.data, target));
   const isStarting = useRef(false);
   // Unlike useAction, this doesn't reload the page's data: a preflight changes none of it.
   const start = useMutation({
     // The input can contain a token.
     gcTime: 0,
-    mutationFn: (input: Parameters<typeof startPreflight>[0]) => unwrapped(startPreflight(input)),
+    mutationFn: (input: Parameters<typeof startPreflight>[0]) => unwrapAsync(startPreflight(input)),
     onSuccess: (started, input) => {
       void follow(started);
       onPreflight(input.snapshotId, started.id, input);
@@ -116,7 +116,7 @@ export function useReview({
     isCopy: preflight?.origin ? preflight.isCopy : isCopy,
     isLoading: datacenters.isPending || (preflightId !== null && preflight === undefined),
     can,
-    error: preflightId === null ? errorOf(detail) : errorOf(read),
+    error: preflightId === null ? getInitialLoadError(detail) : getInitialLoadError(read),
     startError: start.error,
     starting: start.isPending,
     run,
@@ -133,11 +133,11 @@ export function useFirstRun(wanted: boolean, run: () => void): void {
   }, [wanted, run]);
 }
 
-function errorOf(query: { data: unknown; error: Error | null }): Error | null {
+function getInitialLoadError(query: { data: unknown; error: Error | null }): Error | null {
   return query.data === undefined ? query.error : null;
 }
 
-function scopesOf(snapshot: SnapshotDetail | undefined, target: DatacenterChoice | null) {
+function listInvolvedScopes(snapshot: SnapshotDetail | undefined, target: DatacenterChoice | null) {
   const scopes = [snapshot, target ?? undefined].filter((scope) => scope !== undefined);
   return scopes.length === 0 ? undefined : scopes;
 }

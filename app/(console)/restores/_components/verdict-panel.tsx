@@ -6,16 +6,16 @@ import { ResultPanel } from "#app/_ui/restores/result-panel.tsx";
 import { Announcement } from "#app/_ui/status/announcement.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
-import { labelOutcome } from "../_lib/stored-text.ts";
+import { relabelOutcomeDatacenter } from "../_lib/stored-text.ts";
 import { useOutageAlert } from "../_lib/use-outage-alert.ts";
-import { verdictWords } from "../_lib/verdict-words.ts";
+import { describeRestoreResult } from "../_lib/verdict-words.ts";
 import { CheckAgain } from "./check-again.tsx";
 import { NextAction } from "./next-action.tsx";
 import { Rollback } from "./rollback.tsx";
 
 /** Says how the restore stands, what that means for the data, and what the user can do next. */
 export function VerdictPanel({ row }: { row: RestoreDetail }) {
-  const { title, meaning, ...state } = verdictWords(row, useTimes(), useOutageAlert(row));
+  const { title, meaning, ...state } = describeRestoreResult(row, useTimes(), useOutageAlert(row));
   return (
     <>
       <ResultPanel
@@ -26,7 +26,7 @@ export function VerdictPanel({ row }: { row: RestoreDetail }) {
         errorText={
           row.state === "succeeded" || row.isRolledBack || row.outcomeText === null
             ? null
-            : labelOutcome(row.outcomeText, row)
+            : relabelOutcomeDatacenter(row.outcomeText, row)
         }
         actions={<Actions row={row} />}
       />

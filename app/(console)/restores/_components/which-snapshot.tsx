@@ -4,7 +4,7 @@ import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { pointInTime } from "#app/_ui/restores/restore-words.ts";
+import { formatRestorePoint } from "#app/_ui/restores/restore-words.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Datacenter } from "#core/kernel/scope.ts";
@@ -25,10 +25,10 @@ type Props = {
 export function WhichSnapshot({ dc, snapshot, target, hasNewServers, preflight }: Props) {
   const times = useTimes();
   const { toRestore: choice, newerStale: stale } = useQuery(datacenterPageQuery(dc)).data ?? {};
-  const hrefOf = (snapshotId: string) =>
+  const buildSnapshotHref = (snapshotId: string) =>
     newRestoreHref({ clusterId: null, datacenter: dc.datacenter, ...target, snapshotId }, hasNewServers);
   if (stale && (stale.isComplete || stale.id === snapshot.id))
-    return <StaleNote stale={stale} isChosen={stale.id === snapshot.id} href={hrefOf(stale.id)} />;
+    return <StaleNote stale={stale} isChosen={stale.id === snapshot.id} href={buildSnapshotHref(stale.id)} />;
   if (!choice) return null;
   const { latest, complete } = choice;
   // With data in the target, the preflight shows what an older snapshot would lose.
@@ -47,12 +47,12 @@ export function WhichSnapshot({ dc, snapshot, target, hasNewServers, preflight }
           : `This ${isComplete ? "is" : "isn't"} the last complete snapshot.`
       }
       action={
-        <Button size="xs" component={Link} href={hrefOf(other.id)}>
+        <Button size="xs" component={Link} href={buildSnapshotHref(other.id)}>
           Use the {name} snapshot
         </Button>
       }
     >
-      {choice.reason} The {name} snapshot is from {pointInTime(other.takenAt, times)} and has{" "}
+      {choice.reason} The {name} snapshot is from {formatRestorePoint(other.takenAt, times)} and has{" "}
       {other.countsText}.
     </Note>
   );
@@ -74,8 +74,8 @@ function StaleNote({ stale, isChosen, href }: StaleProps) {
         )
       }
     >
-      It is from {pointInTime(stale.takenAt, times)}, and has writes that came after the last good snapshot
-      before the outage.
+      It is from {formatRestorePoint(stale.takenAt, times)}, and has writes that came after the last good
+      snapshot before the outage.
       {!stale.isComplete && " However, it is depleted: much of the earlier data is missing."}
     </Note>
   );

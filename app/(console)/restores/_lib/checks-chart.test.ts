@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { createTimes } from "#app/_ui/text/times.ts";
 import type { RestoreSample } from "#core/restore/full/contract.ts";
-import { checksChart } from "./checks-chart.ts";
-import { logText } from "./log-words.ts";
+import { buildChecksChart } from "./checks-chart.ts";
+import { formatRestoreLog } from "./log-words.ts";
 
 const times = createTimes("Europe/Berlin", Date.parse("2026-07-23T03:20:00Z"));
 
@@ -15,7 +15,7 @@ const sample = (second: number, checksPassing: number | null, checksTotal: numbe
 
 describe("the passing checks since a restore", () => {
   it("get a chart and a text, both with the lowest count", () => {
-    const chart = checksChart(
+    const chart = buildChecksChart(
       [sample(0, 612), sample(10, 488), sample(20, 612)],
       "2026-07-23T03:18:09Z",
       times,
@@ -26,7 +26,7 @@ describe("the passing checks since a restore", () => {
     expect(chart?.path).toBe("M0.0 8.0L162.0 44.0L324.0 8.0");
   });
   it("have a label for the lowest count that doesn't overlap the restore's label", () => {
-    const chart = checksChart(
+    const chart = buildChecksChart(
       [sample(0, 612), sample(4, 488), sample(59, 612)],
       "2026-07-23T03:18:03Z",
       times,
@@ -35,15 +35,15 @@ describe("the passing checks since a restore", () => {
     expect(chart?.low?.textX).toBeGreaterThanOrEqual((chart?.appliedX ?? 0) + 44);
   });
   it("stay at the top when nothing changed", () => {
-    const chart = checksChart([sample(0, 612), sample(10, 612)], null, times);
+    const chart = buildChecksChart([sample(0, 612), sample(10, 612)], null, times);
     expect(chart?.last.y).toBe(8);
     expect(chart?.low).toBeNull();
     expect(chart?.appliedX).toBeNull();
     expect(chart?.text).toBe("612 of 612 service checks passing, never lower since the restore");
   });
   it("get no chart unless Consul responded for at least two samples", () => {
-    expect(checksChart([sample(0, 612)], null, times)).toBeNull();
-    expect(checksChart([sample(0, 612), sample(10, null, null)], null, times)).toBeNull();
+    expect(buildChecksChart([sample(0, 612)], null, times)).toBeNull();
+    expect(buildChecksChart([sample(0, 612), sample(10, null, null)], null, times)).toBeNull();
   });
 });
 
@@ -53,6 +53,6 @@ describe("the log", () => {
       { at: "2026-07-23T03:18:19.412Z", text: "contents equal" },
       { at: "2026-07-23T05:18:20+02:00", text: "token checked" },
     ];
-    expect(logText(log)).toBe("03:18:19.412 UTC  contents equal\n03:18:20.000 UTC  token checked");
+    expect(formatRestoreLog(log)).toBe("03:18:19.412 UTC  contents equal\n03:18:20.000 UTC  token checked");
   });
 });

@@ -1,4 +1,10 @@
-import { extent, linearScale, linePath, type Point, type Scale } from "#app/_ui/text/chart-math.ts";
+import {
+  buildLinePath,
+  createLinearScale,
+  findMinMax,
+  type Point,
+  type Scale,
+} from "#app/_ui/text/chart-math.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { RestoreSample } from "#core/restore/full/contract.ts";
@@ -25,7 +31,7 @@ export type ChecksChart = {
 };
 
 /** The passing checks since the restore; null with fewer than two samples. */
-export function checksChart(
+export function buildChecksChart(
   samples: readonly RestoreSample[],
   appliedAt: string | null,
   times: Times,
@@ -37,52 +43,53 @@ export function checksChart(
   const last = points.at(-1);
   if (first === undefined || last === undefined || points.length < 2) return null;
   const total = samples.findLast((sample) => sample.checksTotal !== null)?.checksTotal ?? null;
-  const x = linearScale(extent(points.map((point) => point.atMs)), [0, chartWidth - rightGap]);
-  const y = linearScale(valueRange(points, total), [plotBottom, plotTop]);
+  const x = createLinearScale(findMinMax(points.map((point) => point.atMs)), [0, chartWidth - rightGap]);
+  const y = createLinearScale(computeValueRange(points, total), [plotBottom, plotTop]);
   const low = points.reduce((least, point) => (point.value < least.value ? point : least), first);
-  const appliedX = xOfApplied(points, x, appliedAt);
-  const appliedText = textBeside(appliedX ?? 0);
+  const appliedX = computeAppliedX(points, x, appliedAt);
+  const appliedText = positionAppliedLabel(appliedX ?? 0);
   const lowX = x(low.atMs);
   return {
-    path: linePath(points, x, y),
+    path: buildLinePath(points, x, y),
     gridY: y(total ?? Math.max(...points.map((point) => point.value))),
     last: { x: x(last.atMs), y: y(last.value), value: last.value, total },
-    low: low.value < last.value ? { x: lowX, value: low.value, textX: lowTextX(lowX, appliedX) } : null,
+    low:
+      low.value < last.value ? { x: lowX, value: low.value, textX: computeLowLabelX(lowX, appliedX) } : null,
     appliedX,
     appliedText,
     fromAt: new Date(first.atMs).toISOString(),
-    text: chartText(last, low, total, times),
+    text: describeChart(last, low, total, times),
   };
 }
 
-function xOfApplied(points: readonly Point[], x: Scale, appliedAt: string | null): number | null {
+function computeAppliedX(points: readonly Point[], x: Scale, appliedAt: string | null): number | null {
   if (appliedAt === null) return null;
   const atMs = Date.parse(appliedAt);
-  const [from, to] = extent(points.map((point) => point.atMs));
+  const [from, to] = findMinMax(points.map((point) => point.atMs));
   return atMs >= from && atMs <= to ? x(atMs) : null;
 }
 
 const wordWidth = 44;
 
 /** Places the label left of its line if there is room. */
-function textBeside(x: number): ChecksChart["appliedText"] {
+function positionAppliedLabel(x: number): ChecksChart["appliedText"] {
   return x < wordWidth ? { x: x + 5, anchor: "start" } : { x: x - 5, anchor: "end" };
 }
 
 /** Places the label right of the lowest point and of the other label, inside the chart. */
-function lowTextX(lowX: number, appliedX: number | null): number {
+function computeLowLabelX(lowX: number, appliedX: number | null): number {
   const taken = appliedX !== null && appliedX < wordWidth ? appliedX + wordWidth : 0;
   return Math.min(Math.max(lowX + 10, taken), chartWidth - 36);
 }
 
 /** A constant line is at the top, not in the middle, because all checks pass. */
-function valueRange(points: readonly Point[], total: number | null): [number, number] {
-  const [low, high] = extent(points.map((point) => point.value));
+function computeValueRange(points: readonly Point[], total: number | null): [number, number] {
+  const [low, high] = findMinMax(points.map((point) => point.value));
   const top = Math.max(high, total ?? high);
   return [low === top ? low - 1 : low, top];
 }
 
-function chartText(last: Point, low: Point, total: number | null, times: Times): string {
+function describeChart(last: Point, low: Point, total: number | null, times: Times): string {
   const of = total === null ? "" : ` of ${formatNumber(total)}`;
   const now = `${formatNumber(last.value)}${of} service checks passing`;
   return low.value < last.value

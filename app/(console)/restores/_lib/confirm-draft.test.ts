@@ -3,14 +3,19 @@ import type { Preflight, PreflightLine } from "#core/restore/full/contract.ts";
 import { startRestoreInput } from "#core/restore/full/contract.ts";
 import {
   type ActDraft,
-  blockedBy,
+  describeMissingConfirmation,
+  describeMissingRestoreInput,
   emptyDraft,
-  missingInDraft,
+  explainPreflightBlocker,
   toReturnInput,
   toStartInput,
-  unconfirmed,
 } from "./confirm-draft.ts";
-import { comparisonHref, countChecks, lineAct, preflightSummary } from "./preflight-words.ts";
+import {
+  buildPreflightComparisonHref,
+  countChecks,
+  formatPreflightCounts,
+  suggestCheckAction,
+} from "./preflight-words.ts";
 
 const now = Date.parse("2026-07-23T03:14:22Z");
 const line = (name: PreflightLine["name"], result: PreflightLine["result"]): PreflightLine => ({
@@ -33,36 +38,47 @@ const typed: ActDraft = { ...emptyDraft, reason: " CHG-4821 ", typed: "dc1 " };
 
 describe("confirming a restore", () => {
   it("needs a reason and the datacenter's name", () => {
-    expect(missingInDraft(emptyDraft, "dc1")).toBe("Enter a reason");
-    expect(missingInDraft({ ...typed, typed: "dc2" }, "dc1")).toBe("Type dc1 to confirm");
-    expect(missingInDraft(typed, "dc1")).toBeNull();
+    expect(describeMissingRestoreInput(emptyDraft, "dc1")).toBe("Enter a reason");
+    expect(describeMissingRestoreInput({ ...typed, typed: "dc2" }, "dc1")).toBe("Type dc1 to confirm");
+    expect(describeMissingRestoreInput(typed, "dc1")).toBeNull();
   });
   it("needs a reason to continue without a safety snapshot", () => {
-    expect(missingInDraft({ ...typed, safety: false, withoutSafetyReason: "because" }, "dc1")).toBe(
-      "Enter a reason for skipping the safety snapshot (at least 10 characters)",
-    );
     expect(
-      missingInDraft({ ...typed, safety: false, withoutSafetyReason: "no leader for hours" }, "dc1"),
+      describeMissingRestoreInput({ ...typed, safety: false, withoutSafetyReason: "because" }, "dc1"),
+    ).toBe("Enter a reason for skipping the safety snapshot (at least 10 characters)");
+    expect(
+      describeMissingRestoreInput(
+        { ...typed, safety: false, withoutSafetyReason: "no leader for hours" },
+        "dc1",
+      ),
     ).toBeNull();
   });
   it("needs a finished, recent preflight without a blocker", () => {
-    expect(blockedBy(undefined, now)).toBe("The preflight is still running");
-    expect(blockedBy({ ...preflight, state: "running" }, now)).toBe("The preflight is still running");
-    expect(blockedBy({ ...preflight, state: "failed" }, now)).toBe("The preflight failed. Run it again");
-    expect(blockedBy({ ...preflight, lines: [line("target", "block")] }, now)).toBe("Resolve blockers first");
-    expect(blockedBy({ ...preflight, validUntil: "2026-07-23T03:14:22Z" }, now)).toBe(
+    expect(explainPreflightBlocker(undefined, now)).toBe("The preflight is still running");
+    expect(explainPreflightBlocker({ ...preflight, state: "running" }, now)).toBe(
+      "The preflight is still running",
+    );
+    expect(explainPreflightBlocker({ ...preflight, state: "failed" }, now)).toBe(
+      "The preflight failed. Run it again",
+    );
+    expect(explainPreflightBlocker({ ...preflight, lines: [line("target", "block")] }, now)).toBe(
+      "Resolve blockers first",
+    );
+    expect(explainPreflightBlocker({ ...preflight, validUntil: "2026-07-23T03:14:22Z" }, now)).toBe(
       "The preflight is out of date. Run it again",
     );
-    expect(blockedBy(preflight, now)).toBeNull();
+    expect(explainPreflightBlocker(preflight, now)).toBeNull();
   });
   it("needs a new confirmation when the preflight runs again", () => {
-    expect(unconfirmed(preflight, null)).toBe("Confirm the warnings above");
-    expect(unconfirmed(preflight, "p-1")).toBeNull();
-    expect(unconfirmed({ ...preflight, id: "p-2" }, "p-1")).toBe("Confirm the warnings above");
+    expect(describeMissingConfirmation(preflight, null)).toBe("Confirm the warnings above");
+    expect(describeMissingConfirmation(preflight, "p-1")).toBeNull();
+    expect(describeMissingConfirmation({ ...preflight, id: "p-2" }, "p-1")).toBe(
+      "Confirm the warnings above",
+    );
   });
   it("accepts expected warnings without asking, and has new nodes repaired", () => {
     const rebuilt = { ...preflight, lines: [{ ...line("node_ids", "warning"), isExpected: true }] };
-    expect(unconfirmed(rebuilt, null)).toBeNull();
+    expect(describeMissingConfirmation(rebuilt, null)).toBeNull();
     expect(toStartInput(rebuilt, typed)).toMatchObject({ accepted: ["node_ids"], repair: true });
   });
   it("leaves the repairs of a copy to its checkbox, if there is one", () => {
@@ -100,20 +116,20 @@ describe("confirming a restore", () => {
 
 describe("the preflight in words", () => {
   it("counts passed checks, warnings and blockers", () => {
-    expect(preflightSummary(preflight.lines)).toBe("2 warnings, no blockers");
+    expect(formatPreflightCounts(preflight.lines)).toBe("2 warnings, no blockers");
     expect(countChecks(preflight.lines, "pass")).toBe(1);
-    expect(preflightSummary([line("target", "block")])).toBe("0 warnings, 1 blocker");
+    expect(formatPreflightCounts([line("target", "block")])).toBe("0 warnings, 1 blocker");
   });
   it("offers a solution", () => {
-    expect(lineAct(line("token", "warning"))).toBe("check-token");
-    expect(lineAct(line("target", "block"))).toBe("run-again");
-    expect(lineAct(line("drill", "warning"))).toBe("run-drill");
-    expect(lineAct(line("age", "warning"))).toBeNull();
-    expect(lineAct(line("token", "pass"))).toBeNull();
+    expect(suggestCheckAction(line("token", "warning"))).toBe("check-token");
+    expect(suggestCheckAction(line("target", "block"))).toBe("run-again");
+    expect(suggestCheckAction(line("drill", "warning"))).toBe("run-drill");
+    expect(suggestCheckAction(line("age", "warning"))).toBeNull();
+    expect(suggestCheckAction(line("token", "pass"))).toBeNull();
   });
   it("links to the comparison that the preflight made", () => {
-    const impact = { comparisonId: "x-1" } as Parameters<typeof comparisonHref>[1];
-    expect(comparisonHref(preflight, impact)).toBe(
+    const impact = { comparisonId: "x-1" } as Parameters<typeof buildPreflightComparisonHref>[1];
+    expect(buildPreflightComparisonHref(preflight, impact)).toBe(
       "/comparisons?a=s-1&b=live&id=x-1&cluster=c-1&datacenter=dc1",
     );
   });

@@ -27,7 +27,7 @@ export const emptyDraft: ActDraft = {
 };
 
 /** The first missing input; null if it is complete. */
-export function missingInDraft(draft: ActDraft, datacenter: string): string | null {
+export function describeMissingRestoreInput(draft: ActDraft, datacenter: string): string | null {
   if (!draft.safety && draft.withoutSafetyReason.trim().length < withoutSafetyReasonCharsMin) {
     return "Enter a reason for skipping the safety snapshot (at least 10 characters)";
   }
@@ -36,22 +36,22 @@ export function missingInDraft(draft: ActDraft, datacenter: string): string | nu
 }
 
 /** The reason why the preflight blocks the restore, regardless of the input. */
-export function blockedBy(preflight: Preflight | undefined, now: number): string | null {
+export function explainPreflightBlocker(preflight: Preflight | undefined, now: number): string | null {
   if (preflight === undefined || preflight.state === "running") return "The preflight is still running";
   if (preflight.state === "failed") return "The preflight failed. Run it again";
   if (hasBlocker(preflight)) return "Resolve blockers first";
   return isOutdated(preflight, now) ? "The preflight is out of date. Run it again" : null;
 }
 
-const warningsOf = ({ lines }: Preflight) => lines.filter((line) => line.result === "warning");
+const listWarnings = ({ lines }: Preflight) => lines.filter((line) => line.result === "warning");
 
 /** What the user confirms. A running preflight can still find more. */
-export const decisionsOf = (preflight: Preflight) =>
-  preflight.state === "ready" ? warningsOf(preflight).filter(isStanding) : [];
+export const listWarningsToConfirm = (preflight: Preflight) =>
+  preflight.state === "ready" ? listWarnings(preflight).filter(isStanding) : [];
 
 /** @param confirmedId a confirmation counts for one preflight, because the next one can have other warnings. */
-export function unconfirmed(preflight: Preflight, confirmedId: string | null): string | null {
-  return decisionsOf(preflight).length === 0 || confirmedId === preflight.id
+export function describeMissingConfirmation(preflight: Preflight, confirmedId: string | null): string | null {
+  return listWarningsToConfirm(preflight).length === 0 || confirmedId === preflight.id
     ? null
     : "Confirm the warnings above";
 }
@@ -64,9 +64,9 @@ export const includesRepairs = (preflight: Preflight): boolean =>
 export const needsSourceToken = (preflight: Preflight, draft: ActDraft): boolean =>
   preflight.isCopy &&
   preflight.lines.some(({ hasPreviousToken }) => hasPreviousToken) &&
-  !savesEnteredToken(draft);
+  !isTokenToBeSaved(draft);
 
-const savesEnteredToken = (draft: ActDraft): boolean => draft.savesToken && draft.tokenAfter.trim() !== "";
+const isTokenToBeSaved = (draft: ActDraft): boolean => draft.savesToken && draft.tokenAfter.trim() !== "";
 
 /**
  * Contains both names: the target, and the name typed by the user.
@@ -83,19 +83,19 @@ export function toStartInput(
     clusterId: target.clusterId,
     datacenter: target.datacenter,
     preflightId: preflight.id,
-    accepted: warningsOf(preflight).map(({ name }) => name),
+    accepted: listWarnings(preflight).map(({ name }) => name),
     strict: true,
     repair: hasTokenChoice ? draft.savesSourceToken : includesRepairs(preflight),
-    ...(savesEnteredToken(draft) && { saveTokenAfter: true }),
-    ...typedFields(draft),
+    ...(isTokenToBeSaved(draft) && { saveTokenAfter: true }),
+    ...toConfirmationFields(draft),
   };
 }
 
 export function toReturnInput(id: string, draft: ActDraft): ReturnInput {
-  return { id, repair: true, ...typedFields(draft) };
+  return { id, repair: true, ...toConfirmationFields(draft) };
 }
 
-function typedFields(draft: ActDraft) {
+function toConfirmationFields(draft: ActDraft) {
   const token = draft.token.trim();
   const tokenAfter = draft.tokenAfter.trim();
   return {

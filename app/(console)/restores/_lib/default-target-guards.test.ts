@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { defaultTarget } from "./default-target.ts";
+import { chooseDefaultTarget } from "./default-target.ts";
 
 const production = { clusterId: "c-production", datacenter: "dc1" };
 const staging = { clusterId: "c-staging", datacenter: "dc1" };
@@ -14,5 +14,5 @@ it.each([
   ["the only datacenter for a file without a label", undefined, unlabelled, [staging], staging],
   ["no target for that file if there are several", undefined, unlabelled, [production, staging], null],
 ])("the form opens with %s", (_, linked, snapshot, datacenters, expected) => {
-  expect(defaultTarget(linked, snapshot, datacenters)).toEqual(expected);
+  expect(chooseDefaultTarget(linked, snapshot, datacenters)).toEqual(expected);
 });

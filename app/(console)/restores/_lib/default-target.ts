@@ -4,7 +4,7 @@ import type { Datacenter, Scope } from "#core/kernel/scope.ts";
  * The target with which the form opens: that of its link, or else the snapshot's own datacenter. If that is gone, the user
  * has to choose. A file without a label goes into the only datacenter that there is.
  */
-export function defaultTarget(
+export function chooseDefaultTarget(
   linked: Scope | undefined,
   snapshot: Scope | undefined,
   datacenters: readonly Datacenter[],

@@ -8,8 +8,8 @@ export function mergePages<Row extends { id: string }>(
   pages: readonly Page<Row>[],
   timeOf: (row: Row) => string,
 ): Page<Row> {
-  const positionOf = (row: Row) => `${timeOf(row)} ${row.id}`;
-  const merged = pages.flatMap(({ rows }) => rows).sort((a, b) => (positionOf(a) < positionOf(b) ? 1 : -1));
+  const toSortKey = (row: Row) => `${timeOf(row)} ${row.id}`;
+  const merged = pages.flatMap(({ rows }) => rows).sort((a, b) => (toSortKey(a) < toSortKey(b) ? 1 : -1));
   for (const [at, row] of merged.entries()) {
     const nextCursor = pages.find(({ rows }) => rows.at(-1) === row)?.nextCursor ?? null;
     if (nextCursor !== null) return { rows: merged.slice(0, at + 1), nextCursor };

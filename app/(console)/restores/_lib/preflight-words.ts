@@ -1,4 +1,4 @@
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { withQuery } from "#app/_client/with-query.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type {
@@ -25,14 +25,14 @@ export const isTargetEmpty = (preflight: Preflight | undefined): boolean =>
   preflight?.impact?.isTargetEmpty === true;
 
 /** The estimated size of the safety snapshot. After a copy, the target's earlier snapshots say nothing about it. */
-export const safetyBytesOf = (preflight: Preflight | undefined): number | null =>
+export const estimateSafetySnapshotBytes = (preflight: Preflight | undefined): number | null =>
   preflight?.impact?.archiveBytes ?? preflight?.target.lastSnapshotBytes ?? null;
 
 export const countChecks = (lines: readonly PreflightLine[], result: PreflightLine["result"]): number =>
   lines.filter((line) => line.result === result && !line.isExpected && !line.isFolded).length;
 
 /** `2 warnings, no blockers` */
-export function preflightSummary(lines: readonly PreflightLine[]): string {
+export function formatPreflightCounts(lines: readonly PreflightLine[]): string {
   const blocks = countChecks(lines, "block");
   return `${pluralize(countChecks(lines, "warning"), "warning")}, ${blocks === 0 ? "no blockers" : pluralize(blocks, "blocker")}`;
 }
@@ -54,12 +54,12 @@ const openWarnings: readonly PreflightName[] = [
 export const startsOpen = ({ name }: PreflightLine): boolean => openWarnings.includes(name);
 
 /** Names the current step of a preflight. */
-export function preflightDoing({ phase, target }: Pick<Preflight, "phase" | "target">): string {
+export function describePreflightPhase({ phase, target }: Pick<Preflight, "phase" | "target">): string {
   switch (phase) {
     case "target":
-      return `Connecting to ${datacenterLabel(target)}`;
+      return `Connecting to ${formatDatacenterLabel(target)}`;
     case "taking":
-      return `Reading the live state of ${datacenterLabel(target)}`;
+      return `Reading the live state of ${formatDatacenterLabel(target)}`;
     case "comparing":
       return "Comparing the snapshot with the live state";
     case "done":
@@ -75,7 +75,7 @@ export function isOutdated(preflight: Pick<Preflight, "validUntil">, now: number
 }
 
 /** The action that helps with a warning or a blocker. */
-export function lineAct(line: PreflightLine): "check-token" | "run-drill" | "run-again" | null {
+export function suggestCheckAction(line: PreflightLine): "check-token" | "run-drill" | "run-again" | null {
   if (!isStanding(line)) return null;
   if (line.name === "token" || line.name === "administrators") return "check-token";
   if (line.name === "drill") return "run-drill";
@@ -93,7 +93,7 @@ export const groupNames: Record<ImpactGroup, string> = {
 };
 
 /** Links to the comparison made by the preflight. If it has expired, the page offers a new one. */
-export function comparisonHref(preflight: Preflight, impact: Impact): string {
+export function buildPreflightComparisonHref(preflight: Preflight, impact: Impact): string {
   const { clusterId: cluster, datacenter } = preflight.target;
   return withQuery("/comparisons", {
     a: preflight.snapshot.id,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createTimes } from "#app/_ui/text/times.ts";
 import type { RestoreDetail, RestoreStepView } from "#core/restore/full/contract.ts";
-import { appliedAt, stepPhases } from "./step-phases.tsx";
+import { findAppliedTime, listRestorePhases } from "./step-phases.tsx";
 
 const now = Date.parse("2026-07-23T03:20:00Z");
 const times = createTimes("UTC", now);
@@ -31,7 +31,7 @@ const row = (change: Partial<RestoreDetail>): RestoreDetail =>
     ...change,
   }) as RestoreDetail;
 const told = (detail: RestoreDetail) =>
-  stepPhases(detail, times).map((phase) => `${phase.key} ${phase.state} ${phase.when ?? ""}`.trim());
+  listRestorePhases(detail, times).map((phase) => `${phase.key} ${phase.state} ${phase.when ?? ""}`.trim());
 
 describe("the steps of a restore", () => {
   it("show completed steps, the progress of the current one, and the remaining steps", () => {
@@ -64,8 +64,10 @@ describe("the steps of a restore", () => {
   });
   it("take the time of the restore from its own step, or else from the response to the upload", () => {
     const sent = step("sent", "done", "03:17:58");
-    expect(appliedAt(row({ steps: [sent, step("applied", "done", "03:18:09")] }))).toContain("03:18:09");
-    expect(appliedAt(row({ steps: [sent], consulStatus: 200 }))).toContain("03:17:58");
-    expect(appliedAt(row({ steps: [sent], consulStatus: 500 }))).toBeNull();
+    expect(findAppliedTime(row({ steps: [sent, step("applied", "done", "03:18:09")] }))).toContain(
+      "03:18:09",
+    );
+    expect(findAppliedTime(row({ steps: [sent], consulStatus: 200 }))).toContain("03:17:58");
+    expect(findAppliedTime(row({ steps: [sent], consulStatus: 500 }))).toBeNull();
   });
 });

@@ -17,7 +17,7 @@ import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { RestoreDetail, RestoreStep, RestoreStepView } from "#core/restore/full/contract.ts";
-import { labelOutcome } from "./stored-text.ts";
+import { relabelOutcomeDatacenter } from "./stored-text.ts";
 
 const icons: Record<RestoreStep, Icon> = {
   approval: IconUsers,
@@ -46,10 +46,10 @@ const expected: readonly [RestoreStep, string][] = [
 ];
 
 /** The steps of a restore with their progress. */
-export function stepPhases(row: RestoreDetail, times: Times): Phase[] {
+export function listRestorePhases(row: RestoreDetail, times: Times): Phase[] {
   const steps = withWatch(row);
-  const told = steps.map((step, index) => toPhase(row, step, index, times));
-  return [...told, ...upcoming(row)];
+  const startedPhases = steps.map((step, index) => toPhase(row, step, index, times));
+  return [...startedPhases, ...listUpcomingPhases(row)];
 }
 
 /** Shows monitoring as a step even if the server couldn't record it. It replaces an earlier monitoring step. */
@@ -62,10 +62,10 @@ function withWatch(row: RestoreDetail): RestoreStepView[] {
 }
 
 /** When Consul applied the archive, from its own step or else from the response to the upload. */
-export function appliedAt(row: RestoreDetail): string | null {
-  const own = row.steps.find(({ step, state }) => step === "applied" && state === "done");
+export function findAppliedTime(row: RestoreDetail): string | null {
+  const appliedStep = row.steps.find(({ step, state }) => step === "applied" && state === "done");
   const sent = row.steps.find(({ step, state }) => step === "sent" && state === "done");
-  return own?.at ?? (row.consulStatus === 200 ? (sent?.at ?? null) : null);
+  return appliedStep?.at ?? (row.consulStatus === 200 ? (sent?.at ?? null) : null);
 }
 
 function toPhase(row: RestoreDetail, step: RestoreStepView, index: number, times: Times): Phase {
@@ -73,19 +73,19 @@ function toPhase(row: RestoreDetail, step: RestoreStepView, index: number, times
   return {
     key: `${step.step} ${index}`,
     what: step.title,
-    state: stateOf(step),
+    state: toPhaseState(step),
     icon: icons[step.step],
-    when: running ? runningWhen(row, step, times) : whenOf(step, times),
+    when: running ? describeRunningStep(row, step, times) : formatStepTiming(step, times),
     more: (
       <>
-        {labelOutcome(step.text, row)}
+        {relabelOutcomeDatacenter(step.text, row)}
         {running && <StepBar row={row} step={step} now={times.now} />}
       </>
     ),
   };
 }
 
-function stateOf(step: RestoreStepView): PhaseState {
+function toPhaseState(step: RestoreStepView): PhaseState {
   switch (step.state) {
     case "running":
       return "run";
@@ -101,12 +101,12 @@ function stateOf(step: RestoreStepView): PhaseState {
 }
 
 /** `03:17:53 CEST, took 9 s` */
-function whenOf(step: RestoreStepView, times: Times): string {
+function formatStepTiming(step: RestoreStepView, times: Times): string {
   const took = step.tookMs === null ? "" : `, took ${formatDuration(step.tookMs)}`;
   return `${times.exact(step.at)}${took}`;
 }
 
-function runningWhen(row: RestoreDetail, step: RestoreStepView, times: Times): string {
+function describeRunningStep(row: RestoreDetail, step: RestoreStepView, times: Times): string {
   if (step.step === "sent" && row.bytesTotal > 0) {
     return `${formatBytes(row.bytesSent)} of ${formatBytes(row.bytesTotal)}`;
   }
@@ -126,7 +126,7 @@ function watchTimes(row: RestoreDetail, until: string, step: RestoreStepView, no
 }
 
 function StepBar({ row, step, now }: { row: RestoreDetail; step: RestoreStepView; now: number }) {
-  const percent = percentOfStep(row, step, now);
+  const percent = computeStepPercent(row, step, now);
   if (percent === undefined) return null;
   return (
     <div style={{ padding: "8px 0 2px" }}>
@@ -136,7 +136,11 @@ function StepBar({ row, step, now }: { row: RestoreDetail; step: RestoreStepView
 }
 
 /** null: the progress is unknown; undefined: show no bar. */
-function percentOfStep(row: RestoreDetail, step: RestoreStepView, now: number): number | null | undefined {
+function computeStepPercent(
+  row: RestoreDetail,
+  step: RestoreStepView,
+  now: number,
+): number | null | undefined {
   if (step.step === "sent") return row.bytesTotal > 0 ? (row.bytesSent / row.bytesTotal) * 100 : null;
   if (step.step === "watch" && row.watchUntil !== null) {
     const { wholeMs, goneMs } = watchTimes(row, row.watchUntil, step, now);
@@ -146,7 +150,7 @@ function percentOfStep(row: RestoreDetail, step: RestoreStepView, now: number): 
 }
 
 /** Empty if the restore has ended. */
-function upcoming(row: RestoreDetail): Phase[] {
+function listUpcomingPhases(row: RestoreDetail): Phase[] {
   if (!isMoving(row) && row.state !== "waiting") return [];
   const last = Math.max(-1, ...row.steps.map(({ step }) => expected.findIndex(([name]) => name === step)));
   return expected.slice(last + 1).map(([step, what]) => ({

@@ -1,10 +1,13 @@
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { RestoreRow } from "#core/restore/full/contract.ts";
 
 /** Only a sentence's subject, because a datacenter can have an ordinary word as its name, such as `primary`. */
 const subject = /\S+(?= (?:still ha[sd]|has|matches|doesn't match|could not be compared)\b)/g;
 
 /** The outcome of a restore is stored with the bare name of its datacenter. */
-export function labelOutcome(text: string, row: Pick<RestoreRow, "clusterName" | "datacenter">): string {
-  return text.replace(subject, (word) => (word === row.datacenter ? datacenterLabel(row) : word));
+export function relabelOutcomeDatacenter(
+  text: string,
+  row: Pick<RestoreRow, "clusterName" | "datacenter">,
+): string {
+  return text.replace(subject, (word) => (word === row.datacenter ? formatDatacenterLabel(row) : word));
 }

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { isWatched } from "#app/_client/restore-facts.ts";
-import { jobWords, timeLeft } from "#app/_ui/restores/job-words.ts";
-import { restoreState, stageOf } from "#app/_ui/restores/restore-words.ts";
+import { describeRestoreJob, formatTimeLeft } from "#app/_ui/restores/job-words.ts";
+import { getRestoreStage, toRestoreBadge } from "#app/_ui/restores/restore-words.ts";
 import { createTimes } from "#app/_ui/text/times.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import { type RestoreSample, restorePhases, restoreStates } from "#core/restore/full/contract.ts";
-import { type VerdictFacts, verdictWords } from "./verdict-words.ts";
+import { describeRestoreResult, type VerdictFacts } from "./verdict-words.ts";
 
 const now = Date.parse("2026-07-23T03:20:00Z");
 const times = createTimes("UTC", now);
@@ -46,7 +46,7 @@ const base: VerdictFacts = {
   mayServersDiffer: false,
 };
 const say = (change: Partial<VerdictFacts>) => {
-  const { title, meaning } = verdictWords({ ...base, ...change }, times);
+  const { title, meaning } = describeRestoreResult({ ...base, ...change }, times);
   return `${title}. ${meaning}`;
 };
 const sample = (checksPassing: number, at = "2026-07-23T03:19:00Z") =>
@@ -213,7 +213,7 @@ describe("the verdict of a restore", () => {
     for (const state of restoreStates) {
       for (const phase of restorePhases) {
         for (const verdict of ["snapshot", "safety", "both", "neither", null] as const) {
-          const words = verdictWords({ ...base, state, phase, verdict }, times);
+          const words = describeRestoreResult({ ...base, state, phase, verdict }, times);
           expect(words.title.includes("was restored to"), `${state} ${phase} ${verdict}`).toBe(
             state === "succeeded",
           );
@@ -227,11 +227,11 @@ describe("the verdict of a restore", () => {
     const outage = { from: "2026-07-23T03:18:20Z", until: null, problem: "No cluster leader" };
     const dc = { clusterId: "c-1", clusterName: "prod", datacenter: "dc1" };
     const trouble = { ...dc, title: "dc1 in prod has no leader." } as AlertView;
-    const down = verdictWords({ ...watched, outages: [outage] }, times, trouble);
+    const down = describeRestoreResult({ ...watched, outages: [outage] }, times, trouble);
     expect(down).toMatchObject({ tone: "bad", title: "dc1 has no leader" });
     expect(down.meaning).toContain("dc1 was restored to 00:02:11 UTC. The data matches the snapshot.");
     expect(down.meaning).toContain("dc1 has been down since 03:18:20 UTC (No cluster leader).");
-    const after = verdictWords(
+    const after = describeRestoreResult(
       { ...watched, phase: "done", outages: [{ ...outage, until: "2026-07-23T03:19:05Z" }] },
       times,
     );
@@ -245,7 +245,7 @@ describe("the verdict of a restore", () => {
     const watched = { ...base, state: "succeeded", phase: "watching", verdict: "snapshot" } as const;
     const dc = { clusterId: "c-1", clusterName: "prod", datacenter: "dc1" };
     const alert = { ...dc, title: "dc1 in prod was unreachable.", since: `2026-07-23T${time}:00Z` };
-    expect(verdictWords(watched, times, alert as AlertView).title).toBe(title);
+    expect(describeRestoreResult(watched, times, alert as AlertView).title).toBe(title);
   });
   it("never says that nothing was replaced while that is not known", () => {
     for (const verdict of ["snapshot", "safety", "both", "neither", null] as const) {
@@ -258,30 +258,30 @@ describe("the verdict of a restore", () => {
 
 describe("a restore in a row and in the top bar", () => {
   it("has a word and a tone for every state, and only success is green", () => {
-    const green = restoreStates.filter((state) => restoreState(state).tone === "good");
+    const green = restoreStates.filter((state) => toRestoreBadge(state).tone === "good");
     expect(green).toEqual(["succeeded"]);
-    expect(new Set(restoreStates.map((state) => restoreState(state).word)).size).toBe(restoreStates.length);
+    expect(new Set(restoreStates.map((state) => toRestoreBadge(state).word)).size).toBe(restoreStates.length);
   });
   it("counts down the monitoring time, and shows nothing after its end", () => {
-    expect(timeLeft("2026-07-23T03:28:20Z", now)).toBe("8 min left");
-    expect(timeLeft("2026-07-23T03:20:42Z", now)).toBe("42 s left");
-    expect(timeLeft("2026-07-23T03:19:00Z", now)).toBe("");
-    expect(timeLeft(null, now)).toBe("");
+    expect(formatTimeLeft("2026-07-23T03:28:20Z", now)).toBe("8 min left");
+    expect(formatTimeLeft("2026-07-23T03:20:42Z", now)).toBe("42 s left");
+    expect(formatTimeLeft("2026-07-23T03:19:00Z", now)).toBe("");
+    expect(formatTimeLeft(null, now)).toBe("");
   });
   it("names the job that runs", () => {
     const row = { ...base, watchUntil: "2026-07-23T03:28:20Z" };
-    expect(jobWords({ ...row, state: "succeeded", phase: "watching" }, now, null)).toBe(
+    expect(describeRestoreJob({ ...row, state: "succeeded", phase: "watching" }, now, null)).toBe(
       "Monitoring dc1, 8 min left",
     );
-    expect(jobWords({ ...row, phase: "sending" }, now, 40)).toBe("Restoring dc1, 40%");
-    expect(jobWords({ ...row, phase: "comparing" }, now, 100)).toBe("Verifying dc1");
-    expect(jobWords({ ...row, state: "interrupted" }, now, null)).toBe("Verifying dc1");
+    expect(describeRestoreJob({ ...row, phase: "sending" }, now, 40)).toBe("Restoring dc1, 40%");
+    expect(describeRestoreJob({ ...row, phase: "comparing" }, now, 100)).toBe("Verifying dc1");
+    expect(describeRestoreJob({ ...row, state: "interrupted" }, now, null)).toBe("Verifying dc1");
   });
   it("is in the third stage while it sends, and in the fourth from the comparison on", () => {
-    expect(stageOf({ state: "waiting", phase: "waiting" })).toBe(1);
-    expect(stageOf({ state: "running", phase: "sending" })).toBe(2);
-    expect(stageOf({ state: "running", phase: "comparing" })).toBe(3);
-    expect(stageOf({ state: "unknown", phase: "done" })).toBe(3);
+    expect(getRestoreStage({ state: "waiting", phase: "waiting" })).toBe(1);
+    expect(getRestoreStage({ state: "running", phase: "sending" })).toBe(2);
+    expect(getRestoreStage({ state: "running", phase: "comparing" })).toBe(3);
+    expect(getRestoreStage({ state: "unknown", phase: "done" })).toBe(3);
     expect(isWatched({ state: "running", phase: "watching" })).toBe(false);
   });
 });
@@ -296,14 +296,14 @@ describe("a restore whose data is right", () => {
     [{ staleNodes: 3, sameAddressNodes: 3 }, "3 nodes have old IDs"],
     [{ isTokenRejected: true }, "snapshots fail"],
   ])("isn't green with %j", (open, words) => {
-    const shown = verdictWords({ ...restored, openRepairs: { ...none, ...open } }, times);
+    const shown = describeRestoreResult({ ...restored, openRepairs: { ...none, ...open } }, times);
     expect(shown).toMatchObject({ tone: "warn", title: `dc1 was restored to 00:02:11 UTC, but ${words}` });
   });
 });
 
 it("a rollback is called a rollback", () => {
   const titles = (["running", "interrupted", "succeeded", "failed", "cancelled"] as const).map(
-    (state) => verdictWords({ ...base, state, returnOf: "r-1" }, times).title,
+    (state) => describeRestoreResult({ ...base, state, returnOf: "r-1" }, times).title,
   );
   expect(titles).toEqual([
     "Rolling back dc1 to 00:02:11 UTC",

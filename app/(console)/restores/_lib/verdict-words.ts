@@ -1,8 +1,8 @@
-import { shortTitle } from "#app/_client/alert-queries.ts";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatAlertTitle } from "#app/_client/alert-queries.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { isWatched } from "#app/_client/restore-facts.ts";
-import { foreignSource, withDataFrom } from "#app/_ui/restores/foreign-source.ts";
-import { pointInTime, restoreState, rolledBack } from "#app/_ui/restores/restore-words.ts";
+import { describeForeignSource, withDataFrom } from "#app/_ui/restores/foreign-source.ts";
+import { formatRestorePoint, rolledBack, toRestoreBadge } from "#app/_ui/restores/restore-words.ts";
 import type { StateName, Tone } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import type { Times } from "#app/_ui/text/times.ts";
@@ -43,10 +43,14 @@ type VerdictWords = { name: StateName; tone: Tone; title: string; meaning: strin
  * The first sentence on the page of a restore, and what it means for the data.
  * @param alert the open alert about an outage of the monitored datacenter
  */
-export function verdictWords(row: VerdictFacts, times: Times, alert: AlertView | null = null): VerdictWords {
-  if (row.isRolledBack) return rolledBackWords(row, times);
-  const { name, tone } = restoreState(row.state);
-  const { title, meaning } = sentences(row, times);
+export function describeRestoreResult(
+  row: VerdictFacts,
+  times: Times,
+  alert: AlertView | null = null,
+): VerdictWords {
+  if (row.isRolledBack) return describeRolledBack(row, times);
+  const { name, tone } = toRestoreBadge(row.state);
+  const { title, meaning } = describeState(row, times);
   const isDown = row.outages.at(-1)?.until === null;
   // The alert of the outage that led to the restore stays open until Snapkeep has checked the records.
   const trouble = alert !== null && (isDown || alert.since > (row.finishedAt ?? "")) ? alert : null;
@@ -56,30 +60,30 @@ export function verdictWords(row: VerdictFacts, times: Times, alert: AlertView |
   if (open !== null) return { name: "warning", tone: "warn", title: `${title}, but ${open}`, meaning };
   if (isLeftDown) return { name: "warning", tone: "warn", title, meaning };
   if (trouble === null) return { name, tone, title, meaning };
-  const { name: failed, tone: bad } = restoreState("failed");
+  const { name: failed, tone: bad } = toRestoreBadge("failed");
   return {
     name: failed,
     tone: bad,
-    title: shortTitle(trouble).replace(/\.$/, ""),
+    title: formatAlertTitle(trouble).replace(/\.$/, ""),
     meaning: `${title}. ${meaning}`,
   };
 }
 
-function rolledBackWords(row: VerdictFacts, times: Times): VerdictWords {
-  const { noun } = wordsOf(row);
+function describeRolledBack(row: VerdictFacts, times: Times): VerdictWords {
+  const { noun } = chooseTerms(row);
   return {
     name: rolledBack.name,
     tone: rolledBack.tone,
-    title: `This ${noun} of ${datacenterLabel(row)} was rolled back`,
-    meaning: `It used the snapshot from ${restoredPoint(row, times)}. A rollback then brought back the previous data.`,
+    title: `This ${noun} of ${formatDatacenterLabel(row)} was rolled back`,
+    meaning: `It used the snapshot from ${describeRestorePoint(row, times)}. A rollback then brought back the previous data.`,
   };
 }
 
-const restoredPoint = (row: VerdictFacts, times: Times): string =>
-  `${pointInTime(row.snapshotTakenAt, times)}${withDataFrom(row.origin)}`;
+const describeRestorePoint = (row: VerdictFacts, times: Times): string =>
+  `${formatRestorePoint(row.snapshotTakenAt, times)}${withDataFrom(row.origin)}`;
 
-const copiedPoint = (row: VerdictFacts, times: Times): string =>
-  `${foreignSource(row.origin)} as of ${pointInTime(row.snapshotTakenAt, times)}`;
+const describeCopySource = (row: VerdictFacts, times: Times): string =>
+  `${describeForeignSource(row.origin)} as of ${formatRestorePoint(row.snapshotTakenAt, times)}`;
 
 /** What is still wrong although the data is right, or null. */
 function openText({ openRepairs: open }: VerdictFacts): string | null {
@@ -89,64 +93,64 @@ function openText({ openRepairs: open }: VerdictFacts): string | null {
 
 const restoreWords = { noun: "restore", doing: "Restoring", done: "restored" };
 const rollbackWords = { noun: "rollback", doing: "Rolling back", done: "rolled back" };
-const wordsOf = ({ returnOf }: VerdictFacts) => (returnOf === null ? restoreWords : rollbackWords);
+const chooseTerms = ({ returnOf }: VerdictFacts) => (returnOf === null ? restoreWords : rollbackWords);
 
 type Sentences = { title: string; meaning: string };
 
-function sentences(row: VerdictFacts, times: Times): Sentences {
-  const dc = datacenterLabel(row);
-  const { noun, done } = wordsOf(row);
+function describeState(row: VerdictFacts, times: Times): Sentences {
+  const dc = formatDatacenterLabel(row);
+  const { noun, done } = chooseTerms(row);
   switch (row.state) {
     case "waiting":
-      return { title: `The restore of ${dc} is waiting for approval`, meaning: waitingMeaning(row, times) };
+      return { title: `The restore of ${dc} is waiting for approval`, meaning: explainWaiting(row, times) };
     case "running":
-      return runningWords(row, times);
+      return describeRunning(row, times);
     case "interrupted":
-      return interruptedWords(row);
+      return describeInterrupted(row);
     case "succeeded":
       return {
         title: row.isCopy
-          ? `${dc} was replaced with ${copiedPoint(row, times)}`
-          : `${dc} was ${done} to ${restoredPoint(row, times)}`,
-        meaning: succeededMeaning(row, times),
+          ? `${dc} was replaced with ${describeCopySource(row, times)}`
+          : `${dc} was ${done} to ${describeRestorePoint(row, times)}`,
+        meaning: explainSuccess(row, times),
       };
     case "refused":
       return { title: "Consul rejected the archive", meaning: `No data in ${dc} was replaced.` };
     case "failed":
-      return { title: `The ${noun} of ${dc} failed`, meaning: failedMeaning(row) };
+      return { title: `The ${noun} of ${dc} failed`, meaning: explainFailure(row) };
     case "unknown":
-      return unknownWords(row, times);
+      return describeUnknownOutcome(row, times);
     case "cancelled":
-      return { title: `The ${noun} of ${dc} was cancelled`, meaning: nothingSent(dc) };
+      return { title: `The ${noun} of ${dc} was cancelled`, meaning: describeNothingSent(dc) };
     case "declined":
-      return { title: `The restore of ${dc} was declined`, meaning: declinedMeaning(row) };
+      return { title: `The restore of ${dc} was declined`, meaning: explainDeclined(row) };
     case "expired":
-      return { title: `The request to restore ${dc} has expired`, meaning: expiredMeaning(dc) };
+      return { title: `The request to restore ${dc} has expired`, meaning: explainExpired(dc) };
     default:
       return row.state satisfies never;
   }
 }
 
-const nothingSent = (dc: string) => `Nothing was sent to Consul. No data in ${dc} was replaced.`;
-const expiredMeaning = (dc: string) => `Nobody approved it in time. ${nothingSent(dc)}`;
+const describeNothingSent = (dc: string) => `Nothing was sent to Consul. No data in ${dc} was replaced.`;
+const explainExpired = (dc: string) => `Nobody approved it in time. ${describeNothingSent(dc)}`;
 
-function declinedMeaning(row: VerdictFacts): string {
+function explainDeclined(row: VerdictFacts): string {
   const by = row.approval?.byName;
-  return `${by ? `Declined by ${by}. ` : ""}${nothingSent(datacenterLabel(row))}`;
+  return `${by ? `Declined by ${by}. ` : ""}${describeNothingSent(formatDatacenterLabel(row))}`;
 }
 
-function waitingMeaning(row: VerdictFacts, times: Times): string {
+function explainWaiting(row: VerdictFacts, times: Times): string {
   const until = row.approval?.expiresAt ?? null;
   return `Nothing has been sent to Consul.${until === null ? "" : ` The request expires at ${times.exact(until)}.`}`;
 }
 
 /** While the restore runs, mentions only completed steps. */
-function runningWords(row: VerdictFacts, times: Times): Sentences {
-  const dc = datacenterLabel(row);
-  const { noun, doing } = wordsOf(row);
+function describeRunning(row: VerdictFacts, times: Times): Sentences {
+  const dc = formatDatacenterLabel(row);
+  const { noun, doing } = chooseTerms(row);
   const title = row.isCopy
-    ? `Replacing ${dc} with ${copiedPoint(row, times)}`
-    : `${doing} ${dc} to ${restoredPoint(row, times)}`;
+    ? `Replacing ${dc} with ${describeCopySource(row, times)}`
+    : `${doing} ${dc} to ${describeRestorePoint(row, times)}`;
   switch (row.phase) {
     case "waiting":
     case "checking":
@@ -180,31 +184,31 @@ function runningWords(row: VerdictFacts, times: Times): Sentences {
 
 const notYetSent = "Nothing has been sent to Consul yet.";
 
-function interruptedWords(row: VerdictFacts): Sentences {
-  const dc = datacenterLabel(row);
+function describeInterrupted(row: VerdictFacts): Sentences {
+  const dc = formatDatacenterLabel(row);
   const others =
     row.safetySnapshot === null ? "the restored snapshot" : "the restored snapshot and the safety snapshot";
   return {
-    title: `The ${wordsOf(row).noun} of ${dc} was interrupted`,
+    title: `The ${chooseTerms(row).noun} of ${dc} was interrupted`,
     meaning: `Part of the archive had already been sent to Consul. Snapkeep is comparing ${dc} with ${others} to find out which data it has. Don't change anything in ${dc} until this page shows the result.`,
   };
 }
 
-function succeededMeaning(row: VerdictFacts, times: Times): string {
-  const parts = [contentsWords(row)];
-  if (row.verdict === "both") parts.push(`The data was the same before the ${wordsOf(row).noun}.`);
-  if (row.outages.length > 0) parts.push(outageWords(row, times));
+function explainSuccess(row: VerdictFacts, times: Times): string {
+  const parts = [describeDataMatch(row)];
+  if (row.verdict === "both") parts.push(`The data was the same before the ${chooseTerms(row).noun}.`);
+  if (row.outages.length > 0) parts.push(describeOutage(row, times));
   else if (row.watch === "unsettled") parts.push("The leader or the servers aren't stable yet.");
-  parts.push(...checksWords(row));
+  parts.push(...describeFailingChecks(row));
   if (isWatched(row)) {
     const until = row.watchUntil === null ? "" : ` until ${times.exact(row.watchUntil)}`;
-    parts.push(`Snapkeep is monitoring ${datacenterLabel(row)}${until}.`);
+    parts.push(`Snapkeep is monitoring ${formatDatacenterLabel(row)}${until}.`);
   }
   return parts.join(" ");
 }
 
 /** The right data doesn't mean that the applications work. */
-function checksWords(row: VerdictFacts): string[] {
+function describeFailingChecks(row: VerdictFacts): string[] {
   const { checksPassing = null, checksTotal = null } = row.samples.at(-1) ?? {};
   if (checksPassing === null || checksTotal === null || checksPassing >= checksTotal) return [];
   const failing = checksTotal - checksPassing;
@@ -213,18 +217,18 @@ function checksWords(row: VerdictFacts): string[] {
     isWatched(row)
       ? `${checks} ${failing === 1 ? "isn't" : "aren't"} passing.`
       : `${checks} didn't pass when monitoring ended.`,
-    ...checksBeforeWords(row, failing),
+    ...describeChecksBeforeRestore(row, failing),
   ];
 }
 
 /** The first sample is taken before the archive is sent, unless it couldn't be saved. */
-function checksBeforeWords(row: VerdictFacts, failingNow: number): string[] {
+function describeChecksBeforeRestore(row: VerdictFacts, failingNow: number): string[] {
   const [first] = row.samples;
   if (first === undefined || !(first.at < (row.finishedAt ?? ""))) return [];
   const { checksPassing, checksTotal } = first;
   if (checksPassing === null || !checksTotal || row.samples.length === 1) return [];
   const failing = checksTotal - checksPassing;
-  const { noun } = wordsOf(row);
+  const { noun } = chooseTerms(row);
   if (failing === failingNow) return [`That is the same number as before the ${noun}.`];
   const before = `Before the ${noun}`;
   if (failing === 0) return [`${before}, all checks were passing.`];
@@ -233,10 +237,10 @@ function checksBeforeWords(row: VerdictFacts, failingNow: number): string[] {
 }
 
 /** An outage stays in the summary after its end. */
-function outageWords(row: VerdictFacts, times: Times): string {
+function describeOutage(row: VerdictFacts, times: Times): string {
   const last = row.outages.at(-1);
   if (last === undefined) return "";
-  const dc = datacenterLabel(row);
+  const dc = formatDatacenterLabel(row);
   const { from, until, problem } = last;
   const why = `(${problem.replace(/\.$/, "")})`;
   if (until === null && isWatched(row)) return `${dc} has been down since ${times.exact(from)} ${why}.`;
@@ -246,7 +250,7 @@ function outageWords(row: VerdictFacts, times: Times): string {
 }
 
 /** Agents and users have written since the restore, so differences are expected. */
-function contentsWords({ againstSnapshot: comparison }: VerdictFacts): string {
+function describeDataMatch({ againstSnapshot: comparison }: VerdictFacts): string {
   if (comparison === null || comparison.isExact) return "The data matches the snapshot.";
   const since = [
     comparison.migrated > 0 ? `${pluralize(comparison.migrated, "record")} migrated by Consul` : "",
@@ -266,23 +270,23 @@ function contentsWords({ againstSnapshot: comparison }: VerdictFacts): string {
 }
 
 /** Says "failed" only if nothing was replaced, and explains how that is known. */
-function failedMeaning(row: VerdictFacts): string {
-  const dc = datacenterLabel(row);
+function explainFailure(row: VerdictFacts): string {
+  const dc = formatDatacenterLabel(row);
   if (row.verdict === "safety")
     return `A comparison showed that ${dc} still has its previous data. Nothing was replaced.`;
   if (row.verdict === "both") {
     return `A comparison showed that ${dc} still has its previous data, which matches the snapshot.`;
   }
-  return row.bytesSent === 0 ? nothingSent(dc) : `No data in ${dc} was replaced.`;
+  return row.bytesSent === 0 ? describeNothingSent(dc) : `No data in ${dc} was replaced.`;
 }
 
-function unknownWords(row: VerdictFacts, times: Times): Sentences {
-  const dc = datacenterLabel(row);
-  const point = pointInTime(row.snapshotTakenAt, times);
+function describeUnknownOutcome(row: VerdictFacts, times: Times): Sentences {
+  const dc = formatDatacenterLabel(row);
+  const point = formatRestorePoint(row.snapshotTakenAt, times);
   const afterRestore =
     row.safetySnapshot === null ? "restore again" : "roll back to the safety snapshot or restore again";
   const back = row.returnOf === null ? afterRestore : "roll back again";
-  const unknownTitle = `It is unknown whether ${dc} was ${wordsOf(row).done}`;
+  const unknownTitle = `It is unknown whether ${dc} was ${chooseTerms(row).done}`;
   if (row.hasMetOtherServers)
     return {
       title: unknownTitle,
@@ -312,7 +316,7 @@ function unknownWords(row: VerdictFacts, times: Times): Sentences {
     case "snapshot":
       return {
         title: unknownTitle,
-        meaning: `A comparison found all data from the snapshot. Consul didn't confirm the ${wordsOf(row).noun}${row.safetySnapshot === null ? " and there is no safety snapshot" : ""}, so the current data may have been there before.`,
+        meaning: `A comparison found all data from the snapshot. Consul didn't confirm the ${chooseTerms(row).noun}${row.safetySnapshot === null ? " and there is no safety snapshot" : ""}, so the current data may have been there before.`,
       };
     case "safety":
       return {

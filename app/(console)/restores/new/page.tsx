@@ -3,7 +3,7 @@ import { redirect } from "next/navigation";
 import { clustersQuery } from "#app/_client/cluster-queries.ts";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
-import { Prefetch, prefetched } from "#app/_server/prefetch.tsx";
+import { Prefetch, prefetchResult } from "#app/_server/prefetch.tsx";
 import { readUrl, type Search } from "#app/_server/read-url.ts";
 import { drillListQuery } from "#app/(console)/drills/index.ts";
 import { ChooseSnapshot } from "../_components/choose-snapshot.tsx";
@@ -16,7 +16,7 @@ export const metadata: Metadata = { title: "New restore" };
 export default async function NewRestorePage(props: Search) {
   const { snapshot, preflight, cluster, datacenter, servers } = await readUrl(newRestoreParams, props);
   if (snapshot === null && preflight === null) return chooseFirst(cluster, datacenter, servers === "new");
-  const restoreId = preflight && (await prefetched(preflightQuery(preflight)))?.restoreId;
+  const restoreId = preflight && (await prefetchResult(preflightQuery(preflight)))?.restoreId;
   if (restoreId) redirect(`/restores/${restoreId}`);
   const queries = [
     clustersQuery,
@@ -25,7 +25,7 @@ export default async function NewRestorePage(props: Search) {
       : [
           snapshotDetailQuery(snapshot),
           drillListQuery({ snapshotId: snapshot, limit: 1 }),
-          sourceQueries(snapshot),
+          loadSourceQueries(snapshot),
         ]),
     ...(preflight === null ? [] : [preflightQuery(preflight)]),
   ];
@@ -48,7 +48,7 @@ function chooseFirst(clusterId: string | null, datacenter: string | null, hasNew
 }
 
 /** The page of the snapshot's datacenter says which snapshot Snapkeep would restore. */
-async function sourceQueries(snapshotId: string) {
-  const { clusterId, datacenter } = (await prefetched(snapshotDetailQuery(snapshotId))) ?? {};
+async function loadSourceQueries(snapshotId: string) {
+  const { clusterId, datacenter } = (await prefetchResult(snapshotDetailQuery(snapshotId))) ?? {};
   return clusterId && datacenter ? [datacenterPageQuery({ clusterId, datacenter })] : [];
 }

@@ -1,6 +1,6 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
@@ -50,15 +50,15 @@ function Line({ run }: { run: RecentRuns["bad"][number] }) {
       <StateText state={name} word={word} className={css.state ?? ""} />
       <div className="grow">
         <div>
-          <b className="med">{datacenterLabel(run)}</b> <Time at={dueAt} as="short" />
+          <b className="med">{formatDatacenterLabel(run)}</b> <Time at={dueAt} as="short" />
         </div>
-        <small>{[text ?? "", often].filter((one) => one !== "").join(" ")}</small>
+        <small>{[text ?? "", often].filter((part) => part !== "").join(" ")}</small>
       </div>
       <Link
         className="link"
         href={href}
         prefetch={false}
-        aria-label={`Open the run of ${datacenterLabel(run)}, ${times.short(dueAt)}`}
+        aria-label={`Open the run of ${formatDatacenterLabel(run)}, ${times.short(dueAt)}`}
       >
         Open
       </Link>

@@ -1,8 +1,8 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { settingsHref } from "#app/_client/settings-url.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
+import { buildScheduleSettingsHref } from "#app/_client/settings-url.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { OutcomeStrip } from "#app/_ui/status/outcome-strip.tsx";
@@ -11,7 +11,7 @@ import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import { Ago, Time, Until } from "#app/_ui/text/time.tsx";
-import { repeatWords, scheduleWords } from "#app/_ui/timetable/repeats.ts";
+import { describeCronRepeat, describeScheduleWithZone } from "#app/_ui/timetable/repeats.ts";
 import { DrillScheduleCell, drillSchedulesQuery } from "#app/(console)/drills/index.ts";
 import type { Outlook, Retention } from "#core/backup/retention/contract.ts";
 import type {
@@ -25,7 +25,7 @@ import { pluralize } from "#core/kernel/words.ts";
 import { holdsFor } from "#core/platform/clusters/names.ts";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import { summarizeRetention } from "../_lib/retention-summary.ts";
-import { runCells, runState, scheduledName } from "../_lib/run-words.ts";
+import { describeScheduleScope, runCells, runState } from "../_lib/run-words.ts";
 import { recentQuery, retentionsQuery, storedQuery } from "../queries.ts";
 import css from "./datacenters.module.css";
 import { ScheduleActions } from "./schedule-actions.tsx";
@@ -47,39 +47,41 @@ type Row =
   | { dc: null; schedule: Schedule; drill: null }
   | { dc: null; schedule: null; drill: DrillSchedule };
 
-function nameOf({ dc, schedule, drill }: Row): string {
-  if (dc !== null) return datacenterLabel(dc);
-  if (schedule === null) return datacenterLabel(drill);
+function formatRowName({ dc, schedule, drill }: Row): string {
+  if (dc !== null) return formatDatacenterLabel(dc);
+  if (schedule === null) return formatDatacenterLabel(drill);
   return schedule.datacenter === null
     ? `Other datacenters in ${schedule.clusterName}`
-    : scheduledName(schedule);
+    : describeScheduleScope(schedule);
 }
 
-const textOf = (row: Row): string => `${nameOf(row)} ${(row.dc ?? row.schedule ?? row.drill)?.clusterName}`;
+const toSearchText = (row: Row): string =>
+  `${formatRowName(row)} ${(row.dc ?? row.schedule ?? row.drill)?.clusterName}`;
 
-const ofDatacenter = (Cell: (props: RowProps) => ReactNode) => (row: Row) => row.dc && <Cell {...row} />;
+const createDatacenterCell = (Cell: (props: RowProps) => ReactNode) => (row: Row) =>
+  row.dc && <Cell {...row} />;
 
 const columns: readonly Column<Row>[] = [
   {
     head: "Datacenter",
     rowHead: true,
-    cell: (row) => <b className="med">{nameOf(row)}</b>,
-    sortBy: nameOf,
+    cell: (row) => <b className="med">{formatRowName(row)}</b>,
+    sortBy: formatRowName,
   },
   {
     head: "Schedule",
     cell: (row) => <Timing {...row} />,
-    sortBy: ({ schedule }) => (schedule === null ? "" : scheduleWords(schedule)),
+    sortBy: ({ schedule }) => (schedule === null ? "" : describeScheduleWithZone(schedule)),
   },
-  { head: "Last 30 runs", phone: "line", className: css.strip, cell: ofDatacenter(Strip) },
+  { head: "Last 30 runs", phone: "line", className: css.strip, cell: createDatacenterCell(Strip) },
   {
     head: "Latest run",
-    cell: ofDatacenter(Latest),
+    cell: createDatacenterCell(Latest),
     sortBy: ({ dc }) => dc?.lastRun?.dueAt ?? null,
     sortFirst: "descending",
   },
-  { head: "Next run", cell: ofDatacenter(Next), sortBy: ({ dc }) => dc?.nextAt ?? null },
-  { head: "Retention", cell: ofDatacenter(Kept) },
+  { head: "Next run", cell: createDatacenterCell(Next), sortBy: ({ dc }) => dc?.nextAt ?? null },
+  { head: "Retention", cell: createDatacenterCell(Kept) },
   {
     head: "Restore drills",
     className: css.drills,
@@ -122,16 +124,16 @@ export function DatacentersPanel({ list: { schedules, places: datacenters } }: {
         columns={datacenters.some(({ lastRun }) => lastRun !== null) ? columns : columnsBeforeFirstRun}
         rows={rows}
         rowKey={({ dc, schedule, drill }) => (dc === null ? ((schedule ?? drill)?.id ?? "") : toScopeKey(dc))}
-        filter={{ label: "Filter datacenters", text: textOf }}
-        actions={(row) => <ScheduleActions {...row} name={nameOf(row)} />}
+        filter={{ label: "Filter datacenters", text: toSearchText }}
+        actions={(row) => <ScheduleActions {...row} name={formatRowName(row)} />}
       />
     </Panel>
   );
 }
 
 type Somewhere = { clusterId: string; datacenter: string };
-const isAt = (one: Somewhere, { clusterId, datacenter }: Somewhere): boolean =>
-  one.clusterId === clusterId && one.datacenter === datacenter;
+const isAt = (scope: Somewhere, { clusterId, datacenter }: Somewhere): boolean =>
+  scope.clusterId === clusterId && scope.datacenter === datacenter;
 
 /** With a longer text, the time zone moves to the second line, and a custom schedule shows its cron expression. */
 const scheduleCharsMax = 30;
@@ -143,7 +145,11 @@ function Timing({ dc, schedule }: Row) {
       <>
         <b className="c-warn med">No schedule</b>
         <small>
-          <Link className="link" href={settingsHref("add", "schedule", dc ?? undefined)} prefetch={false}>
+          <Link
+            className="link"
+            href={buildScheduleSettingsHref("add", "schedule", dc ?? undefined)}
+            prefetch={false}
+          >
             Add schedule
           </Link>
         </small>
@@ -151,12 +157,12 @@ function Timing({ dc, schedule }: Row) {
     );
   }
   const scope = schedule.datacenter === null ? "cluster" : "datacenter";
-  const words = scheduleWords(schedule);
+  const words = describeScheduleWithZone(schedule);
   const isLong = words.length > scheduleCharsMax;
   const detail = isLong ? `${schedule.timeZone}, ${scope}` : `${scope} schedule`;
   return (
     <>
-      <span title={words}>{isLong ? repeatWords(schedule.cron, schedule.cron) : words}</span>
+      <span title={words}>{isLong ? describeCronRepeat(schedule.cron, schedule.cron) : words}</span>
       <small>{dc === null ? "not used by any datacenter" : detail}</small>
     </>
   );
@@ -166,7 +172,10 @@ function Strip({ dc, recent }: RowProps) {
   const cells = runCells(recent?.runs ?? []);
   if (cells.length === 0) return null;
   return (
-    <OutcomeStrip cells={cells} label={`${datacenterLabel(dc)}, last ${pluralize(cells.length, "run")}`} />
+    <OutcomeStrip
+      cells={cells}
+      label={`${formatDatacenterLabel(dc)}, last ${pluralize(cells.length, "run")}`}
+    />
   );
 }
 
@@ -229,10 +238,14 @@ function Kept({ dc, stored, retentions }: RowProps) {
   if (retentions === undefined) return null;
   const rules = holdsFor(retentions, dc);
   const summary = rules?.enabled ? summarizeRetention(rules) : null;
-  const kept = stored?.find((one) => isAt(one, dc));
+  const storedSummary = stored?.find((entry) => isAt(entry, dc));
   return (
     <>
-      <Link href={settingsHref("edit", "retention", dc)} prefetch={false} title={summary?.allRules}>
+      <Link
+        href={buildScheduleSettingsHref("edit", "retention", dc)}
+        prefetch={false}
+        title={summary?.allRules}
+      >
         {summary?.longestRule ?? "Off, keeps everything"}
         {summary?.otherRules && (
           <>
@@ -241,9 +254,9 @@ function Kept({ dc, stored, retentions }: RowProps) {
           </>
         )}
       </Link>
-      {kept !== undefined && kept.kept > 0 && (
+      {storedSummary !== undefined && storedSummary.kept > 0 && (
         <small>
-          {formatBytes(kept.keptBytes)}, oldest <Ago at={kept.oldestAt} suffix=" ago" />
+          {formatBytes(storedSummary.keptBytes)}, oldest <Ago at={storedSummary.oldestAt} suffix=" ago" />
         </small>
       )}
     </>

@@ -10,7 +10,7 @@ import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
-import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
+import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { KeptList } from "#core/backup/retention/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
@@ -39,7 +39,7 @@ const columns: Column<KeptList["rows"][number]>[] = [
   },
   {
     head: "Datacenter",
-    cell: datacenterOf,
+    cell: formatSnapshotDatacenter,
   },
   { head: "Size", numeric: true, phone: "side", cell: ({ bytes }) => formatBytes(bytes) },
   { head: "Reason", className: "t2", wraps: true, phone: "line", cell: ({ reason }) => reason },

@@ -1,6 +1,6 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
@@ -24,7 +24,7 @@ export function LastRetentionPanel() {
       <ul className={`lines ${css.runs}`} aria-label="Deleted by retention">
         {datacenters.map(({ clusterId, clusterName, datacenter, lastRun }) => (
           <li key={toScopeKey({ clusterId, datacenter })}>
-            <b className="med">{datacenterLabel({ clusterId, clusterName, datacenter })}</b>
+            <b className="med">{formatDatacenterLabel({ clusterId, clusterName, datacenter })}</b>
             {lastRun === null ? <span className="t3">no runs yet</span> : <Last run={lastRun} />}
           </li>
         ))}

@@ -3,7 +3,7 @@ import { Button } from "@mantine/core";
 import { IconPin } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useRef, useState } from "react";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useSeen } from "#app/_client/use-seen.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
@@ -14,7 +14,7 @@ import { Time, Until, useTimes } from "#app/_ui/text/time.tsx";
 import { usePin } from "#app/(console)/snapshots/index.ts";
 import type { Outlook } from "#core/backup/retention/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import { outlookQuery } from "../queries.ts";
+import { retentionOutlookQuery } from "../queries.ts";
 import css from "./watch.module.css";
 
 type Going = Outlook["rows"][number];
@@ -23,7 +23,10 @@ type Going = Outlook["rows"][number];
 export function NextDeletionsPanel({ isInView }: { isInView: boolean }) {
   const [isAll, setAll] = useState(false);
   const placeholder = useRef<HTMLParagraphElement>(null);
-  const { data, error } = useQuery({ ...outlookQuery(isAll), enabled: useSeen(placeholder) || isInView });
+  const { data, error } = useQuery({
+    ...retentionOutlookQuery(isAll),
+    enabled: useSeen(placeholder) || isInView,
+  });
   if (data === undefined)
     return (
       <p ref={placeholder} className={css.quiet}>
@@ -85,7 +88,7 @@ function Line({ row }: { row: Going }) {
       </div>
       <div className="grow">
         <Link href={`/snapshots/${id}`} prefetch={false}>
-          <b className="med">{datacenterLabel(row)}</b> <Time at={takenAt} as="short" />
+          <b className="med">{formatDatacenterLabel(row)}</b> <Time at={takenAt} as="short" />
         </Link>{" "}
         <span className="t3">{formatBytes(archiveBytes)}</span>
         <small>{held ?? why}</small>
@@ -95,7 +98,7 @@ function Line({ row }: { row: Going }) {
         scopes={[row]}
         size="xs"
         leftSection={<IconPin size={14} aria-hidden />}
-        aria-label={`Keep the snapshot of ${datacenterLabel(row)} from ${times.short(takenAt)}`}
+        aria-label={`Keep the snapshot of ${formatDatacenterLabel(row)} from ${times.short(takenAt)}`}
         onClick={() => pin.mutate({ row: { id, clusterName, datacenter, takenAt }, pinned: true })}
       >
         Keep

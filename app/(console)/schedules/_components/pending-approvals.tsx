@@ -1,7 +1,7 @@
 "use client";
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { useMay } from "#app/_client/viewer.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
@@ -39,7 +39,7 @@ export function PendingApproval({ one }: { one: Waiting }) {
 
 function PendingPlan({ request }: { request: Waiting }) {
   const { id, byName, reason, recoveryId, datacenter, expiresAt } = request;
-  const name = datacenterLabel({ ...request, datacenter: datacenter ?? "" });
+  const name = formatDatacenterLabel({ ...request, datacenter: datacenter ?? "" });
   const isExpired = Date.parse(expiresAt) <= useNow(10_000);
   return (
     <div id={id}>

@@ -1,6 +1,6 @@
 "use client";
 import { Switch } from "@mantine/core";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
@@ -33,7 +33,7 @@ export function PlanFields({ plan }: { plan: Plan }) {
       {datacenters.length > 0 && (
         <Note>
           When you finish, Snapkeep takes the first snapshot of{" "}
-          {formatShortList(datacenters.map((dc) => datacenterLabel(dc)))}.
+          {formatShortList(datacenters.map((dc) => formatDatacenterLabel(dc)))}.
         </Note>
       )}
       {datacenters.length === 0 && isReady && (

@@ -6,8 +6,8 @@ import { schedulesQuery } from "#app/_client/schedule-queries.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { Schedule } from "#core/backup/schedules/contract.ts";
-import { scheduledName } from "../_lib/run-words.ts";
-import { entryAt } from "../_lib/settings-draft.ts";
+import { describeScheduleScope } from "../_lib/run-words.ts";
+import { findEffectiveEntry } from "../_lib/settings-draft.ts";
 import { removeSchedule } from "../actions.ts";
 import { retentionsQuery } from "../queries.ts";
 
@@ -18,17 +18,19 @@ type Choice = "keep" | "remove";
 export function RemoveScheduleDialog({ schedule, ...common }: Props) {
   const { id, clusterId, clusterName, datacenter } = schedule;
   const { data } = useQuery(retentionsQuery);
-  const rules = entryAt(data?.retentions ?? [], schedule);
+  const rules = findEffectiveEntry(data?.retentions ?? [], schedule);
   const hasRules = rules !== null && rules.datacenter === datacenter;
   const ofCluster =
-    datacenter === null ? null : entryAt(data?.retentions ?? [], { clusterId, datacenter: null });
+    datacenter === null ? null : findEffectiveEntry(data?.retentions ?? [], { clusterId, datacenter: null });
   const { data: list } = useQuery(schedulesQuery);
   const goesOn =
     datacenter !== null &&
-    list?.schedules.some((one) => one.clusterId === clusterId && one.datacenter === null && one.enabled);
+    list?.schedules.some(
+      (candidate) => candidate.clusterId === clusterId && candidate.datacenter === null && candidate.enabled,
+    );
   const [choice, setChoice] = useState<Choice | null>(null);
   const remove = useAction(removeSchedule, common.onClose);
-  const sentence = `Remove schedule for ${scheduledName(schedule)}`;
+  const sentence = `Remove schedule for ${describeScheduleScope(schedule)}`;
   return (
     <ActionDialog
       {...common}

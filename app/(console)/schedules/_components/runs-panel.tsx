@@ -1,6 +1,6 @@
 "use client";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { datacenterColumn, stateColumn } from "#app/_ui/lists/job-columns.tsx";
+import { createStateColumn, datacenterColumn } from "#app/_ui/lists/job-columns.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { Ago, Time } from "#app/_ui/text/time.tsx";
@@ -16,14 +16,14 @@ export function RunsPanel(props: Props) {
 }
 
 /** Details of a run besides its state. */
-function saidOf({ attempts, times, text }: ScheduleRun): string {
+function describeRunDetails({ attempts, times, text }: ScheduleRun): string {
   const tried = attempts === 0 ? "" : `${pluralize(attempts + 1, "attempt")}.`;
   const missed = times === 1 ? "" : `${times} times in a row.`;
-  return [tried, missed, text ?? ""].filter((one) => one !== "").join(" ");
+  return [tried, missed, text ?? ""].filter((part) => part !== "").join(" ");
 }
 
 const columns: readonly Column<ScheduleRun>[] = [
-  stateColumn(({ state }) => runState(state)),
+  createStateColumn(({ state }) => runState(state)),
   {
     head: "Due",
     sorted: "descending",
@@ -46,5 +46,5 @@ const columns: readonly Column<ScheduleRun>[] = [
         </Link>
       ),
   },
-  { head: "Details", className: "t2", wraps: true, phone: "line", cell: saidOf },
+  { head: "Details", className: "t2", wraps: true, phone: "line", cell: describeRunDetails },
 ];

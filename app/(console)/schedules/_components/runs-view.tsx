@@ -1,6 +1,6 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
@@ -8,13 +8,13 @@ import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { NothingYet } from "#app/_ui/lists/nothing-yet.tsx";
 import { runsParams, toRunsInput } from "../_lib/runs-params.ts";
-import { runsQuery } from "../queries.ts";
+import { scheduleRunsQuery } from "../queries.ts";
 import { LastRetentionPanel } from "./last-retention-panel.tsx";
 import { RunsPanel } from "./runs-panel.tsx";
 
 export function RunsView() {
   const [params, setParams] = useUrlState(runsParams);
-  const runs = useQuery(runsQuery(toRunsInput(params)));
+  const runs = useQuery(scheduleRunsQuery(toRunsInput(params)));
   return (
     <>
       <Crumbs items={[{ label: "Schedules", href: "/schedules" }, { label: "Runs" }]} />
@@ -23,7 +23,7 @@ export function RunsView() {
         sub={
           params.datacenter === null
             ? "newest first"
-            : `${datacenterLabel({ ...params, datacenter: params.datacenter })} · newest first`
+            : `${formatDatacenterLabel({ ...params, datacenter: params.datacenter })} · newest first`
         }
         {...(params.datacenter === null
           ? {}

@@ -1,7 +1,7 @@
 "use client";
 import { Button } from "@mantine/core";
 import { lazy } from "react";
-import { settingsHref } from "#app/_client/settings-url.ts";
+import { buildScheduleSettingsHref } from "#app/_client/settings-url.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
@@ -51,32 +51,32 @@ export function ScheduleActions({ name, dc, schedule, drill }: Props) {
       <ActionMenu
         label={`Actions for ${name}`}
         actions={[
-          ...(dc === null ? [] : linksOf(dc, schedule)),
+          ...(dc === null ? [] : buildMenuLinks(dc, schedule)),
           ...(schedule === null ? [] : [remove(schedule)]),
           ...(drill === null ? [] : [removeDrill(drill)]),
         ]}
       />
       <DialogSlot dialog={removing}>
-        {(common, shown) => <RemoveScheduleDialog schedule={shown} {...common} />}
+        {(common, scheduleToRemove) => <RemoveScheduleDialog schedule={scheduleToRemove} {...common} />}
       </DialogSlot>
       <DialogSlot dialog={removingDrill}>
-        {(common, shown) => <RemoveDrillScheduleDialog schedule={shown} {...common} />}
+        {(common, scheduleToRemove) => <RemoveDrillScheduleDialog schedule={scheduleToRemove} {...common} />}
       </DialogSlot>
     </div>
   );
 }
 
 function buildEditHref({ dc, schedule, drill }: Omit<Props, "name">): string {
-  if (dc !== null) return settingsHref("edit", "schedule", dc);
-  if (schedule !== null) return `${settingsHref("edit", "schedule")}&id=${schedule.id}`;
-  return settingsHref("edit", "drill", drill ?? undefined);
+  if (dc !== null) return buildScheduleSettingsHref("edit", "schedule", dc);
+  if (schedule !== null) return `${buildScheduleSettingsHref("edit", "schedule")}&id=${schedule.id}`;
+  return buildScheduleSettingsHref("edit", "drill", drill ?? undefined);
 }
 
-function linksOf(dc: Datacenter, schedule: Schedule | null) {
+function buildMenuLinks(dc: Datacenter, schedule: Schedule | null) {
   const query = new URLSearchParams({ clusterId: dc.clusterId, datacenter: dc.datacenter });
   return [
     ...(schedule?.datacenter === null
-      ? [{ label: "Add datacenter schedule…", href: settingsHref("add", "schedule", dc) }]
+      ? [{ label: "Add datacenter schedule…", href: buildScheduleSettingsHref("add", "schedule", dc) }]
       : []),
     { label: "All runs", href: `/schedules/runs?${query}` },
     { label: "Snapshots", href: `/snapshots?${query}` },

@@ -3,7 +3,7 @@ import { Button } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
-import { settingsHref } from "#app/_client/settings-url.ts";
+import { buildScheduleSettingsHref } from "#app/_client/settings-url.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
@@ -38,7 +38,7 @@ export function SchedulesView() {
               permission="schedule.manage"
               variant="primary"
               leftSection={<IconPlus size={16} aria-hidden />}
-              href={settingsHref("add", "schedule")}
+              href={buildScheduleSettingsHref("add", "schedule")}
             >
               Add schedule
             </GuardedButton>

@@ -20,7 +20,7 @@ export type PlanFacts = {
 export type PlanOffer = { state: "preselected" | "optional" | "unavailable"; text: string };
 
 /** The number that a user or the settings file has chosen. null: the plan lets the objective follow the schedule. */
-export function keptObjective(
+export function findChosenRpoMinutes(
   cluster: Pick<ClusterView, "objectiveMinutes" | "objectiveFollows" | "fixed">,
 ): number | null {
   const { objectiveMinutes, objectiveFollows, fixed } = cluster;
@@ -34,7 +34,7 @@ const saved: PlanOffer = {
 };
 
 /** The plan replaces no settings, and preselects nothing that would delete an existing snapshot. */
-export function planOffers(facts: PlanFacts): Record<SettingsPart, PlanOffer> {
+export function buildPlanOffers(facts: PlanFacts): Record<SettingsPart, PlanOffer> {
   const { isSaved, effect, drillProblem, objectiveMinutes } = facts;
   const text =
     objectiveMinutes === null
@@ -42,12 +42,12 @@ export function planOffers(facts: PlanFacts): Record<SettingsPart, PlanOffer> {
       : `The recovery point objective (RPO) is ${formatRpo(objectiveMinutes)}. Snapkeep raises an alert if the latest good snapshot is older than that.`;
   return {
     schedule: isSaved.schedule ? saved : { state: "preselected", text },
-    retention: isSaved.retention ? saved : retentionOffer(effect),
-    drill: isSaved.drill ? saved : drillOffer(drillProblem),
+    retention: isSaved.retention ? saved : buildRetentionOffer(effect),
+    drill: isSaved.drill ? saved : buildDrillOffer(drillProblem),
   };
 }
 
-function retentionOffer({ deleted, kept, freedBytes }: Effect): PlanOffer {
+function buildRetentionOffer({ deleted, kept, freedBytes }: Effect): PlanOffer {
   const { last, hourly, daily, weekly, monthly } = usualRules;
   const rules = `Snapkeep keeps the latest ${last} snapshots, plus ${hourly} hourly, ${daily} daily, ${weekly} weekly and ${monthly} monthly snapshots.`;
   if (deleted + kept === 0) return { state: "preselected", text: rules };
@@ -63,7 +63,7 @@ function retentionOffer({ deleted, kept, freedBytes }: Effect): PlanOffer {
   };
 }
 
-function drillOffer(problem: string): PlanOffer {
+function buildDrillOffer(problem: string): PlanOffer {
   if (problem !== "") return { state: "unavailable", text: problem };
   const text =
     "Snapkeep restores the latest snapshot into a temporary Consul server. This doesn't touch your cluster.";

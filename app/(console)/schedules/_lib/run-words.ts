@@ -1,4 +1,4 @@
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { DayOutcome, StripCell } from "#app/_ui/status/outcome-strip.tsx";
 import type { Shown, StateName } from "#app/_ui/status/states.ts";
 import { states } from "#app/_ui/status/states.ts";
@@ -45,7 +45,7 @@ export function runCells(runs: readonly RunMark[]): StripCell[] {
 }
 
 /** What a schedule is for: `prod/dc1`, or `all datacenters in prod`. */
-export const scheduledName = ({ datacenter, ...cluster }: Schedule): string =>
+export const describeScheduleScope = ({ datacenter, ...cluster }: Schedule): string =>
   datacenter === null
     ? `all datacenters in ${cluster.clusterName}`
-    : datacenterLabel({ ...cluster, datacenter });
+    : formatDatacenterLabel({ ...cluster, datacenter });

@@ -1,4 +1,4 @@
-import { unwrapped } from "#app/_client/action-result.ts";
+import { unwrapAsync } from "#app/_client/action-result.ts";
 import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
 import { saveDrillSchedule, saveRetention, saveSchedule } from "../actions.ts";
 import type { SettingsDraft, Target } from "./settings-draft.ts";
@@ -13,9 +13,10 @@ export async function saveSettings(
   drilled: readonly string[],
 ): Promise<void> {
   if (schedule !== undefined)
-    sayIfWaiting(await unwrapped(saveSchedule({ ...target, ...schedule, retention })));
-  else if (retention !== undefined) sayIfWaiting(await unwrapped(saveRetention({ ...target, ...retention })));
+    sayIfWaiting(await unwrapAsync(saveSchedule({ ...target, ...schedule, retention })));
+  else if (retention !== undefined)
+    sayIfWaiting(await unwrapAsync(saveRetention({ ...target, ...retention })));
   if (drill === undefined) return;
   for (const datacenter of drilled)
-    sayIfWaiting(await unwrapped(saveDrillSchedule({ clusterId: target.clusterId, datacenter, ...drill })));
+    sayIfWaiting(await unwrapAsync(saveDrillSchedule({ clusterId: target.clusterId, datacenter, ...drill })));
 }

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { changedParts, type RetentionDraft, toDraft } from "./settings-draft.ts";
+import { pickChangedParts, type RetentionDraft, toDraft } from "./settings-draft.ts";
 
 const unsaved = toDraft({ schedule: null, retention: null, drill: null });
 const withRules = (rules: Partial<RetentionDraft>) => ({
@@ -16,5 +16,5 @@ it.each([
   ["the user adds the cluster's rules to a datacenter", on, on, "retention", ["retention"]],
   ["the user came to add rules, and turns them off again", unsaved, unsaved, "retention", []],
 ] as const)("the form saves only what it should if %s", (_, before, after, added, parts) => {
-  expect(Object.keys(changedParts(before, after, added))).toEqual(parts);
+  expect(Object.keys(pickChangedParts(before, after, added))).toEqual(parts);
 });

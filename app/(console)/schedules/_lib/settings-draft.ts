@@ -19,8 +19,10 @@ export type SettingsDraft = { schedule: ScheduleDraft; retention: RetentionDraft
 type SavedSettings = { schedule: Schedule | null; retention: Retention | null; drill: DrillSchedule | null };
 
 /** The entry of a datacenter, or else that of its cluster. */
-export const entryAt = <Entry extends Target>(all: readonly Entry[], target: Target): Entry | null =>
-  holdsFor(all, { clusterId: target.clusterId, datacenter: target.datacenter ?? "" });
+export const findEffectiveEntry = <Entry extends Target>(
+  entries: readonly Entry[],
+  target: Target,
+): Entry | null => holdsFor(entries, { clusterId: target.clusterId, datacenter: target.datacenter ?? "" });
 
 /** The values of the form. A part that was never saved has the usual values, and is off. */
 export function toDraft({ schedule, retention, drill }: SavedSettings): SettingsDraft {
@@ -50,7 +52,7 @@ function toScheduleDraft(saved: Schedule): EveryField<ScheduleDraft> {
  * the user didn't change, or that stays off, must not get one.
  * @param added the part that the user came to add. It is saved even with the values of the cluster.
  */
-export function changedParts(
+export function pickChangedParts(
   before: SettingsDraft,
   after: SettingsDraft,
   added: SettingsPart | null,
@@ -66,7 +68,7 @@ export function changedParts(
 }
 
 /** The time zone of these saved parts. Those that are off follow the others. null: they differ, or there is no part. */
-export function sharedZone(saved: SettingsDraft, parts: readonly SettingsPart[]): string | null {
+export function findSharedTimeZone(saved: SettingsDraft, parts: readonly SettingsPart[]): string | null {
   const used = parts.filter((part) => saved[part].enabled);
   const [first] = [...used, ...parts];
   if (first === undefined) return null;

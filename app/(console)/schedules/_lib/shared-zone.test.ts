@@ -1,13 +1,13 @@
 import { expect, it } from "vitest";
 import { settingsParts } from "#app/_client/settings-url.ts";
-import { changedParts, sharedZone, toDraft, withZone } from "./settings-draft.ts";
+import { findSharedTimeZone, pickChangedParts, toDraft, withZone } from "./settings-draft.ts";
 
 const unsaved = toDraft({ schedule: null, retention: null, drill: null });
 const inBerlin = { ...unsaved, schedule: { ...unsaved.schedule, enabled: true, timeZone: "Europe/Berlin" } };
 const mixed = { ...inBerlin, drill: { ...unsaved.drill, enabled: true } };
 
 it("the form has one time zone, unless its enabled parts use different ones", () => {
-  expect([unsaved, inBerlin, mixed].map((saved) => sharedZone(saved, settingsParts))).toEqual([
+  expect([unsaved, inBerlin, mixed].map((saved) => findSharedTimeZone(saved, settingsParts))).toEqual([
     "UTC",
     "Europe/Berlin",
     null,
@@ -15,8 +15,8 @@ it("the form has one time zone, unless its enabled parts use different ones", ()
 });
 
 it("the shared time zone saves no part that is unchanged, off or locked", () => {
-  expect(changedParts(inBerlin, withZone(inBerlin, settingsParts, "Europe/Berlin"), null)).toEqual({});
-  expect(changedParts(mixed, withZone(mixed, ["drill"], "Asia/Tokyo"), null)).toEqual({
+  expect(pickChangedParts(inBerlin, withZone(inBerlin, settingsParts, "Europe/Berlin"), null)).toEqual({});
+  expect(pickChangedParts(mixed, withZone(mixed, ["drill"], "Asia/Tokyo"), null)).toEqual({
     drill: { ...mixed.drill, timeZone: "Asia/Tokyo" },
   });
 });

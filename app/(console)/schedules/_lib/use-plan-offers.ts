@@ -4,7 +4,7 @@ import { drillAbilityQuery, drillSchedulesQuery } from "#app/(console)/drills/in
 import { usualRules } from "#core/backup/retention/names.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { keepsQuery, retentionsQuery } from "../queries.ts";
-import { keptObjective, planOffers } from "./plan-offers.ts";
+import { buildPlanOffers, findChosenRpoMinutes } from "./plan-offers.ts";
 
 /** The minimum age would hide what the rules delete tomorrow, such as most snapshots that were imported today. */
 const previewedRules = { ...usualRules, leastDays: 0, timeZone: "UTC" };
@@ -20,7 +20,7 @@ export function usePlanOffers(cluster: ClusterView, datacenters: readonly string
   if (!(schedules.data && rules.data && drills.data && ability.data && preview.data))
     return { offers: null, error };
   const isOwn = ({ clusterId }: { clusterId: string }) => clusterId === cluster.id;
-  const offers = planOffers({
+  const offers = buildPlanOffers({
     isSaved: {
       schedule: schedules.data.schedules.some(isOwn),
       retention: rules.data.retentions.some(isOwn),
@@ -28,7 +28,7 @@ export function usePlanOffers(cluster: ClusterView, datacenters: readonly string
     },
     effect: preview.data.now,
     drillProblem: datacenters.length === 0 ? "Drills need a datacenter." : ability.data.problem,
-    objectiveMinutes: keptObjective(cluster),
+    objectiveMinutes: findChosenRpoMinutes(cluster),
   });
   return { offers, error };
 }

@@ -1,5 +1,5 @@
 import { type Permission, useCan } from "#app/_client/use-viewer.ts";
-import { entryAt, type Target } from "./settings-draft.ts";
+import { findEffectiveEntry, type Target } from "./settings-draft.ts";
 
 /** Why the user can't change a part of the settings: a missing role, or the settings file. null: they can. */
 export function useWhyLocked(
@@ -8,7 +8,7 @@ export function useWhyLocked(
   entries: readonly (Target & { fixed?: string | null })[],
 ): string | null {
   const may = useCan(permission, target);
-  const shown = entryAt(entries, target);
+  const effectiveEntry = findEffectiveEntry(entries, target);
   if (!may.allowed) return may.reason;
-  return shown?.datacenter === target.datacenter ? (shown.fixed ?? null) : null;
+  return effectiveEntry?.datacenter === target.datacenter ? (effectiveEntry.fixed ?? null) : null;
 }

@@ -3,14 +3,14 @@ import { Prefetch } from "#app/_server/prefetch.tsx";
 import { readUrl, type Search } from "#app/_server/read-url.ts";
 import { RunsView } from "../_components/runs-view.tsx";
 import { runsParams, toRunsInput } from "../_lib/runs-params.ts";
-import { retentionsQuery, runsQuery } from "../queries.ts";
+import { retentionsQuery, scheduleRunsQuery } from "../queries.ts";
 
 export const metadata: Metadata = { title: "Scheduled runs" };
 
 export default async function RunsPage(props: Search) {
   const input = toRunsInput(await readUrl(runsParams, props));
   return (
-    <Prefetch queries={[runsQuery(input), retentionsQuery]}>
+    <Prefetch queries={[scheduleRunsQuery(input), retentionsQuery]}>
       <RunsView />
     </Prefetch>
   );

@@ -2,8 +2,8 @@ import type { Metadata } from "next";
 import { snapshotChangeQuery, snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { readUrl, type Search } from "#app/_server/read-url.ts";
-import { contentsParams, contentsQueries } from "#app/(console)/_contents/index.ts";
-import { drillListQuery, drillsOf } from "#app/(console)/drills/index.ts";
+import { buildContentsQueries, contentsParams } from "#app/(console)/_contents/index.ts";
+import { drillListQuery, toSnapshotDrillsInput } from "#app/(console)/drills/index.ts";
 import { Detail } from "../_components/detail/detail.tsx";
 import { activityQuery, snapshotCopiesQuery, whyKeptQuery } from "../queries.ts";
 
@@ -20,9 +20,9 @@ export default async function SnapshotPage({ params, ...props }: Props & Search)
     snapshotChangeQuery(id),
     whyKeptQuery(id),
     snapshotCopiesQuery(id),
-    ...contentsQueries(id, await readUrl(contentsParams, props)),
+    ...buildContentsQueries(id, await readUrl(contentsParams, props)),
     activityQuery(id),
-    drillListQuery(drillsOf(id)),
+    drillListQuery(toSnapshotDrillsInput(id)),
   ];
   return (
     <Prefetch queries={queries}>

@@ -1,21 +1,21 @@
 "use client";
 
-import { unwrapped } from "#app/_client/action-result.ts";
+import { unwrapAsync } from "#app/_client/action-result.ts";
 import { isKept } from "#app/_client/snapshot-facts.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import { snapshotState } from "#app/_ui/status/states.ts";
+import { toSnapshotStateName } from "#app/_ui/status/states.ts";
 import { formatBytes } from "#app/_ui/text/format.ts";
-import { exactName } from "#app/_ui/text/snapshot-name.ts";
+import { formatExactSnapshotName } from "#app/_ui/text/snapshot-name.ts";
 import { noteText } from "#app/_ui/text/snapshot-note.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { formatAndList, pluralize } from "#core/kernel/words.ts";
-import { totalBytes } from "../_lib/selection-words.ts";
+import { sumSelectionBytes } from "../_lib/selection-words.ts";
 import { type Copies, useCopies } from "../_lib/use-copies.ts";
 import { useNeeds } from "../_lib/use-needs.ts";
 import { deleteSnapshot } from "../actions.ts";
@@ -45,15 +45,15 @@ export function DeleteDialog({ rows, onClose, onDeleted }: Props) {
   const going = unpinned.filter(
     ({ id }) => !needs.rows.some((need) => need.snapshotId === id && need.blocksDeletion),
   );
-  const names = new Map(rows.map((row) => [row.id, exactName(row, times)]));
+  const names = new Map(rows.map((row) => [row.id, formatExactSnapshotName(row, times)]));
   const copies = useCopies(going.map(({ id }) => id));
   const isFinal = copies.isComplete && copies.rows.length === 0;
   const remove = useAction(async () => {
     // One after another, so that the first error stops the rest.
-    for (const { id } of going) await unwrapped(deleteSnapshot({ id }));
+    for (const { id } of going) await unwrapAsync(deleteSnapshot({ id }));
     return { ok: true, data: null };
   }, onDeleted);
-  const sentence = `Delete ${whatWords(going, times)}`;
+  const sentence = `Delete ${describeSnapshots(going, times)}`;
   return (
     <ActionDialog
       opened
@@ -72,10 +72,11 @@ export function DeleteDialog({ rows, onClose, onDeleted }: Props) {
             : null
       }
     >
-      <NeededNotes needs={needs} nameOf={(id) => names.get(id) ?? id} />
+      <NeededNotes needs={needs} formatSnapshotName={(id) => names.get(id) ?? id} />
       {going.length > 0 && (
         <p>
-          {archiveWords(going, isFinal)} Audit log entries are kept.{isFinal && " This can't be undone."}
+          {describeDeletedArchives(going, isFinal)} Audit log entries are kept.
+          {isFinal && " This can't be undone."}
         </p>
       )}
       <CopiesNote copies={copies} />
@@ -128,9 +129,9 @@ function Item({ row, stays, copyCount }: { row: Row; stays: boolean; copyCount: 
   const size = row.archiveBytes === null ? "no archive" : formatBytes(row.archiveBytes);
   return (
     <li data-stays={stays || undefined}>
-      <StateText state={snapshotState(row)} />
+      <StateText state={toSnapshotStateName(row)} />
       <span className="grow">
-        <span className="med">{exactName(row, times)}</span>
+        <span className="med">{formatExactSnapshotName(row, times)}</span>
         {row.note !== "" && <span className="t3"> {noteText(row, times)}</span>}
       </span>
       {copyCount > 0 && (
@@ -144,13 +145,15 @@ function Item({ row, stays, copyCount }: { row: Row; stays: boolean; copyCount: 
 }
 
 /** `dc1 00:02:11`, or the count unless it is exactly one. */
-function whatWords(going: readonly Row[], times: Times): string {
+function describeSnapshots(going: readonly Row[], times: Times): string {
   const [only] = going;
-  return only && going.length === 1 ? exactName(only, times) : pluralize(going.length, "snapshot");
+  return only && going.length === 1
+    ? formatExactSnapshotName(only, times)
+    : pluralize(going.length, "snapshot");
 }
 
-function archiveWords(going: readonly Row[], isFinal: boolean): string {
-  const kept = going.filter(isKept);
-  if (kept.length === 0) return "There is no archive. Only the record of the attempt is deleted.";
-  return `${pluralize(kept.length, "archive")} (${formatBytes(totalBytes(kept))}) will be ${isFinal ? "permanently deleted" : "deleted from Snapkeep"}.`;
+function describeDeletedArchives(going: readonly Row[], isFinal: boolean): string {
+  const rowsWithArchive = going.filter(isKept);
+  if (rowsWithArchive.length === 0) return "There is no archive. Only the record of the attempt is deleted.";
+  return `${pluralize(rowsWithArchive.length, "archive")} (${formatBytes(sumSelectionBytes(rowsWithArchive))}) will be ${isFinal ? "permanently deleted" : "deleted from Snapkeep"}.`;
 }

@@ -1,10 +1,10 @@
 import { IconFlask2 } from "@tabler/icons-react";
-import { drillMarks, drillMarkWords, type SnapshotDrill } from "../_lib/drill-marks.ts";
+import { describeDrillMark, drillMarks, type SnapshotDrill } from "../_lib/drill-marks.ts";
 
 /** A passed drill is a gray icon with a tooltip; differences and failures are text. Empty without a drill. */
 export function DrillMark({ drill }: { drill: SnapshotDrill | null }) {
   if (drill === null) return null;
-  const words = drillMarkWords(drill);
+  const words = describeDrillMark(drill);
   if (drill.state === "passed") {
     return (
       <span title={words} className="t3">

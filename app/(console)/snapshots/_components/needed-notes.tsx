@@ -2,16 +2,16 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { pluralize } from "#core/kernel/words.ts";
 import type { Needs } from "../_lib/use-needs.ts";
 
-type Props = { needs: Needs; nameOf: (snapshotId: string) => string };
+type Props = { needs: Needs; formatSnapshotName: (snapshotId: string) => string };
 
 /** Warns before the deletion of snapshots that an open loss or an offer needs. */
-export function NeededNotes({ needs: { rows, hasFailed }, nameOf }: Props) {
-  const kept = rows.filter(({ blocksDeletion }) => blocksDeletion);
+export function NeededNotes({ needs: { rows, hasFailed }, formatSnapshotName }: Props) {
+  const blockedRows = rows.filter(({ blocksDeletion }) => blocksDeletion);
   const going = rows.filter(({ blocksDeletion }) => !blocksDeletion);
-  const reasonsOf = (needed: Needs["rows"]) =>
+  const renderReasons = (needed: Needs["rows"]) =>
     needed.map(({ snapshotId, text }) => (
       <span key={snapshotId} style={{ display: "block", overflowWrap: "anywhere" }}>
-        <span className="med">{nameOf(snapshotId)}</span>: <bdi>{text}</bdi>
+        <span className="med">{formatSnapshotName(snapshotId)}</span>: <bdi>{text}</bdi>
       </span>
     ));
   return (
@@ -26,13 +26,16 @@ export function NeededNotes({ needs: { rows, hasFailed }, nameOf }: Props) {
           tone="bad"
           title={`You are deleting ${pluralize(going.length, "snapshot that is", "snapshots that are")} still needed.`}
         >
-          {reasonsOf(going)}
+          {renderReasons(going)}
           Restore the data first, unless you no longer need it.
         </Note>
       )}
-      {kept.length > 0 && (
-        <Note tone="warn" title={`${pluralize(kept.length, "snapshot")} will be kept for a critical loss.`}>
-          {reasonsOf(kept)}
+      {blockedRows.length > 0 && (
+        <Note
+          tone="warn"
+          title={`${pluralize(blockedRows.length, "snapshot")} will be kept for a critical loss.`}
+        >
+          {renderReasons(blockedRows)}
         </Note>
       )}
     </>

@@ -1,8 +1,8 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
-import { differencesHref } from "#app/_client/restore-url.ts";
-import { whyNotRestorable } from "#app/_client/snapshot-facts.ts";
+import { buildDifferencesHref } from "#app/_client/restore-url.ts";
+import { explainNotRestorable } from "#app/_client/snapshot-facts.ts";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
@@ -15,7 +15,7 @@ import { LoadError } from "#app/_ui/status/load-error.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { newCopyHref, newRestoreHref } from "#core/restore/full/names.ts";
-import { titleOf } from "../_lib/title-of.ts";
+import { formatSnapshotTitle } from "../_lib/title-of.ts";
 import { useWhyNoCopy } from "../_lib/use-why-no-copy.ts";
 
 /** The ways to restore from a snapshot, the smallest first. */
@@ -37,9 +37,14 @@ export function RestoreWays({ id }: { id: string }) {
 }
 
 function Choices({ row }: { row: SnapshotDetail }) {
-  const title = titleOf(row, useTimes());
+  const title = formatSnapshotTitle(row, useTimes());
   const href = `/snapshots/${row.id}`;
-  const button = { permission: "restore.run", scopes: [row], reason: whyNotRestorable(row), w: 176 } as const;
+  const button = {
+    permission: "restore.run",
+    scopes: [row],
+    reason: explainNotRestorable(row),
+    w: 176,
+  } as const;
   const whyNoCopy = useWhyNoCopy(row);
   return (
     <>
@@ -66,7 +71,7 @@ function Choices({ row }: { row: SnapshotDetail }) {
               title="Data removed or changed since the snapshot"
               text="Restores only the items that you select from a list of differences."
             >
-              <GuardedButton {...button} href={differencesHref(row.id)}>
+              <GuardedButton {...button} href={buildDifferencesHref(row.id)}>
                 Compare with now
               </GuardedButton>
             </Way>

@@ -11,37 +11,39 @@ export type TakeCommandInput = {
 
 const fallbackAddress = "127.0.0.1:8500";
 
-const fileName = (datacenter: string): string => quoteForShell(`${datacenter.replaceAll("/", "_")}.snap`);
+const toQuotedFileName = (datacenter: string): string =>
+  quoteForShell(`${datacenter.replaceAll("/", "_")}.snap`);
 
 /** Breaks long commands into readable lines that can still be pasted together. */
-const lines = (...parts: string[][]): string => parts.map((part) => part.join(" ")).join(" \\\n    ");
+const joinCommandLines = (...parts: string[][]): string =>
+  parts.map((part) => part.join(" ")).join(" \\\n    ");
 
 /** `consul snapshot save`. It reads the token from CONSUL_HTTP_TOKEN, so the shell's history contains none. */
-export function consulCommand(input: TakeCommandInput): string {
-  return lines(
+export function buildConsulSaveCommand(input: TakeCommandInput): string {
+  return joinCommandLines(
     ["consul snapshot save", `-http-addr=${quoteForShell(input.address ?? fallbackAddress)}`],
     [
       `-datacenter=${quoteForShell(input.datacenter)}`,
       ...(input.stale ? ["-stale"] : []),
       ...(input.ownCa ? ["-ca-file=ca.pem"] : []),
-      fileName(input.datacenter),
+      toQuotedFileName(input.datacenter),
     ],
   );
 }
 
 /** The same request by curl. `-f`, because an error must not end up in a file that looks like an archive. */
-export function curlCommand(input: TakeCommandInput): string {
+export function buildCurlSaveCommand(input: TakeCommandInput): string {
   const address = input.address ?? fallbackAddress;
   const socket = address.startsWith("unix://") ? address.slice("unix://".length) : null;
   const base = socket !== null ? "http://localhost" : address.includes("://") ? address : `http://${address}`;
   const query = `dc=${encodeURIComponent(input.datacenter)}${input.stale ? "&stale" : ""}`;
-  return lines(
+  return joinCommandLines(
     [
       "curl -fsS",
       ...(socket === null ? [] : [`--unix-socket ${quoteForShell(socket)}`]),
       ...(input.ownCa ? ["--cacert ca.pem"] : []),
       '-H "X-Consul-Token: $CONSUL_HTTP_TOKEN"',
-      `-o ${fileName(input.datacenter)}`,
+      `-o ${toQuotedFileName(input.datacenter)}`,
     ],
     [quoteForShell(`${base.replace(/\/$/, "")}/v1/snapshot?${query}`)],
   );

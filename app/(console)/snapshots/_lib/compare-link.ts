@@ -14,6 +14,6 @@ export function compareReason(rows: readonly Row[]): string | null {
 
 /** Links to the comparison of two snapshots, the earlier one as A. */
 export function compareHref(rows: readonly Row[]): string {
-  const [a, b] = [...rows].sort((one, other) => one.takenAt.localeCompare(other.takenAt));
+  const [a, b] = [...rows].sort((row, other) => row.takenAt.localeCompare(other.takenAt));
   return `/comparisons?${new URLSearchParams({ a: a?.id ?? "", b: b?.id ?? "" })}`;
 }

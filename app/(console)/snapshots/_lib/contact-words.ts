@@ -2,7 +2,7 @@ import { formatAge, formatDuration } from "#app/_ui/text/format.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 
 /** `2.4 s stale`, or that the server knew no leader when even that number is missing. */
-export function contactWords(
+export function formatStalenessBadge(
   row: Pick<SnapshotRow, "lastContactMs" | "knownLeader" | "behindIndex">,
 ): string {
   if (row.behindIndex != null) return "Index behind";

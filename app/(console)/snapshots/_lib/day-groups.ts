@@ -68,7 +68,7 @@ function count(group: DayGroup, row: SnapshotRow): void {
 }
 
 /** "6 taken, 1 failed" or "50 taken, all good". */
-export function dayWords(group: DayGroup): string {
+export function describeDayGroup(group: DayGroup): string {
   const parts: string[] = [];
   if (group.taken > 0) parts.push(`${group.taken} taken`);
   if (group.running > 0) parts.push(`${group.running} in progress`);

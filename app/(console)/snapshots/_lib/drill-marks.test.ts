@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { drillMarkWords } from "./drill-marks.ts";
+import { describeDrillMark } from "./drill-marks.ts";
 
 const drill = {
   id: "d-1",
@@ -11,8 +11,8 @@ const drill = {
 
 describe("a snapshot's drill label", () => {
   it('says "Restore proven" only if the drill passed, and names the Consul version', () => {
-    expect(drillMarkWords(drill)).toBe("Restore proven by a drill on Consul 1.8.7");
-    expect(drillMarkWords({ ...drill, state: "differs" })).toBe("Drill found differences on Consul 1.8.7");
-    expect(drillMarkWords({ ...drill, state: "failed", consulVersion: null })).toBe("Drill failed");
+    expect(describeDrillMark(drill)).toBe("Restore proven by a drill on Consul 1.8.7");
+    expect(describeDrillMark({ ...drill, state: "differs" })).toBe("Drill found differences on Consul 1.8.7");
+    expect(describeDrillMark({ ...drill, state: "failed", consulVersion: null })).toBe("Drill failed");
   });
 });

@@ -11,7 +11,7 @@ export const drillMarks = {
 } as const satisfies Record<SnapshotDrill["state"], { state: StateName; word: string }>;
 
 /** For the tooltip and screen readers: `Proven restore, drilled on Consul 1.21.3`. */
-export function drillMarkWords({ state, consulVersion }: SnapshotDrill): string {
+export function describeDrillMark({ state, consulVersion }: SnapshotDrill): string {
   const words = state === "passed" ? "Restore proven by a drill" : drillMarks[state].word;
   return consulVersion === null ? words : `${words} on Consul ${consulVersion}`;
 }

@@ -1,5 +1,5 @@
-import { fieldParam, flagParam, oneOf, textParam } from "#app/_client/url-params.ts";
-import { rangeInput } from "#app/_ui/text/time-range.ts";
+import { createEnumParam, fieldParam, flagParam, textParam } from "#app/_client/url-params.ts";
+import { toTimeRangeFilter } from "#app/_ui/text/time-range.ts";
 import type { ListInput } from "#core/backup/snapshots/contract.ts";
 import {
   type Measure,
@@ -16,13 +16,13 @@ export const filterParams = {
   q: fieldParam,
   clusterId: textParam,
   datacenter: textParam,
-  state: oneOf(filterStates),
-  source: oneOf(snapshotSources),
+  state: createEnumParam(filterStates),
+  source: createEnumParam(snapshotSources),
   pinned: flagParam,
   taken: textParam,
-  sort: oneOf(snapshotSorts),
+  sort: createEnumParam(snapshotSorts),
   cursor: textParam,
-  chart: oneOf(measureNames),
+  chart: createEnumParam(measureNames),
 };
 
 export type HistoryFilters = {
@@ -52,7 +52,7 @@ export function toListInput(filters: HistoryFilters, nowMs: number): ListInput {
     ...(filters.state === null ? {} : { state: filters.state }),
     ...(filters.source === null ? {} : { source: filters.source }),
     ...(filters.pinned === true ? { pinned: true } : {}),
-    ...rangeInput(range),
+    ...toTimeRangeFilter(range),
     ...(filters.sort === null ? {} : { sort: filters.sort }),
     ...(filters.cursor === null ? {} : { cursor: filters.cursor }),
     limit: rowsPerPage,

@@ -1,3 +1,3 @@
 /** The name with which a file was uploaded, imported or found. null: Snapkeep took the snapshot. */
-export const originalFileName = ({ requestLine }: { requestLine: string | null }): string | null =>
+export const getOriginalFileName = ({ requestLine }: { requestLine: string | null }): string | null =>
   requestLine?.startsWith("file ") ? requestLine.slice("file ".length) : null;

@@ -1,27 +1,32 @@
 import { formatAge, formatBytes } from "#app/_ui/text/format.ts";
-import { datacenterOf, shortName } from "#app/_ui/text/snapshot-name.ts";
+import { formatShortSnapshotName, formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 
 /** Describes the selection: two snapshots with the time between them, more with the count per datacenter. */
-export function selectionWords(rows: readonly SnapshotRow[], times: Times): string {
+export function describeSelectedSnapshots(rows: readonly SnapshotRow[], times: Times): string {
   const [first, second] = [...rows].sort((a, b) => a.takenAt.localeCompare(b.takenAt));
   if (!first) return "";
-  if (!second) return [shortName(first, times), sizeOf(first)].filter((part) => part !== "").join(", ");
+  if (!second)
+    return [formatShortSnapshotName(first, times), formatArchiveSize(first)]
+      .filter((part) => part !== "")
+      .join(", ");
   if (rows.length === 2) {
     const apart = Date.parse(second.takenAt) - Date.parse(first.takenAt);
     const distance =
       apart < 1_000 ? "taken within the same second" : `${formatAge(apart, { units: 2 })} apart`;
-    return `${shortName(first, times)} and ${shortName(second, times)}, ${distance}`;
+    return `${formatShortSnapshotName(first, times)} and ${formatShortSnapshotName(second, times)}, ${distance}`;
   }
   const counts = new Map<string, number>();
-  for (const row of rows) counts.set(datacenterOf(row), (counts.get(datacenterOf(row)) ?? 0) + 1);
+  for (const row of rows)
+    counts.set(formatSnapshotDatacenter(row), (counts.get(formatSnapshotDatacenter(row)) ?? 0) + 1);
   const parts = [...counts].map(([datacenter, count]) => `${count} from ${datacenter}`);
-  return `${parts.join(", ")}, ${formatBytes(totalBytes(rows))}`;
+  return `${parts.join(", ")}, ${formatBytes(sumSelectionBytes(rows))}`;
 }
 
-export function totalBytes(rows: readonly Pick<SnapshotRow, "archiveBytes">[]): number {
+export function sumSelectionBytes(rows: readonly Pick<SnapshotRow, "archiveBytes">[]): number {
   return rows.reduce((sum, row) => sum + (row.archiveBytes ?? 0), 0);
 }
 
-const sizeOf = (row: SnapshotRow): string => (row.archiveBytes === null ? "" : formatBytes(row.archiveBytes));
+const formatArchiveSize = (row: SnapshotRow): string =>
+  row.archiveBytes === null ? "" : formatBytes(row.archiveBytes);

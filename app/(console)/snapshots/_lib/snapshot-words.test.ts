@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { isContactLoud, progressShare } from "#app/_client/snapshot-facts.ts";
+import { computeProgressFraction, isContactLoud } from "#app/_client/snapshot-facts.ts";
 import { createTimes } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import { contactWords } from "./contact-words.ts";
-import { dayWords, groupByDay } from "./day-groups.ts";
-import { selectionWords } from "./selection-words.ts";
-import { bytesWords, leftWords } from "./snapshot-words.ts";
+import { formatStalenessBadge } from "./contact-words.ts";
+import { describeDayGroup, groupByDay } from "./day-groups.ts";
+import { describeSelectedSnapshots } from "./selection-words.ts";
+import { describeTransferredBytes, describeTransferTimeLeft } from "./snapshot-words.ts";
 
 const now = Date.parse("2026-07-23T03:14:22Z");
 const times = createTimes("UTC", now);
@@ -49,10 +49,14 @@ describe("the selection", () => {
     const first = row("2026-07-23T00:02:11Z");
     const second = row("2026-07-23T02:32:04Z");
     const other = row("2026-07-22T23:22:06Z", { datacenter: "eu-west" });
-    expect(selectionWords([first], times)).toBe("dc1 00:02 UTC, 200.0 MB");
-    expect(selectionWords([second, first], times)).toBe("dc1 00:02 UTC and dc1 02:32 UTC, 2 h 29 min apart");
-    expect(selectionWords([first, second, other], times)).toBe("2 from dc1, 1 from eu-west, 600.0 MB");
-    expect(selectionWords([first, other], times)).toContain("eu-west 22 Jul 23:22 UTC");
+    expect(describeSelectedSnapshots([first], times)).toBe("dc1 00:02 UTC, 200.0 MB");
+    expect(describeSelectedSnapshots([second, first], times)).toBe(
+      "dc1 00:02 UTC and dc1 02:32 UTC, 2 h 29 min apart",
+    );
+    expect(describeSelectedSnapshots([first, second, other], times)).toBe(
+      "2 from dc1, 1 from eu-west, 600.0 MB",
+    );
+    expect(describeSelectedSnapshots([first, other], times)).toContain("eu-west 22 Jul 23:22 UTC");
   });
 });
 
@@ -66,11 +70,11 @@ describe("the day's heading", () => {
     ];
     const groups = groupByDay(rows, { hasPrevious: false, hasNext: false }, times);
     expect(groups.map((group) => group.day)).toEqual(["2026-07-23", "2026-07-22"]);
-    expect(groups.map(dayWords)).toEqual(["1 taken, 1 failed", "2 taken, all verified"]);
+    expect(groups.map(describeDayGroup)).toEqual(["1 taken, 1 failed", "2 taken, all verified"]);
   });
   it("says that it counts only one page if the day continues on another", () => {
     const [group] = groupByDay([row("2026-07-23T02:00:00Z")], { hasPrevious: false, hasNext: true }, times);
-    expect(group && dayWords(group)).toBe("1 taken (on this page)");
+    expect(group && describeDayGroup(group)).toBe("1 taken (on this page)");
   });
 });
 
@@ -79,9 +83,9 @@ describe("staleness", () => {
     expect(isContactLoud({ lastContactMs: 200, knownLeader: true })).toBe(false);
     expect(isContactLoud({ lastContactMs: 201, knownLeader: true })).toBe(true);
     expect(isContactLoud({ lastContactMs: 0, knownLeader: false })).toBe(true);
-    expect(contactWords({ lastContactMs: 2_400, knownLeader: true })).toBe("2.4 s stale");
-    expect(contactWords({ lastContactMs: 3_312_000, knownLeader: false })).toBe("55 min stale");
-    expect(contactWords({ lastContactMs: 0, knownLeader: false })).toBe("no known leader");
+    expect(formatStalenessBadge({ lastContactMs: 2_400, knownLeader: true })).toBe("2.4 s stale");
+    expect(formatStalenessBadge({ lastContactMs: 3_312_000, knownLeader: false })).toBe("55 min stale");
+    expect(formatStalenessBadge({ lastContactMs: 0, knownLeader: false })).toBe("no known leader");
   });
 });
 
@@ -89,13 +93,13 @@ describe("progress", () => {
   const base = { phase: "streaming", startedAt: "", firstByteMs: 84, cancellable: true } as const;
   const progress = { ...base, bytesDone: 141e6, bytesExpected: 212e6, bytesPerSecond: 38e6 };
   it("shows the size of a snapshot as an estimate, and that of an upload as exact", () => {
-    expect(bytesWords(progress, false)).toBe("141.0 MB of about 212.0 MB");
-    expect(bytesWords(progress, true)).toBe("141.0 MB of 212.0 MB");
-    expect(leftWords(progress)).toBe("about 2 s left");
+    expect(describeTransferredBytes(progress, false)).toBe("141.0 MB of about 212.0 MB");
+    expect(describeTransferredBytes(progress, true)).toBe("141.0 MB of 212.0 MB");
+    expect(describeTransferTimeLeft(progress)).toBe("about 2 s left");
   });
   it("stays below 100% if the transfer exceeds its estimated size", () => {
-    expect(progressShare({ bytesDone: 300e6, bytesExpected: 212e6 })).toBe(0.99);
-    expect(progressShare({ bytesDone: 300e6, bytesExpected: null })).toBeNull();
-    expect(leftWords({ ...progress, bytesDone: 300e6 })).toBe("taking longer than estimated");
+    expect(computeProgressFraction({ bytesDone: 300e6, bytesExpected: 212e6 })).toBe(0.99);
+    expect(computeProgressFraction({ bytesDone: 300e6, bytesExpected: null })).toBeNull();
+    expect(describeTransferTimeLeft({ ...progress, bytesDone: 300e6 })).toBe("taking longer than estimated");
   });
 });

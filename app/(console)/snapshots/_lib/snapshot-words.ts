@@ -4,13 +4,13 @@ import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 type Progress = NonNullable<SnapshotRow["progress"]>;
 
 /** `141.0 MB of about 212.4 MB`. The size is exact for uploads and an estimate for snapshots. */
-export function bytesWords(progress: Progress, exact: boolean): string {
+export function describeTransferredBytes(progress: Progress, exact: boolean): string {
   if (progress.bytesExpected === null) return formatBytes(progress.bytesDone);
   return `${formatBytes(progress.bytesDone)} of ${exact ? "" : "about "}${formatBytes(progress.bytesExpected)}`;
 }
 
 /** `about 2 s left`; empty while the speed or the size is unknown. */
-export function leftWords(
+export function describeTransferTimeLeft(
   progress: Pick<Progress, "bytesDone" | "bytesExpected" | "bytesPerSecond">,
 ): string {
   const { bytesDone, bytesExpected, bytesPerSecond } = progress;
@@ -21,7 +21,7 @@ export function leftWords(
 }
 
 /** Names the current step. An upload's data comes from the browser, not from Consul. */
-export function stepWords(phase: Progress["phase"], isUpload: boolean): string {
+export function describeSnapshotPhase(phase: Progress["phase"], isUpload: boolean): string {
   switch (phase) {
     case "waiting":
       return "Waiting for other snapshots";
@@ -41,7 +41,7 @@ export function stepWords(phase: Progress["phase"], isUpload: boolean): string {
 }
 
 /** The step a row is in, for a line in the list: `Streaming 141.0 MB of about 212.4 MB`. */
-export function phaseWords(progress: Progress, isUpload: boolean): string {
-  const step = stepWords(progress.phase, isUpload);
-  return progress.phase === "streaming" ? `${step} ${bytesWords(progress, isUpload)}` : step;
+export function describeSnapshotProgress(progress: Progress, isUpload: boolean): string {
+  const step = describeSnapshotPhase(progress.phase, isUpload);
+  return progress.phase === "streaming" ? `${step} ${describeTransferredBytes(progress, isUpload)}` : step;
 }

@@ -1,32 +1,36 @@
 import { IconArchive, IconDownload, IconSend, IconShieldCheck } from "@tabler/icons-react";
-import { isInProgress, progressShare } from "#app/_client/snapshot-facts.ts";
+import { computeProgressFraction, isInProgress } from "#app/_client/snapshot-facts.ts";
 import type { Phase, PhaseState } from "#app/_ui/status/phases.tsx";
 import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { formatBytes, formatDuration, formatRate } from "#app/_ui/text/format.ts";
 import type { SnapshotDetail, TakePhase } from "#core/backup/snapshots/contract.ts";
-import { bytesWords, leftWords, stepWords } from "./snapshot-words.ts";
+import {
+  describeSnapshotPhase,
+  describeTransferredBytes,
+  describeTransferTimeLeft,
+} from "./snapshot-words.ts";
 
 /** Waiting comes before the first step. */
 const order: readonly TakePhase[] = ["asking", "streaming", "verifying", "storing", "done"];
 
 /** The steps of a snapshot or an upload with their progress, from the first request to the stored archive. */
 export function takePhases(row: SnapshotDetail): Phase[] {
-  const at = position(row);
-  const stateOf = (step: number): PhaseState => {
+  const at = findCurrentStep(row);
+  const toPhaseState = (step: number): PhaseState => {
     if (step < at.step) return "done";
     return step > at.step ? "wait" : at.state;
   };
   const steps = [
-    askedPhase(row, stateOf(0)),
-    streamPhase(row, stateOf(1)),
-    verifyPhase(row, stateOf(2)),
-    storePhase(stateOf(3)),
+    buildRequestPhase(row, toPhaseState(0)),
+    buildStreamPhase(row, toPhaseState(1)),
+    verifyPhase(row, toPhaseState(2)),
+    buildStorePhase(toPhaseState(3)),
   ];
   return row.mode === "file" ? steps.slice(1) : steps;
 }
 
 /** Which step the row is in, or ended in. */
-function position(row: SnapshotDetail): { step: number; state: PhaseState } {
+function findCurrentStep(row: SnapshotDetail): { step: number; state: PhaseState } {
   if (isInProgress(row))
     return { step: Math.max(0, order.indexOf(row.progress?.phase ?? "asking")), state: "run" };
   switch (row.state) {
@@ -36,12 +40,12 @@ function position(row: SnapshotDetail): { step: number; state: PhaseState } {
     case "corrupt":
       return { step: 2, state: "bad" };
     default:
-      return { step: failedStep(row), state: row.state === "cancelled" ? "warn" : "bad" };
+      return { step: inferFailedStep(row), state: row.state === "cancelled" ? "warn" : "bad" };
   }
 }
 
 /** Derives the step from the failure code, because the row doesn't include it. */
-function failedStep(row: SnapshotDetail): number {
+function inferFailedStep(row: SnapshotDetail): number {
   switch (row.failureCode) {
     case "archive_invalid":
       return 2;
@@ -56,7 +60,7 @@ function failedStep(row: SnapshotDetail): number {
   }
 }
 
-function askedPhase(row: SnapshotDetail, state: PhaseState): Phase {
+function buildRequestPhase(row: SnapshotDetail, state: PhaseState): Phase {
   const line = row.requestLine === null ? null : <span className="mono">{row.requestLine}</span>;
   const who = row.mode === "consistent" ? "the leader" : (row.answeredBy ?? "Consul");
   const answer =
@@ -68,7 +72,7 @@ function askedPhase(row: SnapshotDetail, state: PhaseState): Phase {
     key: "asked",
     what:
       state === "run"
-        ? stepWords(row.progress?.phase ?? "asking", false)
+        ? describeSnapshotPhase(row.progress?.phase ?? "asking", false)
         : state === "done"
           ? "Request sent to Consul"
           : "Request to Consul",
@@ -84,7 +88,7 @@ function askedPhase(row: SnapshotDetail, state: PhaseState): Phase {
   };
 }
 
-function streamPhase(row: SnapshotDetail, state: PhaseState): Phase {
+function buildStreamPhase(row: SnapshotDetail, state: PhaseState): Phase {
   const isUpload = row.mode === "file";
   const what = isUpload ? "Receiving" : "Streaming";
   if (state !== "run" || row.progress === null) {
@@ -92,17 +96,17 @@ function streamPhase(row: SnapshotDetail, state: PhaseState): Phase {
     return { key: "stream", what, state, icon: IconDownload, when: size };
   }
   const { progress } = row;
-  const share = progressShare(progress);
+  const share = computeProgressFraction(progress);
   const pace = [
     progress.bytesPerSecond === null ? "" : formatRate(progress.bytesPerSecond),
-    leftWords(progress),
+    describeTransferTimeLeft(progress),
   ];
   return {
     key: "stream",
     what,
     state,
     icon: IconDownload,
-    when: bytesWords(progress, isUpload),
+    when: describeTransferredBytes(progress, isUpload),
     more: (
       <>
         <div style={{ padding: "8px 0 6px" }}>
@@ -110,14 +114,14 @@ function streamPhase(row: SnapshotDetail, state: PhaseState): Phase {
         </div>
         <div className="row between tn" style={{ flexWrap: "wrap" }}>
           <span>{pace.filter((part) => part !== "").join(", ")}</span>
-          {!isUpload && <span>{estimateWords(progress.bytesExpected)}</span>}
+          {!isUpload && <span>{explainSizeEstimate(progress.bytesExpected)}</span>}
         </div>
       </>
     ),
   };
 }
 
-function estimateWords(bytesExpected: number | null): string {
+function explainSizeEstimate(bytesExpected: number | null): string {
   if (bytesExpected === null)
     return "Consul doesn't send the size, and there is no previous snapshot for an estimate.";
   return "Size estimated from the previous snapshot, because Consul doesn't send it.";
@@ -142,6 +146,6 @@ function verifyPhase(row: SnapshotDetail, state: PhaseState): Phase {
   };
 }
 
-function storePhase(state: PhaseState): Phase {
+function buildStorePhase(state: PhaseState): Phase {
   return { key: "store", what: state === "done" ? "Stored" : "Store", state, icon: IconArchive };
 }

@@ -20,7 +20,7 @@ export const withNothingStored = (reason: string): string =>
   reason.includes("Nothing was stored.") ? reason : `${reason} Nothing was stored.`;
 
 /** After the last byte, Snapkeep may have stored the file although its response was lost. */
-const lostConnection = (isSent: boolean): string =>
+const describeLostConnection = (isSent: boolean): string =>
   `The connection was lost before Snapkeep responded. ${isSent ? "Check the snapshot list to see whether the file was stored." : "Nothing was stored."}`;
 
 /**
@@ -45,7 +45,8 @@ export function sendFile({ url, file, signal, onProgress, onSent }: TransferInpu
       onSent();
     };
     request.onload = () => resolve(readAnswer(request));
-    request.onerror = () => resolve({ kind: "refused", message: lostConnection(isSent), requestId: null });
+    request.onerror = () =>
+      resolve({ kind: "refused", message: describeLostConnection(isSent), requestId: null });
     request.onabort = () => resolve({ kind: "cancelled" });
     signal.addEventListener("abort", () => request.abort(), { once: true });
     if (signal.aborted) resolve({ kind: "cancelled" });
@@ -55,23 +56,23 @@ export function sendFile({ url, file, signal, onProgress, onSent }: TransferInpu
 
 async function readAnswer(request: XMLHttpRequest): Promise<TransferResult> {
   const answer = await parseObject(request.responseText);
-  const text = (key: string): string | null => {
+  const getText = (key: string): string | null => {
     const value = answer[key];
     return typeof value === "string" && value !== "" ? value : null;
   };
-  const id = text("id");
+  const id = getText("id");
   if (request.status === 201 && id !== null) return { kind: "stored", id };
-  const said = text("detail") ?? text("message") ?? text("title");
-  const reason = said === null || text("code") === "outcome_unknown" ? said : withNothingStored(said);
+  const said = getText("detail") ?? getText("message") ?? getText("title");
+  const reason = said === null || getText("code") === "outcome_unknown" ? said : withNothingStored(said);
   return {
     kind: "refused",
-    message: reason ?? proxyWords(request.status),
-    requestId: text("requestId") ?? request.getResponseHeader("x-request-id"),
+    message: reason ?? describeProxyError(request.status),
+    requestId: getText("requestId") ?? request.getResponseHeader("x-request-id"),
   };
 }
 
 /** Snapkeep gives a reason with every error. A response without one comes from a proxy. */
-function proxyWords(status: number): string {
+function describeProxyError(status: number): string {
   if (status === 413)
     return "A proxy in front of Snapkeep rejected the file because it is too large. Nothing was stored. In nginx, increase client_max_body_size.";
   if (status === 504)

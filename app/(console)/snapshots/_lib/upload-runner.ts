@@ -1,12 +1,12 @@
-import { unwrapped } from "#app/_client/action-result.ts";
+import { unwrapAsync } from "#app/_client/action-result.ts";
 import { reportActivity } from "#app/_client/activity.ts";
 import { ApiError, checkSession } from "#app/_client/api.ts";
-import { sessionEnded, stayWhile } from "#app/_client/session-end.ts";
-import { toast } from "#app/_ui/status/toast.ts";
+import { keepPageOpenWhile, sessionEnded } from "#app/_client/session-end.ts";
+import { showToast } from "#app/_ui/status/toast.ts";
 import { beginUpload } from "../actions.ts";
 import { sendFile, type TransferResult, withNothingStored } from "./transfer.ts";
 import {
-  currentUploads,
+  getCurrentUploads,
   isReady,
   isUploadOpen,
   patchUpload,
@@ -21,29 +21,29 @@ let running = false;
 const aborts = new Map<string, AbortController>();
 
 // The sign-in page would end an upload without a word, or hide the result of one that the session didn't outlast.
-stayWhile(() => running || (sessionEnded.get() && currentUploads().length > 0));
+keepPageOpenWhile(() => running || (sessionEnded.get() && getCurrentUploads().length > 0));
 
 /** Removes a file from the list, or cancels its upload. Nothing of it is stored then. */
 export function dropUpload(key: string): void {
   aborts.get(key)?.abort();
-  const item = currentUploads().find((candidate) => candidate.key === key);
+  const item = getCurrentUploads().find((candidate) => candidate.key === key);
   if (item?.phase === "chosen") removeUpload(key);
   else if (item?.phase === "queued") patchUpload(key, { phase: "cancelled" });
 }
 
 /** Sends all selected files one after another: parallel uploads would only share the bandwidth. */
 export function startUploads(facts: UploadFacts, onSettled: () => void): void {
-  for (const item of currentUploads()) {
+  for (const item of getCurrentUploads()) {
     if (isReady(item)) patchUpload(item.key, { phase: "queued" });
   }
-  if (!running) void drain(facts, onSettled);
+  if (!running) void sendQueuedUploads(facts, onSettled);
 }
 
-async function drain(facts: UploadFacts, onSettled: () => void): Promise<void> {
+async function sendQueuedUploads(facts: UploadFacts, onSettled: () => void): Promise<void> {
   running = true;
   window.addEventListener("beforeunload", askFirst);
   for (;;) {
-    const item = currentUploads().find((candidate) => candidate.phase === "queued");
+    const item = getCurrentUploads().find((candidate) => candidate.phase === "queued");
     if (!item) break;
     await sendOne(item, facts);
     onSettled();
@@ -57,8 +57,8 @@ async function sendOne(item: UploadItem, facts: UploadFacts): Promise<void> {
   const abort = new AbortController();
   aborts.set(key, abort);
   patchUpload(key, { phase: "asking" });
-  const ticket = unwrapped(beginUpload({ fileName: file.name, bytes: file.size, ...facts }));
-  const result = await ticket.then(({ url }) => send(item, url, abort.signal), refusal);
+  const ticket = unwrapAsync(beginUpload({ fileName: file.name, bytes: file.size, ...facts }));
+  const result = await ticket.then(({ url }) => send(item, url, abort.signal), toRejectedResult);
   aborts.delete(key);
   switch (result.kind) {
     case "stored":
@@ -81,7 +81,7 @@ async function sayRefused(
   const message = isSignedOut ? `Your session has expired. ${refused.message}` : refused.message;
   patchUpload(key, { phase: "refused", message, requestId: refused.requestId });
   if (!isUploadOpen())
-    toast({ tone: "bad", title: `Could not upload ${file.name}.`, message, autoClose: false });
+    showToast({ tone: "bad", title: `Could not upload ${file.name}.`, message, autoClose: false });
 }
 
 function send({ key, file }: UploadItem, url: string, signal: AbortSignal): Promise<TransferResult> {
@@ -99,7 +99,7 @@ function send({ key, file }: UploadItem, url: string, signal: AbortSignal): Prom
   });
 }
 
-function refusal(error: unknown): TransferResult {
+function toRejectedResult(error: unknown): TransferResult {
   return {
     kind: "refused",
     message: withNothingStored(error instanceof Error ? error.message : String(error)),

@@ -62,7 +62,7 @@ export function closeUpload(): void {
 /** Whether the file is sent when the user starts the upload. */
 export const isReady = ({ phase, message }: UploadItem): boolean => phase === "chosen" && message === null;
 
-function whyNotSent(file: File, folderNames: readonly string[]): string | null {
+function explainUnsendableFile(file: File, folderNames: readonly string[]): string | null {
   if (folderNames.includes(file.name))
     return "This is a folder. Open it and drop its files, or use snapkeep import.";
   return file.size === 0 ? "The file is empty" : null;
@@ -77,7 +77,7 @@ export function addFiles(files: readonly File[], folderNames: readonly string[] 
       phase: "chosen",
       sentBytes: 0,
       bytesPerSecond: null,
-      message: whyNotSent(file, folderNames),
+      message: explainUnsendableFile(file, folderNames),
       requestId: null,
       id: null,
     }),
@@ -86,7 +86,7 @@ export function addFiles(files: readonly File[], folderNames: readonly string[] 
 }
 
 /** Not a hook: for the runner, between two renders. */
-export function currentUploads(): readonly UploadItem[] {
+export function getCurrentUploads(): readonly UploadItem[] {
   return uploads.get().items;
 }
 

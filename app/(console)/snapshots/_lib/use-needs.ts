@@ -1,6 +1,6 @@
 import { useQueries } from "@tanstack/react-query";
 import type { NeededSnapshots } from "#core/monitoring/datacenters/contract.ts";
-import { neededQuery } from "../queries.ts";
+import { neededSnapshotsQuery } from "../queries.ts";
 import { toIdBatches } from "./id-batches.ts";
 
 export type Needs = NeededSnapshots & { isLoading: boolean; hasFailed: boolean };
@@ -8,7 +8,7 @@ export type Needs = NeededSnapshots & { isLoading: boolean; hasFailed: boolean }
 /** Which of these snapshots an open loss or an offer needs now. No earlier answer is reused. */
 export function useNeeds(snapshotIds: readonly string[]): Needs {
   const answers = useQueries({
-    queries: toIdBatches(snapshotIds).map((ids) => ({ ...neededQuery(ids), gcTime: 0 })),
+    queries: toIdBatches(snapshotIds).map((ids) => ({ ...neededSnapshotsQuery(ids), gcTime: 0 })),
   });
   return {
     rows: answers.flatMap(({ data }) => data?.rows ?? []),

@@ -1,11 +1,11 @@
 "use client";
 
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { unwrapped } from "#app/_client/action-result.ts";
+import { unwrapAsync } from "#app/_client/action-result.ts";
 import { startDownload } from "#app/_client/start-download.ts";
 import { sayFailed } from "#app/_ui/status/say-failed.ts";
-import { toast } from "#app/_ui/status/toast.ts";
-import { exactName } from "#app/_ui/text/snapshot-name.ts";
+import { showToast } from "#app/_ui/status/toast.ts";
+import { formatExactSnapshotName } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { createDownloadTicket, pinSnapshot } from "../actions.ts";
@@ -15,7 +15,7 @@ type Target = Pick<SnapshotRow, "id" | "clusterName" | "datacenter" | "takenAt">
 /** Requests a ticket and then starts a normal browser download. */
 export function useDownload() {
   return useMutation({
-    mutationFn: (row: Target) => unwrapped(createDownloadTicket({ id: row.id })),
+    mutationFn: (row: Target) => unwrapAsync(createDownloadTicket({ id: row.id })),
     onSuccess: startDownload,
     onError: sayFailed("Could not start the download"),
   });
@@ -28,12 +28,12 @@ export function usePin() {
   const times = useTimes();
   const client = useQueryClient();
   const mutation = useMutation({
-    mutationFn: ({ row, pinned }: PinInput) => unwrapped(pinSnapshot({ id: row.id, pinned })),
+    mutationFn: ({ row, pinned }: PinInput) => unwrapAsync(pinSnapshot({ id: row.id, pinned })),
     onSuccess: (_done, { row, pinned, undo }) => {
       void client.invalidateQueries({ queryKey: ["snapshots"] });
-      const title = `${pinned ? "Pinned" : "Unpinned"} ${exactName(row, times)}`;
+      const title = `${pinned ? "Pinned" : "Unpinned"} ${formatExactSnapshotName(row, times)}`;
       const onUndo = () => mutation.mutate({ row, pinned: !pinned, undo: true });
-      toast({
+      showToast({
         tone: "good",
         id: `pin-${row.id}`,
         title,

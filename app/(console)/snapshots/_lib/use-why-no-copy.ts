@@ -1,16 +1,16 @@
 import { useQuery } from "@tanstack/react-query";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { whyNotRestorable } from "#app/_client/snapshot-facts.ts";
-import { useCanIn } from "#app/_client/viewer.tsx";
+import { explainNotRestorable } from "#app/_client/snapshot-facts.ts";
+import { useScopePermissionCheck } from "#app/_client/viewer.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 
 /** Why the snapshot can't be copied into another datacenter; null if it can. */
 export function useWhyNoCopy(row: SnapshotRow): string | null {
-  const canRestoreIn = useCanIn("restore.run");
+  const canRestoreIn = useScopePermissionCheck("restore.run");
   const datacenters = useQuery(datacentersQuery).data?.datacenters;
   const hasTarget = datacenters?.some((dc) => toScopeKey(dc) !== toScopeKey(row) && canRestoreIn(dc)) ?? true;
   return (
-    whyNotRestorable(row) ?? (hasTarget ? null : "Snapkeep has no other datacenter that you can restore")
+    explainNotRestorable(row) ?? (hasTarget ? null : "Snapkeep has no other datacenter that you can restore")
   );
 }

@@ -1,10 +1,10 @@
-import { answer, json } from "#app/_server/route.ts";
+import { createJsonResponse, handleApiRequest } from "#app/_server/route.ts";
 import { noteActivity, requireCaller } from "#app/_server/session.ts";
 
 export const GET = () =>
-  answer(async (context) => {
+  handleApiRequest(async (context) => {
     const caller = await requireCaller();
     await noteActivity(caller);
     const { userId, name, role } = caller;
-    return json({ userId, name, role }, 200, context);
+    return createJsonResponse({ userId, name, role }, 200, context);
   });

@@ -1,10 +1,10 @@
 import { headers } from "next/headers";
-import { answer, readBody } from "#app/_server/route.ts";
+import { handleApiRequest, readBody } from "#app/_server/route.ts";
 import { getRuntime } from "#app/_server/runtime.ts";
-import { signedInResponse } from "#app/_server/session.ts";
+import { createSignInResponse } from "#app/_server/session.ts";
 
 export const POST = (request: Request) =>
-  answer(async (context) => {
+  handleApiRequest(async (context) => {
     const body = await readBody(request);
     const input = {
       setupToken: String(body.setupToken ?? ""),
@@ -16,5 +16,5 @@ export const POST = (request: Request) =>
       new Headers(await headers()),
       context,
     );
-    return signedInResponse(signedIn, context);
+    return createSignInResponse(signedIn, context);
   });

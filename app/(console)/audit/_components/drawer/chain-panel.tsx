@@ -7,7 +7,7 @@ import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import type { AuditEntryDetail, ChainReport } from "#core/platform/audit/contract.ts";
-import { digestEnds } from "../../_lib/digest.ts";
+import { abbreviateHash } from "../../_lib/digest.ts";
 import { chainQuery } from "../../queries.ts";
 import { EntryLink } from "../entry-link.tsx";
 import css from "./entry-drawer.module.css";
@@ -24,7 +24,7 @@ export function ChainPanel({ detail, onOpen }: Props) {
         as="h3"
         actions={<Verdict report={chain.data?.report ?? undefined} entry={detail.entry} />}
       />
-      <Facts className={css.facts ?? ""} facts={factsOf(detail, onOpen)} />
+      <Facts className={css.facts ?? ""} facts={toChainFacts(detail, onOpen)} />
     </Panel>
   );
 }
@@ -41,7 +41,7 @@ function Verdict({ report, entry }: { report: ChainReport | undefined; entry: nu
   return <span className="t3 fs12">not verified yet</span>;
 }
 
-function factsOf(detail: AuditEntryDetail, onOpen: (entry: number) => void): Fact[] {
+function toChainFacts(detail: AuditEntryDetail, onOpen: (entry: number) => void): Fact[] {
   const { entry, previousHash, hash, nextHash, neighbours } = detail;
   const isFirst = entry === 1;
   return [
@@ -87,7 +87,7 @@ function Digest({ digest, label, quiet = false }: { digest: string | null; label
   return (
     <span className={css.id}>
       <span className={quiet ? "mono t2" : "mono"} title={digest}>
-        {digestEnds(digest)}
+        {abbreviateHash(digest)}
       </span>
       <CopyButton text={digest} label={label} />
     </span>

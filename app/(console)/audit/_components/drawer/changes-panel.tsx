@@ -26,16 +26,16 @@ export function ChangesPanel({ changes }: { changes: NonNullable<AuditEntryDetai
         as="h3"
         actions={
           <>
-            <span className="t3 fs12">{headWords(changes, changed)}</span>
+            <span className="t3 fs12">{describeChangedFields(changes, changed)}</span>
             <fieldset className={diff.switch} aria-label="Diff view">
-              {views.map((one) => (
+              {views.map((option) => (
                 <button
-                  key={one.view}
+                  key={option.view}
                   type="button"
-                  aria-pressed={one.view === view}
-                  onClick={() => setView(one.view)}
+                  aria-pressed={option.view === view}
+                  onClick={() => setView(option.view)}
                 >
-                  {one.label}
+                  {option.label}
                 </button>
               ))}
             </fieldset>
@@ -53,7 +53,10 @@ export function ChangesPanel({ changes }: { changes: NonNullable<AuditEntryDetai
   );
 }
 
-function headWords({ before, after }: NonNullable<AuditEntryDetail["changes"]>, changed: number): string {
+function describeChangedFields(
+  { before, after }: NonNullable<AuditEntryDetail["changes"]>,
+  changed: number,
+): string {
   const fields = pluralize(changed, "field");
   if (before === null) return `new, ${fields}`;
   return after === null ? `deleted, ${fields}` : fields;

@@ -14,7 +14,7 @@ type Props = { detail: AuditEntryDetail; onFilter: AuditUrl["change"] };
 export function DrawerFooter({ detail, onFilter }: Props) {
   return (
     <footer className={css.footer}>
-      <CopyAction label="Copy link" icon={IconLink} text={() => linkTo(detail.entry)} />
+      <CopyAction label="Copy link" icon={IconLink} text={() => buildEntryUrl(detail.entry)} />
       <CopyAction label="Copy JSON" icon={IconCopy} text={() => JSON.stringify(asWritten(detail), null, 2)} />
       <span className="grow" />
       <Button
@@ -27,7 +27,7 @@ export function DrawerFooter({ detail, onFilter }: Props) {
   );
 }
 
-const linkTo = (entry: number): string => `${window.location.origin}/audit?entry=${entry}`;
+const buildEntryUrl = (entry: number): string => `${window.location.origin}/audit?entry=${entry}`;
 
 /** The entry itself with its hash, without neighboring entries. */
 function asWritten({ correlated: _rows, neighbours: _beside, nextHash: _next, ...row }: AuditEntryDetail) {

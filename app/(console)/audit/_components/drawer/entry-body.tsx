@@ -8,13 +8,13 @@ import { Panel } from "#app/_ui/layout/panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { formatActor } from "#app/_ui/text/actor-name.ts";
-import { inSentence } from "#app/_ui/text/format.ts";
+import { toMidSentenceCase } from "#app/_ui/text/format.ts";
 import { Ago, useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { AuditEntryDetail } from "#core/platform/audit/contract.ts";
 import { formatAuditEdit } from "#core/platform/audit/names.ts";
-import { clientWords } from "../../_lib/client-words.ts";
-import { initialsOf } from "../../_lib/initials.ts";
+import { describeAuditClient } from "../../_lib/client-words.ts";
+import { toActorInitials } from "../../_lib/initials.ts";
 import { Reason, Sentence, SentSecrets } from "../sentence.tsx";
 import { ChainPanel } from "./chain-panel.tsx";
 import css from "./entry-drawer.module.css";
@@ -31,7 +31,7 @@ export function EntryBody({ detail, onOpen }: Props) {
     <>
       <Headline detail={detail} />
       <Panel aria-label="Details">
-        <Facts className={css.facts ?? ""} facts={factsOf(detail)} />
+        <Facts className={css.facts ?? ""} facts={toEntryFacts(detail)} />
       </Panel>
       {detail.changes !== null && (
         <Suspense
@@ -56,14 +56,14 @@ function Headline({ detail }: { detail: AuditEntryDetail }) {
   return (
     <div className={css.sentence}>
       <span className={css.avatar} aria-hidden>
-        {initialsOf(formatActor(detail.actorName, detail.actorKind))}
+        {toActorInitials(formatActor(detail.actorName, detail.actorKind))}
       </span>
       <div className="grow">
         <div className={css.words}>
           <Sentence entry={detail} />
         </div>
         <div className="t3 fs12">
-          <time dateTime={detail.at}>{exactTime(detail.at, times)}</time>,{" "}
+          <time dateTime={detail.at}>{formatTimeWithMs(detail.at, times)}</time>,{" "}
           <Ago at={detail.at} suffix=" ago" />
         </div>
       </div>
@@ -73,12 +73,12 @@ function Headline({ detail }: { detail: AuditEntryDetail }) {
 }
 
 /** `Thu 23 Jul 02:58:13.204 CEST` */
-function exactTime(at: string, times: Times): string {
+function formatTimeWithMs(at: string, times: Times): string {
   const ms = String(new Date(at).getUTCMilliseconds()).padStart(3, "0");
   return times.title(at).replace(/:\d\d:\d\d/, `$&.${ms}`);
 }
 
-function factsOf(detail: AuditEntryDetail): Fact[] {
+function toEntryFacts(detail: AuditEntryDetail): Fact[] {
   const { actorKind, role, signedInWith, address, detail: words, reason, datacenter } = detail;
   const facts: (Fact | false)[] = [
     reason !== null && { label: "Reason", value: <Reason entry={detail} /> },
@@ -95,10 +95,13 @@ function factsOf(detail: AuditEntryDetail): Fact[] {
     { label: "Role", value: actorKind === "token" ? `${role} (API token)` : role },
     signedInWith !== null && { label: "Signed in with", value: signedInWith },
     { label: "IP", value: <span className="mono">{address}</span> },
-    { label: "Client", value: <span title={detail.userAgent ?? undefined}>{clientWords(detail)}</span> },
+    {
+      label: "Client",
+      value: <span title={detail.userAgent ?? undefined}>{describeAuditClient(detail)}</span>,
+    },
     detail.cluster !== null && { label: "Cluster", value: detail.cluster.name },
     datacenter !== null && { label: "Datacenter", value: datacenter },
-    ...idFacts(detail),
+    ...toIdFacts(detail),
     { label: "Request ID", value: <Id text={detail.requestId} label="Copy request ID" /> },
     { label: "Correlation ID", value: <Id text={detail.correlationId} label="Copy correlation ID" /> },
     detail.reallyOf !== null && {
@@ -117,16 +120,16 @@ function factsOf(detail: AuditEntryDetail): Fact[] {
 }
 
 /** The IDs behind the names. A snapshot's ID is a link, except in the entry of its deletion. */
-function idFacts({ targetId, snapshotId, action, outcome }: AuditEntryDetail): Fact[] {
+function toIdFacts({ targetId, snapshotId, action, outcome }: AuditEntryDetail): Fact[] {
   const isDeleted = action === "snapshot.delete" && outcome === "ok";
-  const named = [
+  const labelledIds = [
     { label: "Target ID", id: targetId },
     { label: "Snapshot", id: snapshotId },
   ];
-  return named.flatMap(({ label, id }) => {
+  return labelledIds.flatMap(({ label, id }) => {
     if (id === null) return [];
     if (isDeleted || !id.startsWith("s-"))
-      return [{ label, value: <Id text={id} label={`Copy ${inSentence(label)}`} /> }];
+      return [{ label, value: <Id text={id} label={`Copy ${toMidSentenceCase(label)}`} /> }];
     return [
       {
         label,

@@ -50,7 +50,7 @@ export function EntryDrawer({ entry, page, url, wide }: Props) {
             {query.data !== undefined && <span className="mono t2">{query.data.action}</span>}
           </Drawer.Title>
           <span className="grow" />
-          <span className="t3 fs12 tn nowrap">{positionWords(page, entry)}</span>
+          <span className="t3 fs12 tn nowrap">{describeEntryPosition(page, entry)}</span>
           <Step label="Newer entry ([)" onClick={goNewer} icon={<IconChevronLeft aria-hidden />} />
           <Step label="Older entry (])" onClick={goOlder} icon={<IconChevronRight aria-hidden />} />
           <Drawer.CloseButton aria-label="Close" />
@@ -94,7 +94,7 @@ function Step({ label, onClick, icon }: StepProps) {
 }
 
 /** `4 of 312`, if the entry is in the list. */
-function positionWords(page: AuditPage | undefined, entry: number): string {
+function describeEntryPosition(page: AuditPage | undefined, entry: number): string {
   const index = page?.rows.findIndex((row) => row.entry === entry) ?? -1;
   if (page === undefined || index === -1 || !page.totalIsExact) return "";
   return `${formatNumber(page.offset + index + 1)} of ${formatNumber(page.total)}`;

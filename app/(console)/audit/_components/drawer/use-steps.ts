@@ -2,7 +2,7 @@
 
 import { useQueryClient } from "@tanstack/react-query";
 import type { AuditEntryDetail, AuditPage } from "#core/platform/audit/contract.ts";
-import { type EntryStep, stepFrom } from "../../_lib/pages.ts";
+import { type EntryStep, findAdjacentEntry } from "../../_lib/pages.ts";
 import { auditListQuery } from "../../queries.ts";
 import type { AuditUrl } from "../use-audit-url.ts";
 
@@ -18,7 +18,10 @@ type Go = (() => void) | null;
 export function useSteps({ page, entry, neighbours, url }: Input): { goNewer: Go; goOlder: Go } {
   const client = useQueryClient();
 
-  async function turn({ cursor, take }: Extract<EntryStep, { take: string }>): Promise<void> {
+  async function openEntryOnAdjacentPage({
+    cursor,
+    take,
+  }: Extract<EntryStep, { take: string }>): Promise<void> {
     const { before: _before, newer: _newer, ...input } = url.input;
     const next = await client.fetchQuery(auditListQuery({ ...input, ...cursor }));
     const row = take === "first" ? next.rows[0] : next.rows.at(-1);
@@ -30,12 +33,12 @@ export function useSteps({ page, entry, neighbours, url }: Input): { goNewer: Go
     return () => {
       if ("entry" in step) url.open(step.entry);
       // If the page can't be loaded, the list shows the error.
-      else turn(step).catch(() => undefined);
+      else openEntryOnAdjacentPage(step).catch(() => undefined);
     };
   }
 
   return {
-    goNewer: go(stepFrom(page, entry, -1, neighbours)),
-    goOlder: go(stepFrom(page, entry, 1, neighbours)),
+    goNewer: go(findAdjacentEntry(page, entry, -1, neighbours)),
+    goOlder: go(findAdjacentEntry(page, entry, 1, neighbours)),
   };
 }

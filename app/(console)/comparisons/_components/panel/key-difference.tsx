@@ -1,22 +1,22 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
-import { unwrapped } from "#app/_client/action-result.ts";
+import { unwrapAsync } from "#app/_client/action-result.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { TextDiffView } from "#app/_ui/values/text-diff.tsx";
 import { ValueView } from "#app/_ui/values/value-view.tsx";
 import type { Comparison, ValueDifference } from "#core/inspect/comparisons/contract.ts";
-import { type Columns, entryNotes } from "../../_lib/value-words.ts";
+import { type Columns, describeLockChanges } from "../../_lib/value-words.ts";
 import { revealDifference } from "../../actions.ts";
-import { valueQuery } from "../../queries.ts";
+import { valueDifferenceQuery } from "../../queries.ts";
 import css from "./panel.module.css";
 
 type Props = { comparison: Comparison; keyId: string; name: string; columns: Columns; view: TextDiffView };
 
 /** Reads a key on both sides, which the audit log records. */
 export function KeyDifference({ comparison: { id, a, b }, keyId, name, columns, view }: Props) {
-  const { data, error } = useQuery(valueQuery(id, keyId));
+  const { data, error } = useQuery(valueDifferenceQuery(id, keyId));
   if (data === undefined) {
     if (error === null) return <SkeletonList rows={3} height={28} />;
     return (
@@ -28,7 +28,11 @@ export function KeyDifference({ comparison: { id, a, b }, keyId, name, columns, 
   const arrange = (values: ValueDifference): ValueDifference =>
     columns.isSwapped ? { ...values, before: values.after, after: values.before } : values;
   const values = arrange(data);
-  const notes = entryNotes(values.before?.entry ?? null, values.after?.entry ?? null, columns.phrases);
+  const notes = describeLockChanges(
+    values.before?.entry ?? null,
+    values.after?.entry ?? null,
+    columns.phrases,
+  );
   return (
     <>
       {notes.length > 0 && <p className={css.caption}>{notes.join(" ")}</p>}
@@ -39,7 +43,7 @@ export function KeyDifference({ comparison: { id, a, b }, keyId, name, columns, 
         headings={columns.headings}
         absent={["Doesn't exist", "Doesn't exist"]}
         scopes={[a, b]}
-        onReveal={async (reason) => arrange(await unwrapped(revealDifference({ id, keyId, reason })))}
+        onReveal={async (reason) => arrange(await unwrapAsync(revealDifference({ id, keyId, reason })))}
       />
     </>
   );

@@ -5,7 +5,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { countChosen, countShownChosen } from "../../_lib/difference-choice.ts";
 import { countRows } from "../../_lib/entries.ts";
-import { churnText, rewrittenWords } from "../../_lib/kinds.ts";
+import { churnText, describeRewrittenKeys } from "../../_lib/kinds.ts";
 import type { ChangeParams } from "../../_lib/params.ts";
 import type { Differences } from "../use-differences.ts";
 import type { Restore } from "../use-restore.ts";
@@ -35,7 +35,7 @@ export function ListFooter({
     selected === 0
       ? "Select what to restore"
       : `${formatNumber(selected)} of ${formatNumber(outline.total)} selected`;
-  const explanation = `${churnText} ${rewrittenWords(comparison.summary?.kinds ?? [])}`;
+  const explanation = `${churnText} ${describeRewrittenKeys(comparison.summary?.kinds ?? [])}`;
   return (
     <div className={css.footer}>
       <p className={css.summary} role="status">

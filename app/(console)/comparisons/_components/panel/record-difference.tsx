@@ -5,7 +5,7 @@ import { lazy, Suspense, useMemo } from "react";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { Columns } from "../../_lib/value-words.ts";
-import { recordQuery } from "../../queries.ts";
+import { recordDifferenceQuery } from "../../queries.ts";
 import css from "./panel.module.css";
 
 const FieldChanges = lazy(() =>
@@ -20,7 +20,9 @@ type Props = {
 
 /** Loads the different fields of a record. */
 export function RecordDifference({ comparisonId, record, columns: { isSwapped, headings } }: Props) {
-  const { data, error } = useQuery(recordQuery(comparisonId, record.kind, record.id, record.identityNow));
+  const { data, error } = useQuery(
+    recordDifferenceQuery(comparisonId, record.kind, record.id, record.identityNow),
+  );
   const fields = useMemo(
     () =>
       data?.fields.map((field) =>

@@ -11,7 +11,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { formatKindTitle } from "#core/engine/archive/names.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import { changeTitles } from "../../_lib/difference-words.ts";
-import { differing } from "../../_lib/kinds.ts";
+import { sumDifferences } from "../../_lib/kinds.ts";
 import {
   type ChangeParams,
   type CompareParams,
@@ -33,7 +33,7 @@ export function Toolbar({
   const { outline, comparison, input } = differences;
   const kinds = outline?.kinds ?? [];
   const identical =
-    comparison.summary?.kinds.filter((counts) => differing(counts) + counts.churn === 0) ?? [];
+    comparison.summary?.kinds.filter((counts) => sumDifferences(counts) + counts.churn === 0) ?? [];
   const all = { kind: undefined, title: "All", count: kinds.reduce((sum, { count }) => sum + count, 0) };
   return (
     <div className={params.key === null ? css.toolbar : `${css.toolbar} from-768`}>

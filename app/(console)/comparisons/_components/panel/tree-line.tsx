@@ -11,10 +11,10 @@ import {
 } from "@tabler/icons-react";
 import { useEffect, useRef } from "react";
 import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
-import { errorText } from "#app/_ui/status/error-panel.tsx";
+import { getErrorMessage } from "#app/_ui/status/error-panel.tsx";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { keyWords } from "#app/_ui/values/key-name.tsx";
+import { formatKeyName } from "#app/_ui/values/key-name.tsx";
 import { VisibleText } from "#app/_ui/values/visible-text.tsx";
 import { getRecordKindLabels } from "#core/engine/archive/names.ts";
 import { describeFolder, describeRow } from "../../_lib/difference-words.ts";
@@ -41,9 +41,9 @@ function describeEntry(entry: Entry): { name: string; summary: string } | null {
     case "section":
       return { name: entry.section.title, summary: formatNumber(countRows(entry.section.folders)) };
     case "folder":
-      return { name: keyWords(entry.folder.title), summary: describeFolder(entry.folder) };
+      return { name: formatKeyName(entry.folder.title), summary: describeFolder(entry.folder) };
     case "row":
-      return { name: keyWords(entry.row.label), summary: describeRow(entry.row, entry.folder) };
+      return { name: formatKeyName(entry.row.label), summary: describeRow(entry.row, entry.folder) };
     case "more":
       return null;
     default:
@@ -177,10 +177,10 @@ function RowName({ entry: { row, folder, isNested } }: { entry: Extract<Entry, {
 
 /** If there isn't enough room, the folder is cut before the name. */
 function Path({ text, whole = text, isPlain = false }: { text: string; whole?: string; isPlain?: boolean }) {
-  const shown = keyWords(text);
+  const shown = formatKeyName(text);
   const nameStart = shown.lastIndexOf("/", shown.length - 2) + 1;
   return (
-    <bdi className={`mono ${css.path}`} dir="ltr" title={keyWords(whole, 1_000)}>
+    <bdi className={`mono ${css.path}`} dir="ltr" title={formatKeyName(whole, 1_000)}>
       {nameStart > 0 && (
         <span className={`t3 trunc ${css.folderPart}`}>
           <VisibleText text={shown.slice(0, nameStart)} />
@@ -200,7 +200,7 @@ function More({ entry: { folder, from }, list }: { entry: Extract<Entry, { type:
     return (
       <>
         <IconRefresh size={14} aria-hidden />
-        <span className="c-bad fs12 trunc">Retry: {errorText(list.error)}</span>
+        <span className="c-bad fs12 trunc">Retry: {getErrorMessage(list.error)}</span>
       </>
     );
   }

@@ -2,7 +2,7 @@
 
 import { IconArrowBackUp, IconHistory } from "@tabler/icons-react";
 import { useEffect, useState } from "react";
-import { timelineHref } from "#app/_client/datacenter-url.ts";
+import { buildTimelineHref } from "#app/_client/datacenter-url.ts";
 import { useCanAll } from "#app/_client/use-can-all.ts";
 import { useStored } from "#app/_client/use-stored.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
@@ -17,7 +17,7 @@ import { KeyName } from "#app/_ui/values/key-name.tsx";
 import type { TextDiffView } from "#app/_ui/values/text-diff.tsx";
 import { TextDiffSwitch } from "#app/_ui/values/text-diff-switch.tsx";
 import type { Entry } from "../../_lib/entries.ts";
-import { restoreTargetOf } from "../../_lib/live-datacenter.ts";
+import { getDefaultRestoreTarget } from "../../_lib/live-datacenter.ts";
 import { describeBoth, describeColumns } from "../../_lib/value-words.ts";
 import type { Differences } from "../use-differences.ts";
 import type { Restore } from "../use-restore.ts";
@@ -53,7 +53,7 @@ export function ValuePane({
   const row = entry?.row;
   const isKey = address.kind === "kv";
   const name = row?.label ?? (isKey ? decodeKeyId(address.id) : address.id);
-  const dc = restoreTargetOf(comparison);
+  const dc = getDefaultRestoreTarget(comparison);
   // The rows of a preflight's comparison also go from the snapshot to now, but now is on the left.
   const isLaterFirst = isForRestore || comparison.a.snapshotId === null;
   const sides = (isLaterFirst ? [row?.after, row?.before] : [row?.before, row?.after]).map(
@@ -83,7 +83,7 @@ export function ValuePane({
             permission="snapshot.read"
             scopes={[dc]}
             leftSection={<IconHistory aria-hidden />}
-            href={timelineHref(dc, { key: name })}
+            href={buildTimelineHref(dc, { key: name })}
           >
             History
           </GuardedButton>

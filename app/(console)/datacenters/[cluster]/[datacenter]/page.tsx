@@ -5,7 +5,7 @@ import { readUrl, type Search } from "#app/_server/read-url.ts";
 import { getRuntime } from "#app/_server/runtime.ts";
 import { approvalsQuery } from "#app/(console)/schedules/index.ts";
 import { DatacenterView } from "../../_components/datacenter-view.tsx";
-import { datacenterQueries, listLiveKeyQueries } from "../../page-queries.ts";
+import { listLiveKeyQueries, loadDatacenterQueries } from "../../page-queries.ts";
 
 export const metadata: Metadata = { title: "Datacenter" };
 
@@ -16,7 +16,7 @@ export default async function DatacenterPage(props: Props) {
   const dc = { clusterId: decodeURIComponent(cluster), datacenter: decodeURIComponent(datacenter) };
   const url = await readUrl(datacenterParams, props);
   return (
-    <Prefetch queries={[approvalsQuery, datacenterQueries(dc, url), listLiveKeyQueries(dc, url)]}>
+    <Prefetch queries={[approvalsQuery, loadDatacenterQueries(dc, url), listLiveKeyQueries(dc, url)]}>
       <DatacenterView key={`${cluster}/${datacenter}`} dc={dc} demo={getRuntime().demo} />
     </Prefetch>
   );

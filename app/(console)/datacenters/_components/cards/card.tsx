@@ -1,7 +1,7 @@
 "use client";
 
 import { IconChevronRight } from "@tabler/icons-react";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
@@ -32,7 +32,7 @@ type Props = {
 export function Card({ row, card, href, lines }: Props) {
   const dc = { clusterId: row.clusterId, datacenter: row.datacenter };
   const { verdict, facts } = card ?? row;
-  const label = datacenterLabel(row);
+  const label = formatDatacenterLabel(row);
   const otherLines = lines.filter((line) => !isInStatus(verdict.kind, line));
   // A safeguard can be missing for months, and a loss has to stand out among such cards.
   const fill = verdict.kind === "gap" ? undefined : verdict.tone;

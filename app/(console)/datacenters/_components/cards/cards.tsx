@@ -1,8 +1,8 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
-import { datacenterParams, timelineHref } from "#app/_client/datacenter-url.ts";
-import { panelError } from "#app/_client/staleness.ts";
+import { buildTimelineHref, datacenterParams } from "#app/_client/datacenter-url.ts";
+import { pickPanelError } from "#app/_client/staleness.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
@@ -14,7 +14,7 @@ import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
 import { cardsQuery } from "../../queries.ts";
 import { Approvals } from "../approvals.tsx";
 import { AlertGroups } from "../fleet/alert-groups.tsx";
-import { isShared, linesByDatacenter } from "../fleet/alert-lines.ts";
+import { groupLinesByDatacenter, isShared } from "../fleet/alert-lines.ts";
 import { KeyNote } from "../fleet/key-note.tsx";
 import { SilencedLink } from "../fleet/silenced-link.tsx";
 import { LateTryIt } from "../late-try-it.tsx";
@@ -25,9 +25,9 @@ import css from "./cards.module.css";
 export function Cards({ list, demo }: { list: VerdictList; demo: string | null }) {
   const [{ key, since }] = useUrlState(datacenterParams);
   const cards = useQuery(cardsQuery(useTimes().timeZone));
-  const error = panelError(cards);
+  const error = pickPanelError(cards);
   const shared = list.groups.filter(isShared);
-  const lines = linesByDatacenter(list.groups);
+  const lines = groupLinesByDatacenter(list.groups);
   return (
     <>
       <PageHead
@@ -47,7 +47,7 @@ export function Cards({ list, demo }: { list: VerdictList; demo: string | null }
               key={toScopeKey(row)}
               row={row}
               card={cards.data?.datacenters?.find((card) => toScopeKey(card) === toScopeKey(row))}
-              href={timelineHref(row, { key, since })}
+              href={buildTimelineHref(row, { key, since })}
               lines={lines.get(toScopeKey(row)) ?? []}
             />
           ))}

@@ -1,7 +1,7 @@
 import { Link } from "#app/_ui/controls/link.tsx";
 import { unknownText } from "#app/_ui/text/format.ts";
 import { Ago } from "#app/_ui/text/time.tsx";
-import { contactOf, leaderOf } from "#app/(console)/snapshots/index.ts";
+import { renderSnapshotLeader, renderSnapshotStaleness } from "#app/(console)/snapshots/index.ts";
 import type { Week } from "#core/monitoring/datacenters/contract.ts";
 import css from "./cards.module.css";
 
@@ -20,9 +20,9 @@ export function LatestFacts({ snapshot }: { snapshot: Week["latest"] }) {
         )}
       </dd>
       <dt>Staleness</dt>
-      <dd>{(snapshot && contactOf(snapshot)) ?? unknownText}</dd>
+      <dd>{(snapshot && renderSnapshotStaleness(snapshot)) ?? unknownText}</dd>
       <dt>Leader at the time</dt>
-      <dd>{(snapshot && leaderOf(snapshot)) ?? unknownText}</dd>
+      <dd>{(snapshot && renderSnapshotLeader(snapshot)) ?? unknownText}</dd>
     </dl>
   );
 }

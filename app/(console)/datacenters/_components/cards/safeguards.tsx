@@ -12,14 +12,14 @@ export function Safeguards({ facts }: Pick<FleetRow, "facts">) {
       {facts.map((fact) => (
         <li key={fact.name} data-state={fact.state}>
           {fact.state === "gap" && <StateIcon state="warning" size={12} />}
-          <span>{wordsOf(fact)}</span>
+          <span>{renderSafeguardText(fact)}</span>
         </li>
       ))}
     </ul>
   );
 }
 
-function wordsOf({ name, state, title, short, at }: FleetRow["facts"][number]): ReactNode {
+function renderSafeguardText({ name, state, title, short, at }: FleetRow["facts"][number]): ReactNode {
   if (state === "not_needed") return `${factLabels[name]} not needed`;
   if (state === "ok" && name === "schedule") return `Schedule: ${short.toLowerCase()}`;
   if (state === "ok" && name === "drill")

@@ -4,7 +4,7 @@ import { weekdays } from "#app/_ui/text/times.ts";
 import type { Week } from "#core/monitoring/datacenters/contract.ts";
 import { daysPerWeek } from "#core/monitoring/datacenters/names.ts";
 import css from "./cards.module.css";
-import { blockWords, outcomeOf, weekWords } from "./week-words.ts";
+import { describeWeek, describeWeekBlock, findWorstOutcome } from "./week-words.ts";
 
 /** How the snapshots of the last seven days went. */
 export function WeekStrip({ week: { blocks, blocksPerDay }, label }: { week: Week; label: string }) {
@@ -12,15 +12,15 @@ export function WeekStrip({ week: { blocks, blocksPerDay }, label }: { week: Wee
   const cells = blocks.map((block) => ({
     key: block.from,
     at: block.from,
-    outcome: outcomeOf(block),
-    text: `to ${times.minute(block.until).replace("00:00", "24:00")}: ${blockWords(block)}`,
+    outcome: findWorstOutcome(block),
+    text: `to ${times.minute(block.until).replace("00:00", "24:00")}: ${describeWeekBlock(block)}`,
   }));
-  const dayName = (at: string) =>
+  const formatDayName = (at: string) =>
     times.dayKey(at) === times.dayKey(times.now) ? "Today" : weekdays[new Date(times.dayKey(at)).getUTCDay()];
   return (
     <div className={css.week}>
       <p>
-        Last {daysPerWeek} days <span className="t2">{weekWords(blocks)}</span>
+        Last {daysPerWeek} days <span className="t2">{describeWeek(blocks)}</span>
       </p>
       <OutcomeStrip
         cells={cells}
@@ -31,7 +31,7 @@ export function WeekStrip({ week: { blocks, blocksPerDay }, label }: { week: Wee
         {blocks
           .filter((_, index) => index % blocksPerDay === 0)
           .map(({ from }) => (
-            <span key={from}>{dayName(from)}</span>
+            <span key={from}>{formatDayName(from)}</span>
           ))}
       </div>
     </div>

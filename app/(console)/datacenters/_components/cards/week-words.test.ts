@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { WeekBlock } from "#core/monitoring/datacenters/contract.ts";
-import { outcomeOf, weekWords } from "./week-words.ts";
+import { describeWeek, findWorstOutcome } from "./week-words.ts";
 
 const fine: WeekBlock = { from: "", until: "", good: "stored", stale: 0, failed: 0, damaged: 0, missed: 0 };
 
@@ -14,5 +14,5 @@ it.each<[Partial<WeekBlock>, string, string]>([
   [{ good: "deleted", damaged: 1 }, "failed", "2 damaged"],
 ])("a block with %j looks %s, and two of them read as: %s", (change, outcome, words) => {
   const block = { ...fine, ...change };
-  expect([outcomeOf(block), weekWords([block, block])]).toEqual([outcome, words]);
+  expect([findWorstOutcome(block), describeWeek([block, block])]).toEqual([outcome, words]);
 });

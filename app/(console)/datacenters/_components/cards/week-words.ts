@@ -17,23 +17,23 @@ const goodWords: Record<WeekBlock["good"], string> = {
 };
 
 /** The worst that happened. A snapshot that was deleted later still went well. */
-export function outcomeOf(block: WeekBlock): DayOutcome {
+export function findWorstOutcome(block: WeekBlock): DayOutcome {
   const worst = weekTroubles.find((name) => block[name] > 0);
   if (worst !== undefined) return outcomes[worst];
   return block.good === "none" ? "none" : "good";
 }
 
-const troubleWords = (blocks: readonly WeekBlock[]): string[] =>
+const describeTroubles = (blocks: readonly WeekBlock[]): string[] =>
   weekTroubles.flatMap((name) => {
     const count = blocks.reduce((sum, block) => sum + block[name], 0);
     return count === 0 ? [] : [`${formatCount(count)} ${name}`];
   });
 
-export const blockWords = (block: WeekBlock): string =>
-  [goodWords[block.good], ...troubleWords([block])].join(", ");
+export const describeWeekBlock = (block: WeekBlock): string =>
+  [goodWords[block.good], ...describeTroubles([block])].join(", ");
 
-export function weekWords(blocks: readonly WeekBlock[]): string {
-  const troubles = troubleWords(blocks);
+export function describeWeek(blocks: readonly WeekBlock[]): string {
+  const troubles = describeTroubles(blocks);
   if (troubles.length > 0) return troubles.join(", ");
   return blocks.some(({ good }) => good !== "none") ? "None stale or failed" : "No snapshots";
 }

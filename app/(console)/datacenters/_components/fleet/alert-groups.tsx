@@ -6,7 +6,7 @@ import { Panel } from "#app/_ui/layout/panel.tsx";
 import type { AlertGroup } from "#core/monitoring/datacenters/contract.ts";
 import css from "./alert-groups.module.css";
 import { AlertLine } from "./alert-line.tsx";
-import { lineOf } from "./alert-lines.ts";
+import { toAlertLine } from "./alert-lines.ts";
 
 /** With more, no row of the table would fit on a small laptop's screen. */
 const shownFirst = 3;
@@ -20,7 +20,7 @@ export function AlertGroups({ groups }: { groups: readonly AlertGroup[] }) {
     <Panel className={css.panel}>
       <ul aria-label="Alerts by cause">
         {(isWhole ? groups : groups.slice(0, shownFirst)).map((group) => (
-          <AlertLine key={group.id} line={lineOf(group)} />
+          <AlertLine key={group.id} line={toAlertLine(group)} />
         ))}
       </ul>
       {folded.length > 0 && (

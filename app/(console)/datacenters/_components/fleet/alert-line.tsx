@@ -1,7 +1,7 @@
 "use client";
 
 import { Button } from "@mantine/core";
-import { shortTitle } from "#app/_client/alert-queries.ts";
+import { formatAlertTitle } from "#app/_client/alert-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
@@ -17,7 +17,7 @@ import type { Line } from "./alert-lines.ts";
 /** An alert's sentence and actions, above the table or in the row of its datacenter. */
 export function AlertLine({ line }: { line: Line }) {
   const { severity, condition, detail, since, alerts } = line;
-  const title = shortTitle(line);
+  const title = formatAlertTitle(line);
   return (
     <li className={css.line}>
       <StateIcon state={severity} size={14} label={severity} />

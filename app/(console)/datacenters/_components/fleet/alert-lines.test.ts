@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { AlertGroup, FleetRow } from "#core/monitoring/datacenters/contract.ts";
-import { isInStatus, isShared, type Line, lacksLine, linesByDatacenter } from "./alert-lines.ts";
+import { groupLinesByDatacenter, isInStatus, isShared, type Line, lacksLine } from "./alert-lines.ts";
 
 const action = { kind: "link", label: "Open", href: "/" } as const;
 const alertOf = (datacenter: string | null) =>
@@ -35,7 +35,7 @@ it.each<[string, AlertGroup, boolean, string[]]>([
 ])(
   "an alert group %s is shown above the table or in its rows, without repeating a text or button",
   (_, group, isAbove, inRows) => {
-    const lines = [...linesByDatacenter([group]).values()].flat();
+    const lines = [...groupLinesByDatacenter([group]).values()].flat();
     expect(isShared(group)).toBe(isAbove);
     expect(
       lines.map((line) => `${line.datacenter}: ${line.detail} ${line.action?.label ?? ""}`.trim()),

@@ -11,17 +11,17 @@ export const isShared = ({ datacenters, alerts }: AlertGroup): boolean =>
   datacenters.length !== 1 || alerts[0]?.datacenter === null;
 
 /** A group has at least one alert. */
-export const lineOf = (group: AlertGroup): Line => ({ ...(group.alerts[0] as AlertView), ...group });
+export const toAlertLine = (group: AlertGroup): Line => ({ ...(group.alerts[0] as AlertView), ...group });
 
-const sentencesOf = (text: string): string[] => text.split(/(?<=\.) /);
+const splitSentences = (text: string): string[] => text.split(/(?<=\.) /);
 
 /** A datacenter's share of a cause, without the sentences and the action that the line above the table has. */
-function ownLines(group: AlertGroup): Line[] {
-  const shared = sentencesOf(group.detail);
+function splitByDatacenter(group: AlertGroup): Line[] {
+  const shared = splitSentences(group.detail);
   return [...groupBy(group.alerts, toScopeKey).values()].flatMap((alerts) => {
     const [cause] = alerts;
     if (cause === undefined || cause.datacenter === null) return [];
-    const detail = sentencesOf(cause.detail)
+    const detail = splitSentences(cause.detail)
       .filter((sentence) => !shared.includes(sentence))
       .join(" ");
     return [{ ...cause, detail, action: group.action === null ? cause.action : null, alerts }];
@@ -29,9 +29,9 @@ function ownLines(group: AlertGroup): Line[] {
 }
 
 /** The lines in the row of each datacenter, by `toScopeKey`, worst first. */
-export const linesByDatacenter = (groups: readonly AlertGroup[]): ReadonlyMap<string, Line[]> =>
+export const groupLinesByDatacenter = (groups: readonly AlertGroup[]): ReadonlyMap<string, Line[]> =>
   groupBy(
-    groups.flatMap((group) => (isShared(group) ? ownLines(group) : [lineOf(group)])),
+    groups.flatMap((group) => (isShared(group) ? splitByDatacenter(group) : [toAlertLine(group)])),
     toScopeKey,
   );
 

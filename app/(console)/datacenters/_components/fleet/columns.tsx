@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { type DatacenterUrl, timelineHref } from "#app/_client/datacenter-url.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
+import { buildTimelineHref, type DatacenterUrl } from "#app/_client/datacenter-url.ts";
 import { DatacenterLabel } from "#app/_ui/clusters/datacenter-label.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
@@ -12,7 +12,7 @@ import { tones } from "#core/monitoring/datacenters/names.ts";
 import { type FactName, factLabels, factNames } from "#core/monitoring/protection/names.ts";
 import { stateOfTone } from "../../_lib/tones.ts";
 import { isLoss } from "./alert-lines.ts";
-import { factOf } from "./filters.ts";
+import { findSafeguard } from "./filters.ts";
 import css from "./fleet-table.module.css";
 
 type Fact = FleetRow["facts"][number];
@@ -21,16 +21,16 @@ type Fact = FleetRow["facts"][number];
 const factOrder: Record<Fact["state"], number> = { gap: 0, not_needed: 1, ok: 2 };
 
 /** @param afterHead the count of gaps in the heading of a fact */
-export const fleetColumns = (
+export const buildFleetColumns = (
   url: Partial<DatacenterUrl>,
   afterHead: (name: FactName) => ReactNode,
 ): Column<FleetRow>[] => [
   {
     head: "Datacenter",
     rowHead: true,
-    sortBy: datacenterLabel,
+    sortBy: formatDatacenterLabel,
     cell: (row) => (
-      <Link className="med" href={timelineHref(row, url)} data-opens>
+      <Link className="med" href={buildTimelineHref(row, url)} data-opens>
         <DatacenterLabel dc={row} className={css.name ?? ""} />
       </Link>
     ),
@@ -67,12 +67,12 @@ export const fleetColumns = (
       afterHead: afterHead(name),
       className: css.factCell,
       sortBy: (row) => {
-        const fact = factOf(row, name);
+        const fact = findSafeguard(row, name);
         if (fact === undefined) return null;
         return `${factOrder[fact.state]} ${fact.short === "" ? `~${fact.at}` : fact.short}`;
       },
       cell: (row) => {
-        const fact = factOf(row, name);
+        const fact = findSafeguard(row, name);
         return fact === undefined ? null : <FactCell fact={fact} />;
       },
     }),

@@ -1,5 +1,5 @@
 import { datacenterParams } from "#app/_client/datacenter-url.ts";
-import { oneOf, textParam } from "#app/_client/url-params.ts";
+import { createEnumParam, textParam } from "#app/_client/url-params.ts";
 import type { FleetRow, Tone } from "#core/monitoring/datacenters/contract.ts";
 import { type FactName, factNames } from "#core/monitoring/protection/names.ts";
 
@@ -14,14 +14,14 @@ export type Standing = (typeof standings)[number]["name"];
 
 /** `key` and `since` come from a link to a key's history that names no datacenter. The user chooses one here. */
 export const fleetParams = {
-  state: oneOf(standings.map(({ name }) => name)),
+  state: createEnumParam(standings.map(({ name }) => name)),
   cluster: textParam,
-  gap: oneOf(factNames),
+  gap: createEnumParam(factNames),
   key: datacenterParams.key,
   since: datacenterParams.since,
 };
 
-export const factOf = (row: FleetRow, name: FactName) => row.facts.find((fact) => fact.name === name);
-export const hasGap = (row: FleetRow, name: FactName): boolean => factOf(row, name)?.state === "gap";
+export const findSafeguard = (row: FleetRow, name: FactName) => row.facts.find((fact) => fact.name === name);
+export const hasGap = (row: FleetRow, name: FactName): boolean => findSafeguard(row, name)?.state === "gap";
 export const hasStanding = (row: FleetRow, standing: Standing): boolean =>
   standings.some(({ name, tone }) => name === standing && tone === row.verdict.tone);

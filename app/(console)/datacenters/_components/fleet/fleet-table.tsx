@@ -12,8 +12,8 @@ import { toScopeKey } from "#core/kernel/scope.ts";
 import type { AlertGroup, FleetRow } from "#core/monitoring/datacenters/contract.ts";
 import { type FactName, factLabels, factNames } from "#core/monitoring/protection/names.ts";
 import { AlertLine, VerdictLine } from "./alert-line.tsx";
-import { lacksLine, linesByDatacenter } from "./alert-lines.ts";
-import { fleetColumns } from "./columns.tsx";
+import { groupLinesByDatacenter, lacksLine } from "./alert-lines.ts";
+import { buildFleetColumns } from "./columns.tsx";
 import { fleetParams, hasGap, hasStanding, type Standing, standings } from "./filters.ts";
 import css from "./fleet-table.module.css";
 import { KeyNote } from "./key-note.tsx";
@@ -25,7 +25,7 @@ const filter = {
 
 /** Every datacenter with its verdict, its five facts and its alerts. The filters and the order are in the address. */
 export function FleetTable({
-  rows: all,
+  rows: allRows,
   groups,
 }: {
   rows: readonly FleetRow[];
@@ -33,8 +33,8 @@ export function FleetTable({
 }) {
   const [{ state, cluster, gap, key, since }, change] = useUrlState(fleetParams);
   const inCluster = useMemo(
-    () => all.filter(({ clusterId }) => cluster === null || clusterId === cluster),
-    [all, cluster],
+    () => allRows.filter(({ clusterId }) => cluster === null || clusterId === cluster),
+    [allRows, cluster],
   );
   const rows = useMemo(
     () =>
@@ -47,7 +47,7 @@ export function FleetTable({
   const gapCounts = factNames.map((name) => inCluster.filter((row) => hasGap(row, name)).length).join();
   const columns = useMemo(
     () =>
-      fleetColumns({ key, since }, (name) => (
+      buildFleetColumns({ key, since }, (name) => (
         <GapCount
           name={name}
           count={Number(gapCounts.split(",")[factNames.indexOf(name)])}
@@ -58,15 +58,15 @@ export function FleetTable({
     [key, since, gap, gapCounts, change],
   );
   const alertsBelow = useMemo(() => {
-    const lines = linesByDatacenter(groups);
+    const lines = groupLinesByDatacenter(groups);
     return (row: FleetRow) => {
-      const own = lines.get(toScopeKey(row)) ?? [];
-      const items = own.map((line) => <AlertLine key={line.id} line={line} />);
-      if (lacksLine(row.verdict, own)) items.unshift(<VerdictLine key="verdict" row={row} />);
+      const rowLines = lines.get(toScopeKey(row)) ?? [];
+      const items = rowLines.map((line) => <AlertLine key={line.id} line={line} />);
+      if (lacksLine(row.verdict, rowLines)) items.unshift(<VerdictLine key="verdict" row={row} />);
       return items.length === 0 ? null : <ul className={css.alerts}>{items}</ul>;
     };
   }, [groups]);
-  const clusters = [...new Map(all.map((row) => [row.clusterId, row.clusterName]))]
+  const clusters = [...new Map(allRows.map((row) => [row.clusterId, row.clusterName]))]
     .map(([value, label]) => ({ value, label }))
     .sort((a, b) => compareNames(a.label, b.label));
   const toolbar = (

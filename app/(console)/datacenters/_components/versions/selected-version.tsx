@@ -50,7 +50,7 @@ export function SelectedVersion({ dc, keyId, row: { version, earlierId }, live, 
           <h2 className={panes.title}>
             {version === null
               ? liveTitles[live?.state ?? "checking"]
-              : `Deleted ${spanWords(version, times)}`}
+              : `Deleted ${describeWritePeriod(version, times)}`}
           </h2>
         </header>
         <div className={`${panes.hint} ${css.hint}`}>
@@ -76,7 +76,7 @@ export function SelectedVersion({ dc, keyId, row: { version, earlierId }, live, 
         <div className={panes.title}>
           <h2>Version from {times.title(version.takenAt)}</h2>
           <div className="t3 fs12">
-            Written {spanWords(version, times)} ·{" "}
+            Written {describeWritePeriod(version, times)} ·{" "}
             <Link className="link" href={withQuery(`/snapshots/${snapshotId}`, { key: keyId })}>
               Open snapshot
             </Link>
@@ -103,7 +103,7 @@ export function SelectedVersion({ dc, keyId, row: { version, earlierId }, live, 
 }
 
 /** A snapshot doesn't say when a key was written, only that it was after the previous one. */
-function spanWords({ before, takenAt }: KeyVersion, times: Times): string {
+function describeWritePeriod({ before, takenAt }: KeyVersion, times: Times): string {
   if (before === null) return `before ${times.exact(takenAt)}`;
   const timeOf = times.short(before.takenAt) === times.short(takenAt) ? times.exact : times.short;
   return `between ${timeOf(before.takenAt)} and ${timeOf(takenAt)}`;

@@ -18,7 +18,7 @@ export function VersionList({ rows, selected, onSelect }: Props) {
   const times = useTimes();
   const minutes = new Set(rows.map(({ version }) => version && times.short(version.takenAt)));
   const timeOf = minutes.size < rows.length ? times.time : times.minute;
-  const dayOf = (at: string): string =>
+  const formatDay = (at: string): string =>
     times.dayKey(at) === times.dayKey(times.now) ? "Today" : times.day(at);
   return (
     <>
@@ -43,7 +43,7 @@ export function VersionList({ rows, selected, onSelect }: Props) {
             ) : (
               <span className={css.point} data-tone={tone} />
             )}
-            <span className={css.day}>{version === null ? "Now" : dayOf(version.takenAt)}</span>{" "}
+            <span className={css.day}>{version === null ? "Now" : formatDay(version.takenAt)}</span>{" "}
             {version !== null && (
               <time className="med tn" dateTime={version.takenAt}>
                 {timeOf(version.takenAt)}

@@ -23,15 +23,25 @@ const liveLooks: Record<LiveKey["state"] | "checking", Pick<VersionRow, "label" 
 
 /** The rows of a key's history: now, and then its versions, newest first. @param live null until it is known. */
 export function toVersionRows(versions: readonly KeyVersion[], live: LiveKey | null): VersionRow[] {
-  const firstWithValue = (from: number): string | null =>
+  const findVersionIdWithValue = (from: number): string | null =>
     versions.slice(from).find(({ change }) => change !== "removed")?.id ?? null;
   const rows = versions.map((version, at): VersionRow => {
     const { id, change } = version;
     const added = at === versions.length - 1 ? "Added" : "Added again";
     const label = { first: "Oldest", added, changed: "", removed: "Deleted" }[change];
     const tone = change === "removed" ? "deleted" : "plain";
-    return { id, version, label, tone, isLive: id === live?.versionId, earlierId: firstWithValue(at + 1) };
+    return {
+      id,
+      version,
+      label,
+      tone,
+      isLive: id === live?.versionId,
+      earlierId: findVersionIdWithValue(at + 1),
+    };
   });
   const look = liveLooks[live?.state ?? "checking"];
-  return [{ id: "now", version: null, ...look, isLive: false, earlierId: firstWithValue(0) }, ...rows];
+  return [
+    { id: "now", version: null, ...look, isLive: false, earlierId: findVersionIdWithValue(0) },
+    ...rows,
+  ];
 }

@@ -21,11 +21,11 @@ export function VersionValue({ dc, keyId, version: { snapshotId, change, before 
   const snapshot = useQuery({ ...snapshotDetailQuery(earlierId), enabled: isCompared });
   const isRemote = snapshot.data && isRemoteOnly(snapshot.data);
   const earlier = useQuery({ ...keyValueQuery(earlierId, keyId), enabled: isRemote === false, retry: false });
-  const own = useQuery({ ...keyValueQuery(snapshotId, keyId), enabled: canRead });
+  const versionValue = useQuery({ ...keyValueQuery(snapshotId, keyId), enabled: canRead });
 
-  function heading(): string {
-    if (earlier.data !== undefined && own.data !== undefined) {
-      return isSameValue({ before: earlier.data, after: own.data })
+  function formatHeading(): string {
+    if (earlier.data !== undefined && versionValue.data !== undefined) {
+      return isSameValue({ before: earlier.data, after: versionValue.data })
         ? "Written again with the same value"
         : "Value, compared with the version before";
     }
@@ -38,7 +38,7 @@ export function VersionValue({ dc, keyId, version: { snapshotId, change, before 
   return (
     <>
       <p className={css.band} role="status">
-        {heading()}
+        {formatHeading()}
       </p>
       <StoredValue
         id={snapshotId}

@@ -15,11 +15,11 @@ export function LinkedSettings({ list: { schedules, places } }: { list: Schedule
   const part = add ?? edit;
   useReturnFocus(part !== null);
   if (part === null) return null;
-  const schedule = schedules.find((one) => one.id === id);
+  const schedule = schedules.find((candidate) => candidate.id === id);
   if (id !== null && schedule === undefined)
     return <Note title="Schedule not found.">It was deleted, or the link is wrong.</Note>;
-  const named = clusterId === null ? schedule : { clusterId, datacenter };
-  const start = named ?? places.find(({ scheduleId }) => scheduleId === null) ?? places[0];
+  const linkedScope = clusterId === null ? schedule : { clusterId, datacenter };
+  const start = linkedScope ?? places.find(({ scheduleId }) => scheduleId === null) ?? places[0];
   if (start === undefined) return null;
   return (
     <LazyControl>
@@ -27,8 +27,8 @@ export function LinkedSettings({ list: { schedules, places } }: { list: Schedule
         start={start}
         part={part}
         turnsOn={add !== null}
-        isWhole={add === "schedule" ? named === undefined || whole === "1" : undefined}
-        canChoose={named === undefined}
+        isWhole={add === "schedule" ? linkedScope === undefined || whole === "1" : undefined}
+        canChoose={linkedScope === undefined}
         opened
         onClose={() => setParams(closed)}
       />

@@ -1,9 +1,9 @@
 "use client";
 import type { ReactNode } from "react";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { entryAt, type Target } from "../../_lib/settings-draft.ts";
+import { findEffectiveEntry, type Target } from "../../_lib/settings-draft.ts";
 
 type Props = {
   title: string;
@@ -17,15 +17,15 @@ type Props = {
   children: ReactNode;
 };
 
-const scrollTo = (panel: HTMLElement | null): void => void panel?.scrollIntoView({ block: "center" });
+const scrollToPanel = (panel: HTMLElement | null): void => void panel?.scrollIntoView({ block: "center" });
 
 /** One part of the form. It says where its values come from, and why they can't be changed. */
 export function PartPanel({ title, whyLocked, dc, target, entries, isWanted, children }: Props) {
-  const shown = entryAt(entries, target);
-  const label = dc.datacenter && datacenterLabel({ ...dc, datacenter: dc.datacenter });
-  const isInherited = shown !== null && shown.datacenter !== target.datacenter;
+  const effectiveEntry = findEffectiveEntry(entries, target);
+  const label = dc.datacenter && formatDatacenterLabel({ ...dc, datacenter: dc.datacenter });
+  const isInherited = effectiveEntry !== null && effectiveEntry.datacenter !== target.datacenter;
   return (
-    <Panel aria-label={title} ref={isWanted ? scrollTo : undefined}>
+    <Panel aria-label={title} ref={isWanted ? scrollToPanel : undefined}>
       <PanelHeader
         as="h3"
         title={title}
@@ -36,11 +36,11 @@ export function PartPanel({ title, whyLocked, dc, target, entries, isWanted, chi
           {whyLocked !== null && <Note title={whyLocked} />}
           {isInherited && (
             <p className="t2">
-              These settings are inherited from the cluster {shown.clusterName}. Changes apply only to {label}
-              .
+              These settings are inherited from the cluster {effectiveEntry.clusterName}. Changes apply only
+              to {label}.
             </p>
           )}
-          {entryAt(entries, dc) !== shown && (
+          {findEffectiveEntry(entries, dc) !== effectiveEntry && (
             <Note tone="warn" title={`This doesn't apply to ${label}, which has its own settings.`}>
               To change its settings, select “Only {label}”.
             </Note>

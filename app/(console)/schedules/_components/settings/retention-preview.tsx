@@ -27,7 +27,7 @@ export function RetentionPreviewChart({ preview: { now, expiring, year, archiveB
 
 const yearMs = 365 * 24 * hourMs;
 /** The position on the scale, from 0 to 1,000. Recent times get more space. */
-const xOf = (agoMs: number): number =>
+const toAxisPosition = (agoMs: number): number =>
   (Math.log1p(Math.max(0, agoMs) / (3 * hourMs)) / Math.log1p(yearMs / (3 * hourMs))) * 1_000;
 const marks = [
   ["now", 0],
@@ -51,15 +51,21 @@ function Year({ year: { runs, keptRuns, kept }, archiveBytes }: YearProps) {
         <span />
         <div className={css.axis} aria-hidden>
           {marks.map(([word, ago]) => (
-            <span key={word} style={{ left: `${xOf(ago) / 10}%` }}>
+            <span key={word} style={{ left: `${toAxisPosition(ago) / 10}%` }}>
               {word}
             </span>
           ))}
         </div>
         {rows.map(
-          ({ rule, kept: its }) =>
-            its.length > 0 && (
-              <Line key={rule} word={ruleWords[rule]} count={its.length} kept={its} newest={newest} />
+          ({ rule, kept: keptByRule }) =>
+            keptByRule.length > 0 && (
+              <Line
+                key={rule}
+                word={ruleWords[rule]}
+                count={keptByRule.length}
+                kept={keptByRule}
+                newest={newest}
+              />
             ),
         )}
         <Line word="Kept" count={keptRuns} kept={kept} newest={newest} all />
@@ -95,7 +101,7 @@ type LineProps = {
 };
 
 function Line({ word, count, kept, newest, all = false }: LineProps) {
-  const path = kept.map(({ at }) => `M${xOf(newest - Date.parse(at)).toFixed(1)} 0V16`).join("");
+  const path = kept.map(({ at }) => `M${toAxisPosition(newest - Date.parse(at)).toFixed(1)} 0V16`).join("");
   return (
     <>
       <span className={all ? "med" : "t2"}>{word}</span>

@@ -11,10 +11,10 @@ import { pluralize } from "#core/kernel/words.ts";
 import { saveSettings } from "../../_lib/save-settings.ts";
 import { fetchSavedLists, type SavedLists } from "../../_lib/saved-lists.ts";
 import {
-  changedParts,
-  entryAt,
+  findEffectiveEntry,
+  findSharedTimeZone,
+  pickChangedParts,
   type SettingsDraft,
-  sharedZone,
   type Target,
   toDraft,
   withZone,
@@ -45,7 +45,7 @@ type Props = SettingsRequest & SavedLists;
 export function SettingsForm({ start, part, schedules, retentions, drills, onClose, ...request }: Props) {
   const mayEditCluster = useCan("schedule.manage", { clusterId: start.clusterId, datacenter: null }).allowed;
   const isInherited =
-    entryAt<Target>(part === "retention" ? retentions : schedules, start)?.datacenter === null;
+    findEffectiveEntry<Target>(part === "retention" ? retentions : schedules, start)?.datacenter === null;
   const [dc, setDc] = useState<Target>({ clusterId: start.clusterId, datacenter: start.datacenter });
   const [isWhole, setWhole] = useState(mayEditCluster && (request.isWhole ?? isInherited));
   const [typed, setTyped] = useState<Partial<SettingsDraft>>({});
@@ -56,25 +56,25 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
   if (opened === null && (typedZone !== null || Object.keys(typed).length > 0)) setOpened(lists);
 
   const target = isWhole ? { ...dc, datacenter: null } : dc;
-  const draftOf = (saved: SavedLists) =>
+  const toSavedDraft = (saved: SavedLists) =>
     toDraft({
-      schedule: entryAt(saved.schedules, target),
-      retention: entryAt(saved.retentions, target),
-      drill: entryAt(saved.drills, dc),
+      schedule: findEffectiveEntry(saved.schedules, target),
+      retention: findEffectiveEntry(saved.retentions, target),
+      drill: findEffectiveEntry(saved.drills, dc),
     });
-  const before = draftOf(lists);
+  const before = toSavedDraft(lists);
   const suggested = request.turnsOn ? { ...before, [part]: { ...before[part], enabled: true } } : before;
   const whyLocked = {
     schedule: useWhyLocked("schedule.manage", target, schedules),
     retention: useWhyLocked("schedule.manage", target, retentions),
     drill: useWhyLocked("drill.run", dc, drills),
   };
-  const editable = settingsParts.filter((one) => whyLocked[one] === null);
-  const savedZone = sharedZone(before, editable);
+  const editable = settingsParts.filter((settingsPart) => whyLocked[settingsPart] === null);
+  const savedZone = findSharedTimeZone(before, editable);
   const zone = savedZone === null ? null : (typedZone ?? savedZone);
   const edited: SettingsDraft = { ...suggested, ...typed };
   const draft = zone === null ? edited : withZone(edited, editable, zone);
-  const changes = changedParts(before, draft, request.turnsOn ? part : null);
+  const changes = pickChangedParts(before, draft, request.turnsOn ? part : null);
 
   const preview = useRetentionPreview(target, draft);
   const hasNewRules = changes.retention?.enabled === true;
@@ -86,7 +86,7 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
       const conflict = findConflict({
         opened: before,
         typed: { ...before, ...changes },
-        saved: draftOf(saved),
+        saved: toSavedDraft(saved),
       });
       if (conflict === null)
         return saveSettings(target, changes, dc.datacenter === null ? [] : [dc.datacenter]);
@@ -102,13 +102,13 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
     onSettled: () => void client.invalidateQueries(),
   });
   const common = { dc, target };
-  const ownZone = (one: SettingsPart) =>
-    draft[one].enabled &&
-    draft[one].timeZone !== zone && (
+  const renderPartTimeZone = (settingsPart: SettingsPart) =>
+    draft[settingsPart].enabled &&
+    draft[settingsPart].timeZone !== zone && (
       <TimeZoneField
-        value={draft[one].timeZone}
+        value={draft[settingsPart].timeZone}
         description="Applies only to this section."
-        onChange={(timeZone) => setTyped({ ...typed, [one]: { ...draft[one], timeZone } })}
+        onChange={(timeZone) => setTyped({ ...typed, [settingsPart]: { ...draft[settingsPart], timeZone } })}
       />
     );
   return (
@@ -146,7 +146,7 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
           target={target}
           onChange={(schedule) => setTyped({ ...typed, schedule })}
         />
-        {ownZone("schedule")}
+        {renderPartTimeZone("schedule")}
       </PartPanel>
       <PartPanel
         title="Retention"
@@ -159,7 +159,7 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
           value={draft.retention}
           onChange={(retention) => setTyped({ ...typed, retention })}
         />
-        {ownZone("retention")}
+        {renderPartTimeZone("retention")}
         {draft.retention.enabled && preview.data !== undefined && (
           <RetentionPreviewChart preview={preview.data} isChanged={hasNewRules} />
         )}
@@ -175,7 +175,7 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
           isWanted={part === "drill"}
         >
           <DrillFields value={draft.drill} onChange={(drill) => setTyped({ ...typed, drill })} />
-          {ownZone("drill")}
+          {renderPartTimeZone("drill")}
         </PartPanel>
       )}
     </ActionForm>

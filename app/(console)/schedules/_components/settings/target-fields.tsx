@@ -2,7 +2,7 @@
 import { Radio } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { clustersQuery } from "#app/_client/cluster-queries.ts";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
 import { DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import type { ScheduleList } from "#core/backup/schedules/contract.ts";
@@ -19,8 +19,8 @@ type Props = {
 /** Asks which datacenters the schedule and the retention rules apply to. */
 export function TargetFields({ dc: { clusterId, datacenter }, isWhole, onWhole, onChoose }: Props) {
   const { data } = useQuery(schedulesQuery);
-  const { data: known } = useQuery(clustersQuery);
-  const clusterName = known?.clusters.find(({ id }) => id === clusterId)?.name;
+  const { data: clusterList } = useQuery(clustersQuery);
+  const clusterName = clusterList?.clusters.find(({ id }) => id === clusterId)?.name;
   return (
     <>
       {onChoose !== null && datacenter !== null && (
@@ -37,12 +37,12 @@ export function TargetFields({ dc: { clusterId, datacenter }, isWhole, onWhole, 
       >
         <div className="stack" style={{ gap: 8, marginTop: 4 }}>
           {datacenter !== null && (
-            <Radio value="datacenter" label={`Only ${datacenterLabel({ clusterId, datacenter })}`} />
+            <Radio value="datacenter" label={`Only ${formatDatacenterLabel({ clusterId, datacenter })}`} />
           )}
           <Radio
             value="cluster"
             label={`All datacenters in ${clusterName ?? "the cluster"}`}
-            description={`${coveredWords(data, clusterId)} Datacenters with their own settings keep them.`}
+            description={`${describeCoveredDatacenters(data, clusterId)} Datacenters with their own settings keep them.`}
           />
         </div>
       </Radio.Group>
@@ -53,12 +53,10 @@ export function TargetFields({ dc: { clusterId, datacenter }, isWhole, onWhole, 
 const namesMost = 4;
 
 /** `Covers dc1, dc2, 3 more, and future datacenters.` */
-function coveredWords(list: ScheduleList | undefined, clusterId: string): string {
-  const names = (list?.places ?? [])
-    .filter((one) => one.clusterId === clusterId)
-    .map((one) => one.datacenter);
+function describeCoveredDatacenters(list: ScheduleList | undefined, clusterId: string): string {
+  const names = (list?.places ?? []).filter((dc) => dc.clusterId === clusterId).map((dc) => dc.datacenter);
   const more = names.length - namesMost;
   if (names.length === 0) return "Covers future datacenters.";
-  const shown = names.slice(0, namesMost).join(", ");
-  return `Covers ${shown}${more > 0 ? `, ${more} more,` : ""} and future datacenters.`;
+  const firstNames = names.slice(0, namesMost).join(", ");
+  return `Covers ${firstNames}${more > 0 ? `, ${more} more,` : ""} and future datacenters.`;
 }

@@ -2,7 +2,7 @@
 
 import { useRef } from "react";
 import { useWidth } from "#app/_client/use-width.ts";
-import { extent, linearScale, timeTicks } from "#app/_ui/text/chart-math.ts";
+import { computeTimeTicks, createLinearScale, findMinMax } from "#app/_ui/text/chart-math.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { isDayStart } from "#app/_ui/text/time-range.ts";
 import type { Measure } from "#core/backup/snapshots/names.ts";
@@ -11,7 +11,7 @@ import { formatUtcMinute } from "#core/kernel/time-words.ts";
 import classes from "./charts.module.css";
 import { LanePlot } from "./lane-plot.tsx";
 import { type Lane, measures } from "./lanes.ts";
-import { compactScale, valueTicks } from "./value-axis.ts";
+import { computeValueTicks, createCompactScale } from "./value-axis.ts";
 
 /** `untilMs` is the end of the filter's period, or now. The axis runs on to it, so that a lack of snapshots shows. */
 type Props = { lanes: readonly Lane[]; measure: Measure; untilMs: number; isExpanded: boolean };
@@ -29,27 +29,27 @@ export function Chart({ lanes, measure, untilMs, isExpanded }: Props) {
   const axis = useRef<HTMLDivElement>(null);
   const width = useWidth(axis) || usualWidth;
   const height = isExpanded ? 48 + 132 / lanes.length : Math.max(targetHeight, 48 / lanes.length);
-  const span = extent([
+  const span = findMinMax([
     untilMs - 2 * minuteMs,
     untilMs,
     ...lanes.flatMap(({ marks }) => marks.map(({ atMs }) => atMs)),
   ]);
-  const x = linearScale(span, [6, width - 6]);
-  const { at: moments } = timeTicks(...span, Math.max(3, width / tickWidth), times.zone);
+  const x = createLinearScale(span, [6, width - 6]);
+  const { at: moments } = computeTimeTicks(...span, Math.max(3, width / tickWidth), times.zone);
   const { title, format } = measures[measure];
   return (
     <div className={classes.chart}>
       {lanes.map((lane) => {
-        const ticks = isExpanded ? valueTicks(lane.points, measure) : [];
+        const ticks = isExpanded ? computeValueTicks(lane.points, measure) : [];
         const y = isExpanded
-          ? linearScale(extent(ticks.map(({ value }) => value)), [height - 6, 16])
-          : compactScale(lane.points, [height - 4, 5]);
+          ? createLinearScale(findMinMax(ticks.map(({ value }) => value)), [height - 6, 16])
+          : createCompactScale(lane.points, [height - 4, 5]);
         const grid = [
           ...moments.map((atMs) => `M${x(atMs).toFixed(1)} 0V${height}`),
           ...ticks.map(({ value }) => `M0 ${y(value).toFixed(1)}H${width}`),
         ];
         const last = lane.points.at(-1);
-        const highest = format(extent(lane.points.map(({ value }) => value))[1]);
+        const highest = format(findMinMax(lane.points.map(({ value }) => value))[1]);
         const course = last ? `latest ${format(last.value)}, highest ${highest}` : "no values";
         return (
           <div key={lane.key} className={classes.lane}>

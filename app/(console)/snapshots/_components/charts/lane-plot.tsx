@@ -2,8 +2,8 @@
 
 import { useRouter } from "next/navigation";
 import { type KeyboardEvent, type MouseEvent, type ReactNode, useRef, useState } from "react";
-import { sliderStep } from "#app/_ui/controls/slider-step.ts";
-import { linePath, nearest, type Scale } from "#app/_ui/text/chart-math.ts";
+import { handleSliderKey } from "#app/_ui/controls/slider-step.ts";
+import { buildLinePath, findNearestMark, type Scale } from "#app/_ui/text/chart-math.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import classes from "./charts.module.css";
 import type { Lane } from "./lanes.ts";
@@ -41,20 +41,20 @@ export function LanePlot({ lane, label, x, y, width, height, children }: Props) 
   if (current === undefined) return null;
   const heading = `${current.title}, ${times.exact(current.atMs)}`;
 
-  function hrefAt({ currentTarget, clientX, clientY }: MouseEvent): string | undefined {
+  function findNearestMarkHref({ currentTarget, clientX, clientY }: MouseEvent): string | undefined {
     const box = currentTarget.getBoundingClientRect();
-    return nearest(marks, { x: clientX - box.left, y: clientY - box.top })?.href;
+    return findNearestMark(marks, { x: clientX - box.left, y: clientY - box.top })?.href;
   }
   /** A finger can't hover, so its first tap shows the values. */
   function onClick(event: MouseEvent): void {
-    const href = hrefAt(event);
+    const href = findNearestMarkHref(event);
     if (href !== undefined && (pointerType.current === "mouse" || href === chosenHref)) router.push(href);
     else choose(href);
   }
   function onKeyDown(event: KeyboardEvent): void {
     if (event.key === "Enter" && current !== undefined) router.push(current.href);
     if (event.key === "Escape") choose(undefined);
-    const next = sliderStep(event, at, last);
+    const next = handleSliderKey(event, at, last);
     if (next !== null) choose(marks[next]?.href);
   }
 
@@ -72,7 +72,7 @@ export function LanePlot({ lane, label, x, y, width, height, children }: Props) 
       onPointerDown={(event) => {
         pointerType.current = event.pointerType;
       }}
-      onPointerMove={(event) => event.pointerType === "mouse" && choose(hrefAt(event))}
+      onPointerMove={(event) => event.pointerType === "mouse" && choose(findNearestMarkHref(event))}
       onPointerLeave={(event) => event.pointerType === "mouse" && choose(undefined)}
       onFocus={({ currentTarget }) => currentTarget.matches(":focus-visible") && choose(current.href)}
       onBlur={() => choose(undefined)}
@@ -81,7 +81,7 @@ export function LanePlot({ lane, label, x, y, width, height, children }: Props) 
     >
       <svg height={height} viewBox={`0 0 ${width} ${height}`} preserveAspectRatio="none" aria-hidden="true">
         {children}
-        <path className={classes.line} d={linePath(lane.line, x, y)} />
+        <path className={classes.line} d={buildLinePath(lane.line, x, y)} />
         <Marks marks={marks} />
         {chosen && <circle className={classes.line} cx={chosen.x} cy={chosen.y} r={6.5} />}
       </svg>

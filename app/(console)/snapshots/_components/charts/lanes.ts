@@ -1,6 +1,6 @@
 import type { Point } from "#app/_ui/text/chart-math.ts";
 import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
-import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
+import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import type { Trend, TrendPoint } from "#core/backup/snapshots/contract.ts";
 import { type Measure, measureNames } from "#core/backup/snapshots/names.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
@@ -50,29 +50,29 @@ export function toLane(trend: Trend, measure: Measure): Lane {
       value === null ? [] : [{ atMs: Date.parse(takenAt), value }],
     );
   const marks = [
-    ...trend.points.map((point) => snapshotMark(point, measure)),
-    ...trend.restores.map(restoreMark),
+    ...trend.points.map((point) => toSnapshotMark(point, measure)),
+    ...trend.restores.map(toRestoreMark),
   ];
   return {
     key: toScopeKey(trend),
     name:
       trend.clusterId === null && trend.datacenter !== null
         ? `${trend.datacenter} (no cluster)`
-        : datacenterOf(trend),
+        : formatSnapshotDatacenter(trend),
     marks: marks.sort((a, b) => a.atMs - b.atMs),
     points: toPoints(trend.points),
     line: toPoints(trend.points.filter(({ isFile }) => !isFile)),
   };
 }
 
-function kindOf({ state, isFile }: TrendPoint): MarkKind {
+function toMarkKind({ state, isFile }: TrendPoint): MarkKind {
   if (state === "failed" || state === "stale") return state;
   if (state === "corrupt") return "unusable";
   return isFile ? "file" : "snapshot";
 }
 
-function snapshotMark(point: TrendPoint, measure: Measure): Mark {
-  const kind = kindOf(point);
+function toSnapshotMark(point: TrendPoint, measure: Measure): Mark {
+  const kind = toMarkKind(point);
   return {
     kind,
     href: `/snapshots/${point.id}`,
@@ -86,7 +86,7 @@ function snapshotMark(point: TrendPoint, measure: Measure): Mark {
   };
 }
 
-const restoreMark = ({ id, sentAt, state }: Trend["restores"][number]): Mark => ({
+const toRestoreMark = ({ id, sentAt, state }: Trend["restores"][number]): Mark => ({
   kind: "restore",
   href: `/restores/${id}`,
   atMs: Date.parse(sentAt),

@@ -1,8 +1,8 @@
 import {
-  extent,
-  linearScale,
+  createLinearScale,
+  findMinMax,
   type Point,
-  roundStep,
+  roundUpToNiceStep,
   type Scale,
   tickSteps,
 } from "#app/_ui/text/chart-math.ts";
@@ -15,27 +15,27 @@ export type Tick = { value: number; label: string };
 const stepsMax = 3;
 
 /** Times start at 0. Sizes cover at least 1 %, so that a change of a few bytes doesn't look steep. */
-function domainOf(points: readonly Point[], measure: Measure): [number, number] {
-  const [low, high] = extent(points.map(({ value }) => value));
+function computeDomain(points: readonly Point[], measure: Measure): [number, number] {
+  const [low, high] = findMinMax(points.map(({ value }) => value));
   if (measure !== "size") return [0, Math.max(1, high)];
   const margin = Math.max(0, high * 0.01 - (high - low)) / 2;
   return [low - margin, high + margin];
 }
 
 /** For sizes in a low lane. It is logarithmic, so that one peak doesn't flatten the growth around it. */
-export function compactScale(points: readonly Point[], range: readonly [number, number]): Scale {
-  const [low, high] = domainOf(points, "size");
-  const scale = linearScale([Math.log1p(low), Math.log1p(high)], range);
+export function createCompactScale(points: readonly Point[], range: readonly [number, number]): Scale {
+  const [low, high] = computeDomain(points, "size");
+  const scale = createLinearScale([Math.log1p(low), Math.log1p(high)], range);
   return (value) => scale(Math.log1p(value));
 }
 
 /** Round values that enclose the points, with their units. */
-export function valueTicks(points: readonly Point[], measure: Measure): Tick[] {
+export function computeValueTicks(points: readonly Point[], measure: Measure): Tick[] {
   if (points.length === 0) return [];
-  const [low, high] = domainOf(points, measure);
+  const [low, high] = computeDomain(points, measure);
   const least = (high - low) / stepsMax;
   const isMinutes = measure !== "size" && high > minuteMs;
-  const step = (isMinutes && tickSteps.find((ms) => ms >= least)) || roundStep(least);
+  const step = (isMinutes && tickSteps.find((ms) => ms >= least)) || roundUpToNiceStep(least);
   const first = Math.floor(low / step);
   return Array.from({ length: Math.ceil(high / step) - first + 1 }, (_, n) => {
     const value = (first + n) * step;

@@ -7,7 +7,7 @@ import { ApiError } from "#app/_client/api.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import { ErrorNote, errorText } from "#app/_ui/status/error-panel.tsx";
+import { ErrorNote, getErrorMessage } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatActor } from "#app/_ui/text/actor-name.ts";
 import { Time, useTimes } from "#app/_ui/text/time.tsx";
@@ -15,7 +15,7 @@ import { everywhere } from "#core/kernel/scope.ts";
 import type { ActivityEvent } from "#core/platform/audit/contract.ts";
 import { activityQuery } from "../../queries.ts";
 import classes from "./activity.module.css";
-import { activityLine } from "./activity-words.ts";
+import { toActivityLine } from "./activity-words.ts";
 
 /** Every event of a snapshot from the audit log, newest first. */
 export function ActivityPanel({ id }: { id: string }) {
@@ -57,7 +57,7 @@ function LogLink({ id }: { id: string }) {
 
 function Unreadable({ error, onRetry }: { error: Error; onRetry: () => void }) {
   if (error instanceof ApiError && error.code === "forbidden") {
-    return <p className={classes.message}>{errorText(error)}</p>;
+    return <p className={classes.message}>{getErrorMessage(error)}</p>;
   }
   return (
     <div className={classes.message}>
@@ -90,7 +90,7 @@ function Events({ events, id }: { events: readonly ActivityEvent[]; id: string }
 }
 
 function Event({ event, id }: { event: ActivityEvent; id: string }) {
-  const { icon: Picture, tone, words, about, more, why, address } = activityLine(event, id);
+  const { icon: Picture, tone, words, about, more, why, address } = toActivityLine(event, id);
   const loud = tone === "bad" || tone === "warn";
   return (
     <li className={classes.event}>

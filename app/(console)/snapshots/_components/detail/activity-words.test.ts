@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { type ActivityEvent, auditOutcomes } from "#core/platform/audit/contract.ts";
-import { activityLine } from "./activity-words.ts";
+import { toActivityLine } from "./activity-words.ts";
 
 const id = "s-7f3k2m9q";
 const event: ActivityEvent = {
@@ -17,7 +17,7 @@ const event: ActivityEvent = {
   address: "10.44.2.17",
 };
 const words = (change: Partial<ActivityEvent>) => {
-  const line = activityLine({ ...event, ...change }, id);
+  const line = toActivityLine({ ...event, ...change }, id);
   return [line.words, line.about, line.more].filter((part) => part !== null).join(" | ");
 };
 
@@ -39,7 +39,7 @@ describe("an event in a snapshot's history", () => {
   it("shows the results of drills and the targets of partial restores", () => {
     const drill = { action: "snapshot.drill", target: `dc1, ${id}`, detail: "All of it." } as const;
     expect(words(drill)).toBe("Drill passed, | run | All of it.");
-    expect(activityLine({ ...event, ...drill }, id).tone).toBe("good");
+    expect(toActivityLine({ ...event, ...drill }, id).tone).toBe("good");
     expect(words({ ...drill, outcome: "failed" })).toBe("Drill failed");
     const part = { target: `part of ${id} into dc1 in prod-us`, detail: "3 of 3 restored." };
     expect(words({ ...part, action: "recovery.apply" })).toBe(
@@ -79,22 +79,22 @@ describe("an event in a snapshot's history", () => {
   });
 
   it("says why it was refused or failed, and nothing where it went well", () => {
-    expect(activityLine({ ...event, outcome: "failed", detail: "The connection was lost." }, id).why).toBe(
+    expect(toActivityLine({ ...event, outcome: "failed", detail: "The connection was lost." }, id).why).toBe(
       "The connection was lost.",
     );
-    expect(activityLine(event, id).why).toBeNull();
+    expect(toActivityLine(event, id).why).toBeNull();
   });
 
   it("has the colour of its outcome", () => {
-    const tones = auditOutcomes.map((outcome) => activityLine({ ...event, outcome }, id).tone);
+    const tones = auditOutcomes.map((outcome) => toActivityLine({ ...event, outcome }, id).tone);
     expect(tones).toEqual(["idle", "idle", "warn", "bad", "warn"]);
-    expect(activityLine({ ...event, action: "snapshot.verify" }, id).tone).toBe("good");
+    expect(toActivityLine({ ...event, action: "snapshot.verify" }, id).tone).toBe("good");
   });
 
   it("includes the address if data left Snapkeep or a request was denied", () => {
-    expect(activityLine(event, id).address).toBe("10.44.2.17");
-    expect(activityLine({ ...event, action: "snapshot.pin" }, id).address).toBeNull();
-    expect(activityLine({ ...event, action: "snapshot.pin", outcome: "denied" }, id).address).toBe(
+    expect(toActivityLine(event, id).address).toBe("10.44.2.17");
+    expect(toActivityLine({ ...event, action: "snapshot.pin" }, id).address).toBeNull();
+    expect(toActivityLine({ ...event, action: "snapshot.pin", outcome: "denied" }, id).address).toBe(
       "10.44.2.17",
     );
   });

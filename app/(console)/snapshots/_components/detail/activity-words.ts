@@ -20,7 +20,7 @@ import {
   IconUpload,
   IconUsers,
 } from "@tabler/icons-react";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { ActivityEvent } from "#core/platform/audit/contract.ts";
 
 type Kind = {
@@ -39,23 +39,24 @@ type Kind = {
 };
 
 /** The other snapshot in `s-1 and s-2`. */
-const otherSide = ({ target }: ActivityEvent, id: string): string | null => {
+const describeOtherSnapshot = ({ target }: ActivityEvent, id: string): string | null => {
   const others = target.split(" and ").filter((side) => !side.includes(id));
   return others.length === 1 ? `with ${others[0]}` : null;
 };
 /** The label for the stored `dc1 in prod-us`. */
-function labelOf(stored: string): string {
+function formatStoredDatacenter(stored: string): string {
   const [, datacenter, clusterName] = /^(\S+) in (\S+)$/.exec(stored) ?? [];
-  return datacenter && clusterName ? datacenterLabel({ clusterName, datacenter }) : stored;
+  return datacenter && clusterName ? formatDatacenterLabel({ clusterName, datacenter }) : stored;
 }
 /** The datacenter in `dc1 in prod-us from s-1`. */
-const targetOf = ({ target }: ActivityEvent): string => labelOf(target.split(" from ", 1)[0] ?? target);
-const toTarget = (event: ActivityEvent): string => `to ${targetOf(event)}`;
-const forTarget = (event: ActivityEvent): string => `for ${targetOf(event)}`;
+const formatTargetDatacenter = ({ target }: ActivityEvent): string =>
+  formatStoredDatacenter(target.split(" from ", 1)[0] ?? target);
+const toTarget = (event: ActivityEvent): string => `to ${formatTargetDatacenter(event)}`;
+const describeForTarget = (event: ActivityEvent): string => `for ${formatTargetDatacenter(event)}`;
 /** The datacenter in `part of s-1 (app/*) into dc1 in prod-us`. Older entries lack the selection. */
-const intoOf = ({ target }: ActivityEvent): string | null => {
+const describePartialRestoreTarget = ({ target }: ActivityEvent): string | null => {
   const [, into] = /^part of \S+ (?:\(.*\) )?into (.*)$/.exec(target) ?? [];
-  return into === undefined ? null : `into ${labelOf(into)}`;
+  return into === undefined ? null : `into ${formatStoredDatacenter(into)}`;
 };
 
 const kinds: Readonly<Record<string, Kind>> = {
@@ -85,14 +86,14 @@ const kinds: Readonly<Record<string, Kind>> = {
     icon: IconGitCompare,
     done: "Compared",
     act: "Comparison",
-    about: otherSide,
+    about: describeOtherSnapshot,
     telling: true,
   },
   "snapshot.exportDifferences": {
     icon: IconFileDiff,
     done: "Diff exported",
     act: "Diff export",
-    about: otherSide,
+    about: describeOtherSnapshot,
     leaves: true,
   },
   "snapshot.values": { icon: IconEye, done: "Value read", act: "Value access", telling: true },
@@ -111,26 +112,26 @@ const kinds: Readonly<Record<string, Kind>> = {
     icon: IconClipboardCheck,
     done: "Preflight run",
     act: "Preflight",
-    about: forTarget,
+    about: describeForTarget,
   },
   "restore.check_token": { icon: IconClipboardCheck, done: "Token checked", act: "Token check" },
   "restore.request": {
     icon: IconUsers,
     done: "Restore requested",
     act: "Restore request",
-    about: forTarget,
+    about: describeForTarget,
   },
   "restore.approve": {
     icon: IconUsers,
     done: "Restore approved",
     act: "Restore approval",
-    about: forTarget,
+    about: describeForTarget,
   },
   "restore.decline": {
     icon: IconUsers,
     done: "Restore declined",
     act: "Declining the restore request",
-    about: forTarget,
+    about: describeForTarget,
   },
   "restore.check": {
     icon: IconClipboardCheck,
@@ -170,21 +171,21 @@ const kinds: Readonly<Record<string, Kind>> = {
     icon: IconArrowBackUp,
     done: "Partial restore planned",
     act: "Planning a partial restore",
-    about: (event) => intoOf(event)?.replace(/^into/, "for") ?? null,
+    about: (event) => describePartialRestoreTarget(event)?.replace(/^into/, "for") ?? null,
     telling: true,
   },
   "recovery.apply": {
     icon: IconArrowBackUp,
     done: "Selected items restored",
     act: "Partial restore",
-    about: intoOf,
+    about: describePartialRestoreTarget,
     telling: true,
   },
   "recovery.undo": {
     icon: IconArrowForwardUp,
     done: "Partial restore undone",
     act: "Undoing the partial restore",
-    about: intoOf,
+    about: describePartialRestoreTarget,
     telling: true,
   },
 };
@@ -204,7 +205,7 @@ export type ActivityLine = {
 };
 
 /** Describes one event: what was done, or what was tried and why it failed. */
-export function activityLine(event: ActivityEvent, id: string): ActivityLine {
+export function toActivityLine(event: ActivityEvent, id: string): ActivityLine {
   const kind: Kind = kinds[event.action] ?? { icon: IconHistory, done: event.action, act: event.action };
   const about = kind.about?.(event, id) ?? null;
   const act = about === null ? kind.act : `${kind.act} ${about}`;
@@ -212,7 +213,7 @@ export function activityLine(event: ActivityEvent, id: string): ActivityLine {
   const line = { icon: kind.icon, about: null, more: null, why: event.detail, address };
   switch (event.outcome) {
     case "ok":
-      return { ...line, why: null, ...doneWords(kind, event, about) };
+      return { ...line, why: null, ...describeSuccess(kind, event, about) };
     case "intent":
       return { ...line, tone: "idle", words: `${act} started`, why: null };
     case "denied":
@@ -227,7 +228,7 @@ export function activityLine(event: ActivityEvent, id: string): ActivityLine {
 }
 
 /** Joins `Restored` and `to dc1`. `Unpinned` has the same action in the log as `Pinned`. */
-function doneWords(kind: Kind, event: ActivityEvent, about: string | null) {
+function describeSuccess(kind: Kind, event: ActivityEvent, about: string | null) {
   const tone = kind.proof === true ? ("good" as const) : ("idle" as const);
   const more = kind.telling === true ? event.detail : null;
   if (event.action === "restore.run") return { tone, more, words: `${kind.done} ${about}` };

@@ -4,7 +4,7 @@ import { IconCheck } from "@tabler/icons-react";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import { type StateName, snapshotState } from "#app/_ui/status/states.ts";
+import { type StateName, toSnapshotStateName } from "#app/_ui/status/states.ts";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
@@ -28,7 +28,7 @@ export function ChecksumsPanel({ row }: { row: SnapshotDetail }) {
           row.verifiedAt !== null && (
             <StateText
               small
-              state={row.state === "corrupt" ? snapshotState(row) : "verified"}
+              state={row.state === "corrupt" ? toSnapshotStateName(row) : "verified"}
               word={
                 <>
                   {row.checkedAt === null ? "verified" : "fully verified"}{" "}
@@ -43,7 +43,7 @@ export function ChecksumsPanel({ row }: { row: SnapshotDetail }) {
         label="Checksums"
         density="compact"
         narrow
-        columns={columnsOf(row.state === "corrupt" ? snapshotState(row) : null)}
+        columns={buildColumns(row.state === "corrupt" ? toSnapshotStateName(row) : null)}
         rows={files}
         rowKey={({ name }) => name}
       />
@@ -53,14 +53,14 @@ export function ChecksumsPanel({ row }: { row: SnapshotDetail }) {
 
 type File = { name: string; digest: string; inList: boolean };
 
-const columnsOf = (fault: StateName | null): Column<File>[] => [
+const buildColumns = (fault: StateName | null): Column<File>[] => [
   { head: "File", className: "mono", cell: ({ name }) => name },
   {
     head: "Digest",
     cell: ({ name, digest }) => (
       <span className={classes.digest}>
         <code className="t2" title={digest}>
-          {grouped(digest)}
+          {abbreviateDigest(digest)}
         </code>
         <CopyButton text={digest} label={`Copy digest of ${name}`} />
       </span>
@@ -82,6 +82,6 @@ function Match({ inList, fault }: { inList: boolean; fault: StateName | null }) 
 }
 
 /** `4be1 90c7 … 21fa` */
-function grouped(digest: string): string {
+function abbreviateDigest(digest: string): string {
   return `${digest.slice(0, 4)} ${digest.slice(4, 8)} … ${digest.slice(-4)}`;
 }

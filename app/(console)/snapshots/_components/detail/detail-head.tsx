@@ -3,16 +3,16 @@
 import { IconDownload, IconPinned, IconRestore } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { lazy, Suspense, useState } from "react";
-import { whyNoArchive, whyNotRestorable } from "#app/_client/snapshot-facts.ts";
+import { explainNoArchive, explainNotRestorable } from "#app/_client/snapshot-facts.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
-import { snapshotState } from "#app/_ui/status/states.ts";
+import { toSnapshotStateName } from "#app/_ui/status/states.ts";
 import { SnapshotNote } from "#app/_ui/text/snapshot-note.tsx";
 import { Time, useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { newRestoreHref } from "#core/restore/full/names.ts";
-import { titleOf } from "../../_lib/title-of.ts";
+import { formatSnapshotTitle } from "../../_lib/title-of.ts";
 import { useDownload } from "../../_lib/use-snapshot-acts.tsx";
 import { whyKeptQuery } from "../../queries.ts";
 import classes from "./detail.module.css";
@@ -30,8 +30,8 @@ export function DetailHead({ row, onDelete }: Props) {
   return (
     <div className={classes.head}>
       <div className={classes.titleRow}>
-        <h1>{titleOf(row, times)}</h1>
-        <StateBadge state={snapshotState(row)} size="lg" />
+        <h1>{formatSnapshotTitle(row, times)}</h1>
+        <StateBadge state={toSnapshotStateName(row)} size="lg" />
         {row.pinned && (
           <span className={classes.pinned}>
             <IconPinned size={15} aria-hidden />
@@ -59,7 +59,7 @@ export function DetailHead({ row, onDelete }: Props) {
         <GuardedButton
           permission="snapshot.download"
           scopes={[row]}
-          reason={whyNoArchive(row)}
+          reason={explainNoArchive(row)}
           leftSection={<IconDownload aria-hidden />}
           loading={download.isPending}
           onClick={() => download.mutate(row)}
@@ -69,7 +69,7 @@ export function DetailHead({ row, onDelete }: Props) {
         <GuardedButton
           permission="restore.run"
           scopes={[row]}
-          reason={whyNotRestorable(row)}
+          reason={explainNotRestorable(row)}
           leftSection={<IconRestore aria-hidden />}
           href={newRestoreHref(row.id)}
         >

@@ -8,8 +8,8 @@ import {
   IconPinnedOff,
   IconTrash,
 } from "@tabler/icons-react";
-import { differencesHref } from "#app/_client/restore-url.ts";
-import { isInProgress, isKept, whyNoArchive, whyNotRestorable } from "#app/_client/snapshot-facts.ts";
+import { buildDifferencesHref } from "#app/_client/restore-url.ts";
+import { explainNoArchive, explainNotRestorable, isInProgress, isKept } from "#app/_client/snapshot-facts.ts";
 import { type Permission, useDecide } from "#app/_client/viewer.tsx";
 import { ActionMenu, type MenuAction } from "#app/_ui/popups/action-menu.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
@@ -23,7 +23,7 @@ export function DetailMenu({ row, onNote, onDelete }: Props) {
   const decide = useDecide();
   const pin = usePin();
   const whyNoCopy = useWhyNoCopy(row);
-  function whyNot(permission: Permission, reason: string | null): string | null {
+  function explainDisabled(permission: Permission, reason: string | null): string | null {
     const decision = decide(permission, row);
     return decision.allowed ? reason : decision.reason;
   }
@@ -32,33 +32,33 @@ export function DetailMenu({ row, onNote, onDelete }: Props) {
     {
       label: "Compare with now",
       icon: IconGitCompare,
-      href: differencesHref(row.id),
-      disabledReason: whyNot("snapshot.take", whyNotRestorable(row)),
+      href: buildDifferencesHref(row.id),
+      disabledReason: explainDisabled("snapshot.take", explainNotRestorable(row)),
     },
     {
       label: "Compare…",
       icon: IconGitCompare,
       href: `/comparisons?a=${row.id}`,
-      disabledReason: whyNoArchive(row),
+      disabledReason: explainNoArchive(row),
     },
     {
       label: "Copy into…",
       icon: IconCopy,
       href: newCopyHref(row.id),
-      disabledReason: whyNot("restore.run", whyNoCopy),
+      disabledReason: explainDisabled("restore.run", whyNoCopy),
     },
     {
       label: row.pinned ? "Unpin" : "Pin",
       icon: row.pinned ? IconPinnedOff : IconPinned,
       rule: true,
       onSelect: () => pin.mutate({ row, pinned: !row.pinned }),
-      disabledReason: whyNot("snapshot.pin", isKept(row) ? null : whyNoArchive(row)),
+      disabledReason: explainDisabled("snapshot.pin", isKept(row) ? null : explainNoArchive(row)),
     },
     {
       label: row.note === "" ? "Add note" : "Edit note",
       icon: IconPencil,
       onSelect: onNote,
-      disabledReason: whyNot("snapshot.pin", null),
+      disabledReason: explainDisabled("snapshot.pin", null),
     },
     {
       label: "Delete…",
@@ -66,7 +66,7 @@ export function DetailMenu({ row, onNote, onDelete }: Props) {
       rule: true,
       danger: true,
       onSelect: onDelete,
-      disabledReason: whyNot(
+      disabledReason: explainDisabled(
         "snapshot.delete",
         row.pinned ? "Pinned snapshots can't be deleted" : inProgress,
       ),

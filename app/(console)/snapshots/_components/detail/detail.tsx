@@ -14,7 +14,7 @@ import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { LazyContent, LazyControl } from "#app/_ui/layout/lazy.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
+import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { useContentsUrl } from "#app/(console)/_contents/index.ts";
 import { Tray } from "#app/(console)/recoveries/index.ts";
@@ -25,7 +25,7 @@ import { DetailHead } from "./detail-head.tsx";
 import { DetailWaiting } from "./detail-waiting.tsx";
 import { FactsStrip } from "./facts-strip.tsx";
 import { SnapshotTabs } from "./snapshot-tabs.tsx";
-import { stalenessWords } from "./staleness-words.ts";
+import { describeSnapshotStaleness } from "./staleness-words.ts";
 import { useDrillRequest } from "./use-drill-request.ts";
 
 const ProgressPanel = lazy(() =>
@@ -54,7 +54,7 @@ export function Detail({ id }: { id: string }) {
     ...(row?.datacenter
       ? [
           {
-            label: datacenterOf(row),
+            label: formatSnapshotDatacenter(row),
             href: `/snapshots?${new URLSearchParams({ ...(row.clusterId === null ? {} : { clusterId: row.clusterId }), datacenter: row.datacenter })}`,
           },
         ]
@@ -97,7 +97,7 @@ export function Detail({ id }: { id: string }) {
 function useHasNotes(row: SnapshotDetail | undefined): boolean {
   const { data } = useQuery(datacentersQuery);
   const dc = data?.datacenters.find(
-    (one) => one.clusterId === row?.clusterId && one.datacenter === row.datacenter,
+    (candidate) => candidate.clusterId === row?.clusterId && candidate.datacenter === row.datacenter,
   );
   return row !== undefined && (isRemoteOnly(row) || isNearLimit(row) || dc?.removal != null);
 }
@@ -126,7 +126,7 @@ function Body({ row }: { row: SnapshotDetail }) {
       )}
       <FactsStrip row={row} onDrill={drill.ask} />
       {isKept(row) && row.mode === "stale" && (row.state === "stale" || isContactLoud(row)) && (
-        <Note tone="warn">{stalenessWords(row, times)}</Note>
+        <Note tone="warn">{describeSnapshotStaleness(row, times)}</Note>
       )}
       <SnapshotTabs row={row} url={url} drill={drill} />
     </>

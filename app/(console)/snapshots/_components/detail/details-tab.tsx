@@ -5,7 +5,7 @@ import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { formatBytes, unknownText } from "#app/_ui/text/format.ts";
-import { sourceOf } from "#app/_ui/text/snapshot-name.ts";
+import { describeSnapshotSource } from "#app/_ui/text/snapshot-name.ts";
 import { ContentsPanel, type ContentsUrl } from "#app/(console)/_contents/index.ts";
 import { DrillPanel } from "#app/(console)/drills/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
@@ -49,7 +49,7 @@ function IdPanel({ row }: { row: SnapshotDetail }) {
   );
   return (
     <Panel>
-      <PanelHeader title="Snapshot" sub={sourceOf(row)} />
+      <PanelHeader title="Snapshot" sub={describeSnapshotSource(row)} />
       <Facts
         className={classes.facts}
         facts={[

@@ -11,14 +11,14 @@ import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { Age } from "#app/_ui/text/age.tsx";
 import { formatBytes, formatDuration, formatNumber, unknownText } from "#app/_ui/text/format.ts";
-import { sourceOf } from "#app/_ui/text/snapshot-name.ts";
+import { describeSnapshotSource } from "#app/_ui/text/snapshot-name.ts";
 import { Ago, Time } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isTakenForLoss } from "#core/backup/snapshots/names.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import { contactWords } from "../../_lib/contact-words.ts";
+import { formatStalenessBadge } from "../../_lib/contact-words.ts";
 import { drillMarks } from "../../_lib/drill-marks.ts";
-import { originalFileName } from "../../_lib/original-file-name.ts";
+import { getOriginalFileName } from "../../_lib/original-file-name.ts";
 import { snapshotCopiesQuery } from "../../queries.ts";
 import classes from "./detail.module.css";
 
@@ -31,11 +31,11 @@ export function FactsStrip({ row, onDrill }: Props) {
     <Panel aria-label="Summary">
       <dl className={classes.strip}>
         <Fact label="Taken" value={<Age at={row.takenAt} suffix=" ago" />}>
-          {row.mode === "file" && `${sourceOf(row)} `}by{" "}
-          {isAutomatic ? sourceOf(row).toLowerCase() : row.byName}
+          {row.mode === "file" && `${describeSnapshotSource(row)} `}by{" "}
+          {isAutomatic ? describeSnapshotSource(row).toLowerCase() : row.byName}
         </Fact>
         <Fact label="Staleness" value={<Staleness row={row} />}>
-          {row.mode === "file" ? originalFileName(row) : <Header row={row} name="x-consul-lastcontact" />}
+          {row.mode === "file" ? getOriginalFileName(row) : <Header row={row} name="x-consul-lastcontact" />}
         </Fact>
         <Fact
           label="Leader"
@@ -58,7 +58,7 @@ export function FactsStrip({ row, onDrill }: Props) {
         {isKept(row) ? (
           <Proof row={row} onDrill={onDrill} />
         ) : (
-          <Fact label={isInProgress(row) ? "Running for" : "Duration"} value={tookWords(row)}>
+          <Fact label={isInProgress(row) ? "Running for" : "Duration"} value={renderDuration(row)}>
             {row.firstByteMs === null ? "" : `first byte after ${formatDuration(row.firstByteMs)}`}
           </Fact>
         )}
@@ -121,7 +121,11 @@ function Staleness({ row }: { row: SnapshotDetail }) {
   const origin = row.isFoundCopy ? "mode unknown" : "from a file";
   return (
     <>
-      {isLoud ? <StateBadge state="stale" word={contactWords(row)} /> : formatDuration(row.lastContactMs)}{" "}
+      {isLoud ? (
+        <StateBadge state="stale" word={formatStalenessBadge(row)} />
+      ) : (
+        formatDuration(row.lastContactMs)
+      )}{" "}
       <span className={classes.mode}>· {row.mode === "file" ? origin : `${row.mode} mode`}</span>
     </>
   );
@@ -142,7 +146,7 @@ function OffHostCopies({ id }: { id: string }) {
   return copies.length === 0 ? "no off-host copy" : "no verified off-host copy";
 }
 
-function tookWords(row: SnapshotDetail): ReactNode {
+function renderDuration(row: SnapshotDetail): ReactNode {
   if (row.durationMs !== null) return formatDuration(row.durationMs);
   if (row.progress !== null) return <Ago at={row.progress.startedAt} units={2} />;
   return unknownText;

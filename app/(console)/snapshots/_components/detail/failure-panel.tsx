@@ -4,9 +4,9 @@ import { IconCamera, IconHourglassLow } from "@tabler/icons-react";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { Glyph } from "#app/_ui/status/glyph.tsx";
-import { snapshotState, stateSpec } from "#app/_ui/status/states.ts";
+import { getStateSpec, toSnapshotStateName } from "#app/_ui/status/states.ts";
 import { formatSentence } from "#app/_ui/text/format.ts";
-import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
+import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isMissing, isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { openTakeAgain, showTakeProgress } from "../../_lib/take-store.ts";
@@ -18,11 +18,11 @@ export function FailurePanel({ row }: { row: SnapshotDetail }) {
   const tone = row.state === "cancelled" ? "idle" : "bad";
   return (
     <Panel className={classes.failure} aria-label="Error">
-      <Glyph tone={tone} icon={stateSpec(snapshotState(row)).icon} />
+      <Glyph tone={tone} icon={getStateSpec(toSnapshotStateName(row)).icon} />
       <div className="grow stack" style={{ gap: 12 }}>
         <div>
-          <h2 className={classes.failureTitle}>{titleWords(row)}</h2>
-          <p className="t2">{storedWords(row)}</p>
+          <h2 className={classes.failureTitle}>{formatFailureTitle(row)}</h2>
+          <p className="t2">{explainArchiveState(row)}</p>
         </div>
         {row.state !== "corrupt" && <FailureLines row={row} />}
         {row.mode !== "file" && row.state !== "corrupt" && (
@@ -64,15 +64,15 @@ function Again({ row }: { row: SnapshotDetail }) {
   );
 }
 
-function titleWords(row: SnapshotDetail): string {
+function formatFailureTitle(row: SnapshotDetail): string {
   if (row.state === "cancelled") return "This snapshot was cancelled";
   if (isMissing(row)) return "The archive of this snapshot is missing";
   if (row.state === "corrupt") return "This archive failed verification";
-  if (row.failureCode === "consul_no_leader") return `No cluster leader in ${datacenterOf(row)}`;
+  if (row.failureCode === "consul_no_leader") return `No cluster leader in ${formatSnapshotDatacenter(row)}`;
   return row.mode === "file" ? "This archive was rejected" : "This snapshot failed";
 }
 
-function storedWords(row: SnapshotDetail): string {
+function explainArchiveState(row: SnapshotDetail): string {
   // Not Consul's words: the request had succeeded.
   const why = formatSentence(row.failureText ?? "");
   if (isMissing(row) && !isRemoteOnly(row))

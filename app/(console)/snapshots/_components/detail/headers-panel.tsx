@@ -5,9 +5,9 @@ import { Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { headerValue } from "../../_lib/headers.ts";
+import { formatConsulHeader } from "../../_lib/headers.ts";
 import classes from "./detail.module.css";
-import { stalenessWords } from "./staleness-words.ts";
+import { describeSnapshotStaleness } from "./staleness-words.ts";
 
 /** Consul's response headers, and what they say about the archive. */
 export function HeadersPanel({ row }: { row: SnapshotDetail }) {
@@ -16,13 +16,15 @@ export function HeadersPanel({ row }: { row: SnapshotDetail }) {
   const facts = row.responseHeaders.map(([name, value], at) => ({
     key: `${at}-${name}`,
     label: <span className="mono">{name}</span>,
-    value: headerValue(name, value),
+    value: formatConsulHeader(name, value),
   }));
   return (
     <Panel>
       <PanelHeader title="Response headers" />
       <Facts className={classes.facts} facts={facts} />
-      {isKept(row) && row.mode !== "file" && <PanelFooter>{stalenessWords(row, times)}</PanelFooter>}
+      {isKept(row) && row.mode !== "file" && (
+        <PanelFooter>{describeSnapshotStaleness(row, times)}</PanelFooter>
+      )}
     </Panel>
   );
 }

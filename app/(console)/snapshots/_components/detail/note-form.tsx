@@ -15,7 +15,7 @@ export function NoteForm({ row, onClose }: { row: SnapshotDetail; onClose: () =>
   const [note, setNote] = useState(row.note);
   const { assertUnchanged } = useConflictCheck(row, {
     fetchCurrent: ({ id }) => fetchSaved(snapshotDetailQuery(id)),
-    valuesOf: (saved) => ({ note: saved.note }),
+    toFormValues: (saved) => ({ note: saved.note }),
     typed: { note },
     onMerged: (merged) => setNote(merged.note),
   });

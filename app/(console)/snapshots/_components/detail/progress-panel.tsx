@@ -7,7 +7,7 @@ import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Phases } from "#app/_ui/status/phases.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { stepWords } from "../../_lib/snapshot-words.ts";
+import { describeSnapshotPhase } from "../../_lib/snapshot-words.ts";
 import { takePhases } from "../../_lib/take-phases.tsx";
 import { cancelTake } from "../../actions.ts";
 import classes from "./detail.module.css";
@@ -41,7 +41,7 @@ export function ProgressPanel({ row }: { row: SnapshotDetail }) {
         <Phases phases={takePhases(row)} />
         {cancel.isError && <ErrorNote title="Could not cancel the snapshot." error={cancel.error} />}
         <p className="sr-only" role="status" aria-live="polite">
-          {row.progress === null ? "" : stepWords(row.progress.phase, row.mode === "file")}
+          {row.progress === null ? "" : describeSnapshotPhase(row.progress.phase, row.mode === "file")}
         </p>
       </PanelBody>
     </Panel>

@@ -3,7 +3,7 @@
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
@@ -17,7 +17,7 @@ import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 export function RemovalNote({ row }: { row: SnapshotDetail }) {
   const { data } = useQuery(datacentersQuery);
   const dc = data?.datacenters.find(
-    (one) => one.clusterId === row.clusterId && one.datacenter === row.datacenter,
+    (candidate) => candidate.clusterId === row.clusterId && candidate.datacenter === row.datacenter,
   );
   const removal = dc?.removal ?? null;
   const isFull = removal?.lastFull?.id === row.id;
@@ -25,7 +25,7 @@ export function RemovalNote({ row }: { row: SnapshotDetail }) {
   return (
     <Note
       tone="bad"
-      title={`${datacenterLabel(dc)} has lost ${removal.lost}.`}
+      title={`${formatDatacenterLabel(dc)} has lost ${removal.lost}.`}
       action={
         <Button size="xs" component={Link} href={buildDatacenterHref(dc)}>
           Restore or mark as intended

@@ -4,37 +4,38 @@ import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { formatDuration } from "#app/_ui/text/format.ts";
-import { sourceOf } from "#app/_ui/text/snapshot-name.ts";
+import { describeSnapshotSource } from "#app/_ui/text/snapshot-name.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isTakenForLoss, lossCheckLabel } from "#core/backup/snapshots/names.ts";
-import { originalFileName } from "../../_lib/original-file-name.ts";
+import { getOriginalFileName } from "../../_lib/original-file-name.ts";
 import classes from "./detail.module.css";
 
 /** The origin of the snapshot: the request, the server that answered, and the IDs used in the logs. */
 export function RequestPanel({ row }: { row: SnapshotDetail }) {
-  const mono = (text: string) => <span className="mono">{text}</span>;
+  const renderMono = (text: string) => <span className="mono">{text}</span>;
   const withCopy = (text: string, label: string) => (
     <span className={classes.withCopy}>
-      {mono(text)}
+      {renderMono(text)}
       <CopyButton text={text} label={label} />
     </span>
   );
-  const originalName = originalFileName(row);
+  const originalName = getOriginalFileName(row);
   const facts = [
-    originalName !== null && { label: "Original file", value: mono(originalName) },
-    originalName === null && row.requestLine !== null && { label: "Request", value: mono(row.requestLine) },
-    row.answeredBy !== null && { label: "Server", value: mono(row.answeredBy) },
+    originalName !== null && { label: "Original file", value: renderMono(originalName) },
+    originalName === null &&
+      row.requestLine !== null && { label: "Request", value: renderMono(row.requestLine) },
+    row.answeredBy !== null && { label: "Server", value: renderMono(row.answeredBy) },
     row.responseStatus !== null && {
       label: "Status",
       value: <span className="tn">{row.responseStatus}</span>,
     },
-    row.durationMs !== null && { label: "Duration", value: tookWords(row) },
+    row.durationMs !== null && { label: "Duration", value: describeRequestDuration(row) },
     row.transfer !== null && {
       label: "Consul timeout",
       value: `${formatDuration(row.transfer.ms)} of ${formatDuration(row.transfer.limitMs)} used`,
     },
-    row.fileName !== null && { label: "Download name", value: mono(row.fileName) },
+    row.fileName !== null && { label: "Download name", value: renderMono(row.fileName) },
     row.mode === "stale" &&
       row.maxStaleMs !== null && {
         label: "Maximum staleness",
@@ -50,7 +51,7 @@ export function RequestPanel({ row }: { row: SnapshotDetail }) {
   return (
     <Panel>
       <PanelHeader
-        title={row.mode === "file" ? sourceOf(row) : "Request"}
+        title={row.mode === "file" ? describeSnapshotSource(row) : "Request"}
         sub={`by ${isTakenForLoss(row) ? lossCheckLabel : row.byName}`}
       />
       <Facts className={classes.facts} facts={facts} />
@@ -58,7 +59,7 @@ export function RequestPanel({ row }: { row: SnapshotDetail }) {
   );
 }
 
-function tookWords({ durationMs, firstByteMs }: SnapshotDetail): string {
+function describeRequestDuration({ durationMs, firstByteMs }: SnapshotDetail): string {
   const first = firstByteMs === null ? "" : `, first byte after ${formatDuration(firstByteMs)}`;
   return `${formatDuration(durationMs)}${first}`;
 }

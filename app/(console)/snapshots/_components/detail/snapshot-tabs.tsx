@@ -1,7 +1,7 @@
 "use client";
 
 import { lazy, type ReactNode } from "react";
-import { isRestorable, whyNoArchive } from "#app/_client/snapshot-facts.ts";
+import { explainNoArchive, isRestorable } from "#app/_client/snapshot-facts.ts";
 import { withQuery } from "#app/_client/with-query.ts";
 import { LinkTabs } from "#app/_ui/controls/link-tabs.tsx";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
@@ -14,7 +14,7 @@ import {
   KeyBrowser,
   RecordTables,
   type SnapshotTab,
-  tabParams,
+  toTabParams,
 } from "#app/(console)/_contents/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import classes from "./detail.module.css";
@@ -29,7 +29,7 @@ type Props = { row: SnapshotDetail; url: ContentsUrl; drill: DrillRequest };
 
 /** The contents of a snapshot. Keys, records and changes fill the window, and scroll inside the panel. */
 export function SnapshotTabs({ row, url, drill }: Props) {
-  const tabs = tabsOf(row);
+  const tabs = buildTabs(row);
   const tab = tabs.find(({ name }) => name === url.tab)?.name ?? (isRestorable(row) ? "keys" : "details");
   return (
     <Panel className={tab === "details" ? undefined : pageFill}>
@@ -55,28 +55,28 @@ export function SnapshotTabs({ row, url, drill }: Props) {
 
 type Tab = { name: SnapshotTab; href: string; words: ReactNode };
 
-function tabsOf(row: SnapshotDetail): Tab[] {
-  const tab = (name: SnapshotTab, title: string, count: number | null): Tab => ({
+function buildTabs(row: SnapshotDetail): Tab[] {
+  const createTab = (name: SnapshotTab, title: string, count: number | null): Tab => ({
     name,
-    href: withQuery(`/snapshots/${row.id}`, tabParams(name)),
+    href: withQuery(`/snapshots/${row.id}`, toTabParams(name)),
     words: (
       <span>
         {title} {count !== null && <small>{formatNumber(count)}</small>}
       </span>
     ),
   });
-  const details = tab("details", "Details", null);
-  if (whyNoArchive(row) !== null) return [details];
+  const details = createTab("details", "Details", null);
+  if (explainNoArchive(row) !== null) return [details];
   const { records, recordChanges: changes } = row;
   const keys = records.find(({ name }) => name === "KVS")?.count ?? 0;
   const total = records.reduce((sum, { count }) => sum + count, 0);
   const isCompared = isRestorable(row) && row.clusterId !== null && row.datacenter !== null;
   // Every archive has records, so none means that they weren't counted.
   return [
-    tab("keys", "Keys", total === 0 ? null : keys),
-    tab("records", "Other records", total === 0 ? null : total - keys),
+    createTab("keys", "Keys", total === 0 ? null : keys),
+    createTab("records", "Other records", total === 0 ? null : total - keys),
     ...(isCompared
-      ? [tab("changes", "Changes", changes && changes.added + changes.changed + changes.removed)]
+      ? [createTab("changes", "Changes", changes && changes.added + changes.changed + changes.removed)]
       : []),
     details,
   ];

@@ -3,14 +3,14 @@ import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 
 /** Says in one sentence which data may be missing. */
-export function stalenessWords(row: SnapshotDetail, times: Times): string {
+export function describeSnapshotStaleness(row: SnapshotDetail, times: Times): string {
   const time = times.exact(row.takenAt);
   if (row.mode === "consistent")
     return `Taken from the leader. Includes everything committed before ${time}.`;
   if (row.behindIndex != null)
     return `The server was at raft index ${formatNumber(row.raftIndex)}, behind the previous good snapshot at ${formatNumber(row.behindIndex)}. Unless the datacenter was rebuilt, the writes in between are missing.`;
   if (row.knownLeader === false) {
-    return `The server had no known leader${heardWords(row)}. Writes committed on other servers since then are missing.`;
+    return `The server had no known leader${describeLastContact(row)}. Writes committed on other servers since then are missing.`;
   }
   const limit =
     row.maxStaleMs === null
@@ -19,7 +19,7 @@ export function stalenessWords(row: SnapshotDetail, times: Times): string {
   return `The server's last contact with the leader was ${formatDuration(row.lastContactMs ?? 0)} earlier${limit}. Writes since then may be missing.`;
 }
 
-function heardWords(row: SnapshotDetail): string {
+function describeLastContact(row: SnapshotDetail): string {
   return row.lastContactMs === null || row.lastContactMs === 0
     ? ""
     : ` and its last contact with a leader was ${formatDuration(row.lastContactMs)} earlier`;

@@ -7,7 +7,7 @@ import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { compareHref, compareReason } from "../../_lib/compare-link.ts";
-import { selectionWords } from "../../_lib/selection-words.ts";
+import { describeSelectedSnapshots } from "../../_lib/selection-words.ts";
 import classes from "./bulk-bar.module.css";
 import type { RowActs } from "./row-menu.tsx";
 import type { Selection } from "./use-selection.ts";
@@ -25,7 +25,7 @@ export function BulkBar({ selection, acts }: { selection: Selection; acts: RowAc
       <b className="med nowrap" role="status">
         {formatNumber(rows.length)} selected
       </b>
-      <span className="t2 trunc">{selectionWords(rows, times)}</span>
+      <span className="t2 trunc">{describeSelectedSnapshots(rows, times)}</span>
       <span className="grow" />
       <GuardedButton
         permission="snapshot.read"

@@ -14,14 +14,14 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { datacenterColumn } from "#app/_ui/lists/job-columns.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import { snapshotState } from "#app/_ui/status/states.ts";
+import { toSnapshotStateName } from "#app/_ui/status/states.ts";
 import { formatBytes, formatBytesChange, formatDuration, formatNumber } from "#app/_ui/text/format.ts";
-import { datacenterOf, sourceOf } from "#app/_ui/text/snapshot-name.ts";
+import { describeSnapshotSource, formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { SnapshotNote } from "#app/_ui/text/snapshot-note.tsx";
 import { Ago, Time, useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow, SnapshotSource } from "#core/backup/snapshots/contract.ts";
 import { isMissing, isRemoteOnly, measureOf } from "#core/backup/snapshots/names.ts";
-import { contactWords } from "../../_lib/contact-words.ts";
+import { formatStalenessBadge } from "../../_lib/contact-words.ts";
 import { modeWords } from "../../_lib/vocabulary.ts";
 import { DrillMark } from "../drill-mark.tsx";
 import { LoadMark } from "../load-mark.tsx";
@@ -39,10 +39,10 @@ const sourceIcons: Record<SnapshotSource, IconType> = {
 };
 
 /** The content of a cell: null for unknown, 0 for zero. @param hasDay a heading above the row names its day */
-export function cellContent(key: ColumnKey, row: SnapshotRow, hasDay: boolean): ReactNode {
+export function renderHistoryCell(key: ColumnKey, row: SnapshotRow, hasDay: boolean): ReactNode {
   switch (key) {
     case "state":
-      return <StateText state={snapshotState(row)} detail={stateDetail(row)} />;
+      return <StateText state={toSnapshotStateName(row)} detail={renderStateDetail(row)} />;
     case "taken":
       return <TakenCell row={row} hasDay={hasDay} />;
     case "datacenter":
@@ -52,9 +52,9 @@ export function cellContent(key: ColumnKey, row: SnapshotRow, hasDay: boolean): 
     case "mode":
       return modeWords[row.mode];
     case "leader":
-      return leaderOf(row);
+      return renderSnapshotLeader(row);
     case "lastContact":
-      return contactOf(row);
+      return renderSnapshotStaleness(row);
     case "size":
       return row.archiveBytes === null ? null : formatBytes(row.archiveBytes);
     case "duration":
@@ -64,7 +64,7 @@ export function cellContent(key: ColumnKey, row: SnapshotRow, hasDay: boolean): 
     case "records":
       return <RecordChanges changes={row.recordChanges} />;
     case "verified":
-      return verifiedOf(row);
+      return renderVerification(row);
     case "by":
       return <CreatorCell row={row} />;
     case "note":
@@ -80,7 +80,7 @@ export function cellContent(key: ColumnKey, row: SnapshotRow, hasDay: boolean): 
   }
 }
 
-function stateDetail(row: SnapshotRow): ReactNode {
+function renderStateDetail(row: SnapshotRow): ReactNode {
   const { loadProblem, drill } = row;
   if (loadProblem !== null) return <LoadMark problem={loadProblem} />;
   if (drill === null && !isRemoteOnly(row)) return null;
@@ -93,7 +93,7 @@ function stateDetail(row: SnapshotRow): ReactNode {
 
 function TakenCell({ row, hasDay }: { row: SnapshotRow; hasDay: boolean }) {
   const times = useTimes();
-  const name = `Open snapshot of ${datacenterOf(row)}, ${times.title(row.takenAt)}`;
+  const name = `Open snapshot of ${formatSnapshotDatacenter(row)}, ${times.title(row.takenAt)}`;
   return (
     <>
       <Link
@@ -112,7 +112,7 @@ function TakenCell({ row, hasDay }: { row: SnapshotRow; hasDay: boolean }) {
 }
 
 /** What the responding server knew counts, even if another server has named a leader. */
-export function leaderOf({
+export function renderSnapshotLeader({
   knownLeader,
   leader,
   leaderName,
@@ -126,11 +126,11 @@ export function leaderOf({
   );
 }
 
-export function contactOf(
+export function renderSnapshotStaleness(
   row: Pick<SnapshotRow, "behindIndex" | "knownLeader" | "lastContactMs">,
 ): ReactNode {
   if (measureOf.staleness(row) === null) return null;
-  if (isContactLoud(row)) return <StateBadge state="stale" word={contactWords(row)} />;
+  if (isContactLoud(row)) return <StateBadge state="stale" word={formatStalenessBadge(row)} />;
   return <span className="t2">{formatDuration(row.lastContactMs)}</span>;
 }
 
@@ -146,15 +146,15 @@ function CreatorCell({ row }: { row: SnapshotRow }) {
   return (
     <span
       className={classes.source}
-      title={row.source === "schedule" ? undefined : `${sourceOf(row)}, by ${row.byName}`}
+      title={row.source === "schedule" ? undefined : `${describeSnapshotSource(row)}, by ${row.byName}`}
     >
       <Icon size={14} aria-hidden />
-      <span className={classes.by}>{isNamed ? row.byName : sourceOf(row)}</span>
+      <span className={classes.by}>{isNamed ? row.byName : describeSnapshotSource(row)}</span>
     </span>
   );
 }
 
-function verifiedOf(row: SnapshotRow): ReactNode {
+function renderVerification(row: SnapshotRow): ReactNode {
   if (isMissing(row)) return null;
   if (row.state === "corrupt") return <StateText state="failed" word="mismatch" />;
   if (row.verifiedAt === null) return null;

@@ -16,7 +16,7 @@ export function ColumnItems({ choices, onChoices, close }: Props) {
           key={column.key}
           label={column.label}
           shown={isChosen(column, choices)}
-          onChange={(shown) => onChoices({ ...choices, [column.key]: shown })}
+          onChange={(isShown) => onChoices({ ...choices, [column.key]: isShown })}
         />
       ))}
       <hr className={popup.rule} />
@@ -36,7 +36,7 @@ export function ColumnItems({ choices, onChoices, close }: Props) {
   );
 }
 
-type ItemProps = { label: string; shown: boolean; onChange: (shown: boolean) => void };
+type ItemProps = { label: string; shown: boolean; onChange: (isShown: boolean) => void };
 
 function ColumnItem({ label, shown, onChange }: ItemProps) {
   return (

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { visibleColumns } from "./columns.ts";
+import { listVisibleColumns } from "./columns.ts";
 
-const labels = (...asked: Parameters<typeof visibleColumns>) =>
-  visibleColumns(...asked).map(({ label }) => label);
+const labels = (...asked: Parameters<typeof listVisibleColumns>) =>
+  listVisibleColumns(...asked).map(({ label }) => label);
 
 it("staleness and the leader stay at any width, even if a browser has stored that they are hidden", () => {
   expect(labels({ leader: false, lastContact: false }, 1)).toEqual([

@@ -66,7 +66,7 @@ export const assumedWidth = 1_198;
  * The visible columns for this width. Columns that the user turned on stay, even if the table has to scroll sideways;
  * the others disappear one by one.
  */
-export function visibleColumns(choices: ColumnChoices, width: number): Column[] {
+export function listVisibleColumns(choices: ColumnChoices, width: number): Column[] {
   return columns.filter((column: Column) => {
     if (!isChosen(column, choices)) return false;
     return choices[column.key] === true || width >= (column.from ?? 0);
@@ -76,8 +76,8 @@ export function visibleColumns(choices: ColumnChoices, width: number): Column[] 
 /** The stored choices, without columns that no longer exist. */
 export function readChoices(stored: unknown): ColumnChoices {
   if (typeof stored !== "object" || stored === null) return {};
-  const known = Object.entries(stored).filter(
-    ([key, shown]) => typeof shown === "boolean" && columns.some((column) => column.key === key),
+  const validChoices = Object.entries(stored).filter(
+    ([key, isShown]) => typeof isShown === "boolean" && columns.some((column) => column.key === key),
   );
-  return Object.fromEntries(known) as ColumnChoices;
+  return Object.fromEntries(validChoices) as ColumnChoices;
 }

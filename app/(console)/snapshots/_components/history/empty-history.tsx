@@ -4,9 +4,9 @@ import { IconCamera, IconUpload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { clustersQuery, datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
-import { settingsHref } from "#app/_client/settings-url.ts";
+import { buildScheduleSettingsHref } from "#app/_client/settings-url.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { NoCluster } from "#app/_ui/clusters/no-cluster.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
@@ -18,7 +18,7 @@ import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { describeLeader } from "#core/platform/clusters/names.ts";
-import { consulCommand } from "../../_lib/commands.ts";
+import { buildConsulSaveCommand } from "../../_lib/commands.ts";
 import { openTake } from "../../_lib/take-store.ts";
 import { openUpload } from "../../_lib/upload-store.ts";
 import classes from "./empty-history.module.css";
@@ -33,7 +33,7 @@ export function EmptyHistory() {
       </Panel>
     );
   }
-  const first = data.datacenters.find((one) => one.state === "ok") ?? data.datacenters[0];
+  const first = data.datacenters.find((dc) => dc.state === "ok") ?? data.datacenters[0];
   if (!first) return <NoCluster />;
   return (
     <>
@@ -41,13 +41,13 @@ export function EmptyHistory() {
         <Empty
           title={
             data.datacenters.length === 1
-              ? `No snapshot of ${datacenterLabel(first)} yet`
+              ? `No snapshot of ${formatDatacenterLabel(first)} yet`
               : "No snapshots yet"
           }
           actions={<Actions />}
           command={<Command one={first} />}
         >
-          {meaning(data.datacenters)}
+          {explainNoSnapshots(data.datacenters)}
         </Empty>
       </Panel>
       <Checklist one={first} />
@@ -55,9 +55,10 @@ export function EmptyHistory() {
   );
 }
 
-function meaning(all: readonly DatacenterHealth[]): string {
-  const [only, second] = all;
-  const who = only && !second ? datacenterLabel(only) : `none of your ${all.length} datacenters`;
+function explainNoSnapshots(datacenters: readonly DatacenterHealth[]): string {
+  const [only, second] = datacenters;
+  const who =
+    only && !second ? formatDatacenterLabel(only) : `none of your ${datacenters.length} datacenters`;
   const verb = second ? "can be restored" : "can't be restored";
   return `Without a snapshot, ${who} ${verb}. Taking a snapshot doesn't change anything in Consul.`;
 }
@@ -87,7 +88,7 @@ function Actions() {
 function Command({ one }: { one: DatacenterHealth }) {
   const { data } = useQuery(clustersQuery);
   const cluster = data?.clusters.find((candidate) => candidate.id === one.clusterId);
-  const command = consulCommand({
+  const command = buildConsulSaveCommand({
     address: cluster?.addresses[0] ?? null,
     datacenter: one.datacenter,
     stale: false,
@@ -107,7 +108,7 @@ function Checklist({ one }: { one: DatacenterHealth }) {
     <Panel aria-label="Get started">
       <PanelHeader title="Get started" actions={<span className="t3 fs12">{done} of 3 done</span>} />
       <ul>
-        <Step done={connected} title="Cluster connected" why={connectionWords(one)}>
+        <Step done={connected} title="Cluster connected" why={describeConnection(one)}>
           {!connected && (
             <Link className="link fs12" href="/clusters">
               Check
@@ -119,7 +120,7 @@ function Checklist({ one }: { one: DatacenterHealth }) {
         </Step>
         <Step done={scheduled ?? false} title="Schedule" why="takes snapshots automatically">
           {scheduled === false && (
-            <Link className="link fs12" href={settingsHref("add", "schedule")}>
+            <Link className="link fs12" href={buildScheduleSettingsHref("add", "schedule")}>
               Add schedule
             </Link>
           )}
@@ -139,11 +140,11 @@ function TakeLink({ one }: { one: DatacenterHealth }) {
   );
 }
 
-function connectionWords(one: DatacenterHealth): string {
-  if (one.state !== "ok") return one.problem ?? `${one.clusterName} is unreachable`;
+function describeConnection(dc: DatacenterHealth): string {
+  if (dc.state !== "ok") return dc.problem ?? `${dc.clusterName} is unreachable`;
   const servers =
-    one.serversTotal === null ? "" : `, ${one.serversHealthy ?? "?"} of ${one.serversTotal} servers healthy`;
-  return `${one.clusterName}, leader ${describeLeader(one) ?? "known"}${servers}`;
+    dc.serversTotal === null ? "" : `, ${dc.serversHealthy ?? "?"} of ${dc.serversTotal} servers healthy`;
+  return `${dc.clusterName}, leader ${describeLeader(dc) ?? "known"}${servers}`;
 }
 
 function Step({

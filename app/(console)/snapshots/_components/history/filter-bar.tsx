@@ -1,7 +1,7 @@
 "use client";
 
 import { Button } from "@mantine/core";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { type ChipOption, FilterChip, ToggleChip } from "#app/_ui/controls/chip.tsx";
 import bar from "#app/_ui/controls/filter-bar.module.css";
 import { RangeChip } from "#app/_ui/controls/range-chip.tsx";
@@ -94,7 +94,7 @@ function DatacenterChip({
 }: Pick<Props, "filters" | "datacenters" | "onChange">) {
   const options: ChipOption[] = datacenters.map((dc) => ({
     value: toScopeKey(dc),
-    label: datacenterLabel(dc),
+    label: formatDatacenterLabel(dc),
   }));
   const exact = filters.datacenter === null ? null : toScopeKey(filters);
   // A link can contain only the datacenter's name, which then matches in every cluster.
@@ -107,7 +107,8 @@ function DatacenterChip({
       value={exact}
       options={options}
       onChange={(next) => {
-        const picked = next === exact ? filters : datacenters.find((one) => toScopeKey(one) === next);
+        const picked =
+          next === exact ? filters : datacenters.find((candidate) => toScopeKey(candidate) === next);
         onChange({ clusterId: picked?.clusterId ?? null, datacenter: picked?.datacenter ?? null });
       }}
     />

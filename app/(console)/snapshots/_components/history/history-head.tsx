@@ -22,7 +22,7 @@ export function HistoryHead({ page, wide, quietTake }: Props) {
   return (
     <PageHead
       title="Snapshots"
-      sub={page === undefined ? undefined : storedWords(page)}
+      sub={page === undefined ? undefined : describeStoredSnapshots(page)}
       actions={
         <>
           <GuardedButton
@@ -63,7 +63,7 @@ function TakeButton({ primary }: { primary: boolean }) {
 
 const wholeGigabytesFrom = 10e9;
 
-function storedWords(page: SnapshotPage): string {
+function describeStoredSnapshots(page: SnapshotPage): string {
   if (page.storedCount === 0) return "none yet";
   const digits = page.storedBytes < wholeGigabytesFrom ? 1 : 0;
   return `${formatNumber(page.storedCount)} stored, ${formatBytes(page.storedBytes, { digits })}`;

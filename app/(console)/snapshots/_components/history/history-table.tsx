@@ -7,17 +7,17 @@ import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { withSortHeading } from "#app/_ui/table/sort-heading.tsx";
-import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
+import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow, SnapshotSort } from "#core/backup/snapshots/contract.ts";
-import { dayWords, groupByDay } from "../../_lib/day-groups.ts";
+import { describeDayGroup, groupByDay } from "../../_lib/day-groups.ts";
 import {
   assumedWidth,
   type ColumnChoices,
   columns,
   type Column as HistoryColumn,
-  visibleColumns,
+  listVisibleColumns,
 } from "./columns.ts";
 import classes from "./history-table.module.css";
 import { type RowActs, RowMenu } from "./row-menu.tsx";
@@ -47,14 +47,16 @@ export function HistoryTable({ rows, edges, sort, onSort, choices, selection, ac
   // While the next order loads, the rows still have the last one.
   const [isByDay, setByDay] = useState(sortKey === "taken");
   if (!stale && isByDay !== (sortKey === "taken")) setByDay(!isByDay);
-  const shown = wide ? visibleColumns({ ...choices, [sortKey]: true }, width || assumedWidth) : columns;
+  const shownColumns = wide
+    ? listVisibleColumns({ ...choices, [sortKey]: true }, width || assumedWidth)
+    : columns;
   const groups = groupByDay(rows, edges, times).map((group) => ({
     key: group.day,
     rows: group.rows,
     head: (
       <>
         <b>{times.dayHeading(group.rows[0]?.takenAt)}</b>
-        {dayWords(group)}
+        {describeDayGroup(group)}
       </>
     ),
   }));
@@ -66,8 +68,8 @@ export function HistoryTable({ rows, edges, sort, onSort, choices, selection, ac
         stale={stale}
         columns={[
           selectColumn(rows, selection, times),
-          ...shown.map((column: HistoryColumn) => {
-            const plain = toColumn(column, shown, times, isByDay);
+          ...shownColumns.map((column: HistoryColumn) => {
+            const plain = toColumn(column, shownColumns, times, isByDay);
             return column.sorts
               ? withSortHeading(plain, column.key === sortKey ? direction : undefined, onSort)
               : plain;
@@ -84,23 +86,23 @@ export function HistoryTable({ rows, edges, sort, onSort, choices, selection, ac
 }
 
 function selectColumn(rows: readonly SnapshotRow[], selection: Selection, times: Times): Column<SnapshotRow> {
-  const all = rows.length > 0 && rows.every((row) => selection.has(row.id));
+  const areAllSelected = rows.length > 0 && rows.every((row) => selection.has(row.id));
   const some = rows.some((row) => selection.has(row.id));
   return {
     head: "Selected",
     heading: (
       <PlainCheckbox
         label="Select all on this page"
-        checked={all}
-        some={some && !all}
-        onToggle={() => selection.setAll(rows, !all)}
+        checked={areAllSelected}
+        some={some && !areAllSelected}
+        onToggle={() => selection.setAll(rows, !areAllSelected)}
       />
     ),
     columnClass: classes.check,
     phone: "hidden",
     cell: (row) => (
       <PlainCheckbox
-        label={`Select snapshot of ${datacenterOf(row)} taken ${times.exact(row.takenAt)}`}
+        label={`Select snapshot of ${formatSnapshotDatacenter(row)} taken ${times.exact(row.takenAt)}`}
         checked={selection.has(row.id)}
         onToggle={(event) => selection.toggle(row, event.shiftKey)}
       />

@@ -48,7 +48,7 @@ export function History() {
   const list = useQuery(snapshotListQuery(input));
   const empty = list.data?.total === 0 && !isFiltered(filters);
 
-  function change(next: Partial<HistoryFilters>) {
+  function updateFilters(next: Partial<HistoryFilters>) {
     // A cursor is only valid for its filter and order. Typing in the search adds no history entries.
     const typing = Object.keys(next).length === 1 && "q" in next;
     setFilters({ cursor: null, ...next }, typing ? "replace" : "push");
@@ -68,7 +68,7 @@ export function History() {
           <EmptyHistory />
         </LazyContent>
       ) : (
-        <Rows list={list} filters={filters} wide={wide} nowMs={nowMs} onChange={change} />
+        <Rows list={list} filters={filters} wide={wide} nowMs={nowMs} onChange={updateFilters} />
       )}
       {!wide && <TakeBar />}
       <TakeHost />

@@ -10,7 +10,7 @@ import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
-import { assumedWidth, visibleColumns } from "./columns.ts";
+import { assumedWidth, listVisibleColumns } from "./columns.ts";
 import classes from "./history-table.module.css";
 import { toColumn } from "./to-column.ts";
 
@@ -20,7 +20,7 @@ export function LatestSnapshots() {
   const times = useTimes();
   const ref = useRef<HTMLElement>(null);
   const width = useWidth(ref);
-  const shown = visibleColumns({ duration: false }, (useWide() && width) || assumedWidth);
+  const shownColumns = listVisibleColumns({ duration: false }, (useWide() && width) || assumedWidth);
   return (
     <Panel ref={ref}>
       <PanelHeader
@@ -41,7 +41,7 @@ export function LatestSnapshots() {
           <DataTable
             label="Latest snapshots"
             className={classes.table}
-            columns={shown.map((column) => toColumn(column, shown, times, false))}
+            columns={shownColumns.map((column) => toColumn(column, shownColumns, times, false))}
             rows={rows}
             rowKey={({ id }) => id}
             empty={<PanelBody className="t2">No snapshots yet.</PanelBody>}

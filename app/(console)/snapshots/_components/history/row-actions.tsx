@@ -8,8 +8,8 @@ import {
   IconRestore,
   IconTrash,
 } from "@tabler/icons-react";
-import { waysHref } from "#app/_client/restore-url.ts";
-import { isInProgress, isKept, whyNoArchive, whyNotRestorable } from "#app/_client/snapshot-facts.ts";
+import { buildRestoreOptionsHref } from "#app/_client/restore-url.ts";
+import { explainNoArchive, explainNotRestorable, isInProgress, isKept } from "#app/_client/snapshot-facts.ts";
 import { type Permission, useCan } from "#app/_client/use-viewer.ts";
 import { ActionItems, type MenuAction } from "#app/_ui/popups/action-menu.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
@@ -47,7 +47,7 @@ export function RowActions({ row, acts, close }: Props) {
       label: "Restore…",
       icon: IconRestore,
       disabledReason: why.restore,
-      href: waysHref(row.id),
+      href: buildRestoreOptionsHref(row.id),
     },
     {
       label: "Delete…",
@@ -63,13 +63,13 @@ export function RowActions({ row, acts, close }: Props) {
 
 /** The reason why each action is disabled, permissions first; null if it is enabled. */
 function useReasons(row: SnapshotRow) {
-  const noArchive = whyNoArchive(row);
+  const noArchive = explainNoArchive(row);
   const cannotPin = isKept(row) ? null : noArchive;
   const cannotDelete = isInProgress(row) ? "Still in progress" : null;
   return {
     download: useReason("snapshot.download", row, noArchive),
     pin: useReason("snapshot.pin", row, cannotPin),
-    restore: useReason("restore.run", row, whyNotRestorable(row)),
+    restore: useReason("restore.run", row, explainNotRestorable(row)),
     remove: useReason(
       "snapshot.delete",
       row,

@@ -2,7 +2,7 @@
 
 import { lazy } from "react";
 import { MenuButton } from "#app/_ui/popups/menu-button.tsx";
-import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
+import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { RowActs } from "./row-actions.tsx";
@@ -14,7 +14,7 @@ const RowActions = lazy(() => import("./row-actions.tsx").then((module) => ({ de
 export function RowMenu({ row, acts }: { row: SnapshotRow; acts: RowActs }) {
   const times = useTimes();
   return (
-    <MenuButton label={`Actions for ${datacenterOf(row)} ${times.exact(row.takenAt)}`}>
+    <MenuButton label={`Actions for ${formatSnapshotDatacenter(row)} ${times.exact(row.takenAt)}`}>
       {(close) => <RowActions row={row} acts={acts} close={close} />}
     </MenuButton>
   );

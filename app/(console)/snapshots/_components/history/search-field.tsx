@@ -21,7 +21,7 @@ export function SearchField({ value, onChange }: Props) {
     setText(value);
   }, [value]);
 
-  function change(q: string) {
+  function handleChange(q: string) {
     setText(q);
     clearTimeout(timer.current);
     timer.current = setTimeout(() => {
@@ -34,7 +34,7 @@ export function SearchField({ value, onChange }: Props) {
     if (event.key !== "Escape") return;
     event.preventDefault();
     if (text === "") event.currentTarget.blur();
-    else change("");
+    else handleChange("");
   }
 
   return (
@@ -47,7 +47,7 @@ export function SearchField({ value, onChange }: Props) {
         autoComplete="off"
         spellCheck={false}
         value={text}
-        onChange={(event) => change(event.currentTarget.value)}
+        onChange={(event) => handleChange(event.currentTarget.value)}
         onKeyDown={onKeyDown}
         data-filter-input
       />

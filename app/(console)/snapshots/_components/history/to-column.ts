@@ -1,20 +1,20 @@
 import type { Column } from "#app/_ui/table/column.ts";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import { cellContent } from "./cells.tsx";
+import { renderHistoryCell } from "./cells.tsx";
 import type { Column as HistoryColumn } from "./columns.ts";
 import classes from "./history-table.module.css";
-import { wideCell } from "./wide-cell.tsx";
+import { buildSpanningCell } from "./wide-cell.tsx";
 
 /** A column of the history with its cells. @param isByDay headings above the rows name their days */
 export function toColumn(
   { key, label, numeric = false, phone }: HistoryColumn,
-  shown: readonly HistoryColumn[],
+  shownColumns: readonly HistoryColumn[],
   times: Times,
   isByDay: boolean,
 ): Column<SnapshotRow> {
-  const wideAt = (row: SnapshotRow) => {
-    const wide = wideCell(row);
+  const findSpanningCell = (row: SnapshotRow) => {
+    const wide = buildSpanningCell(row);
     return wide?.keys.includes(key) ? wide : null;
   };
   return {
@@ -24,7 +24,10 @@ export function toColumn(
     columnClass: key === "note" ? classes.rest : undefined,
     phone,
     sortFirst: "descending",
-    span: (row) => wideAt(row)?.keys.filter((one) => shown.some((column) => column.key === one)).length ?? 1,
-    cell: (row) => wideAt(row)?.content ?? cellContent(key, row, isByDay),
+    span: (row) =>
+      findSpanningCell(row)?.keys.filter((spannedKey) =>
+        shownColumns.some((column) => column.key === spannedKey),
+      ).length ?? 1,
+    cell: (row) => findSpanningCell(row)?.content ?? renderHistoryCell(key, row, isByDay),
   };
 }

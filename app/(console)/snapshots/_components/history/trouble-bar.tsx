@@ -2,7 +2,7 @@
 
 import { IconCircleX } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { LocalTimes, WrittenAt } from "#app/_ui/text/local-times.tsx";
@@ -26,7 +26,7 @@ export function TroubleBar() {
         </b>{" "}
         {only === undefined && (
           <span className="t2 from-768">
-            {troubled.map((one) => `${datacenterLabel(one)}: ${one.verdict.label}`).join(" · ")}
+            {troubled.map((dc) => `${formatDatacenterLabel(dc)}: ${dc.verdict.label}`).join(" · ")}
           </span>
         )}
       </span>

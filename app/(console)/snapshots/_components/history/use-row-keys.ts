@@ -17,7 +17,7 @@ export function useRowKeys({ area, rows, onSelect, onOpen }: Input): void {
   useEffect(() => {
     function onKey(event: KeyboardEvent) {
       if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || isTyping(event)) return;
-      const current = focusedRow(area.current);
+      const current = findFocusedRow(area.current);
       if (event.key === "j" || event.key === "k") {
         move(area.current, current, event.key === "j" ? 1 : -1);
         event.preventDefault();
@@ -34,16 +34,16 @@ export function useRowKeys({ area, rows, onSelect, onOpen }: Input): void {
   }, [area, rows, onSelect, onOpen]);
 }
 
-function focusedRow(area: HTMLElement | null): HTMLElement | null {
+function findFocusedRow(area: HTMLElement | null): HTMLElement | null {
   const active = document.activeElement;
   const row = active instanceof HTMLElement ? active.closest<HTMLElement>("[data-row-id]") : null;
   return row && area?.contains(row) ? row : null;
 }
 
 function move(area: HTMLElement | null, from: HTMLElement | null, step: 1 | -1): void {
-  const all = [...(area?.querySelectorAll<HTMLElement>("[data-row-id]") ?? [])];
-  const at = from ? all.indexOf(from) : -1;
-  const next = all[at === -1 ? (step === 1 ? 0 : all.length - 1) : at + step];
+  const rowElements = [...(area?.querySelectorAll<HTMLElement>("[data-row-id]") ?? [])];
+  const at = from ? rowElements.indexOf(from) : -1;
+  const next = rowElements[at === -1 ? (step === 1 ? 0 : rowElements.length - 1) : at + step];
   next?.focus();
   next?.scrollIntoView({ block: "nearest" });
 }

@@ -23,14 +23,14 @@ export function useSelection(current: readonly SnapshotRow[]): Selection {
   }, [current]);
 
   const toggle = useCallback((row: SnapshotRow, range: boolean) => {
-    const between = range ? rowsBetween(currentRows.current, lastId.current, row.id) : [row];
+    const between = range ? listRowsBetween(currentRows.current, lastId.current, row.id) : [row];
     lastId.current = row.id;
     setPicked((before) => {
       const next = new Map(before);
       const on = !before.has(row.id);
-      for (const one of between) {
-        if (on) next.set(one.id, one);
-        else next.delete(one.id);
+      for (const rangeRow of between) {
+        if (on) next.set(rangeRow.id, rangeRow);
+        else next.delete(rangeRow.id);
       }
       return next;
     });
@@ -56,7 +56,7 @@ export function useSelection(current: readonly SnapshotRow[]): Selection {
   return { rows, has, toggle, setAll, clear };
 }
 
-function rowsBetween(rows: readonly SnapshotRow[], fromId: string | null, toId: string): SnapshotRow[] {
+function listRowsBetween(rows: readonly SnapshotRow[], fromId: string | null, toId: string): SnapshotRow[] {
   const from = rows.findIndex((row) => row.id === fromId);
   const to = rows.findIndex((row) => row.id === toId);
   if (to === -1) return [];

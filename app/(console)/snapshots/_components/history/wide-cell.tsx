@@ -1,18 +1,20 @@
 "use client";
 
 import type { ReactNode } from "react";
-import { isInProgress, progressShare } from "#app/_client/snapshot-facts.ts";
+import { computeProgressFraction, isInProgress } from "#app/_client/snapshot-facts.ts";
 import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { formatRate } from "#app/_ui/text/format.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import { phaseWords } from "../../_lib/snapshot-words.ts";
+import { describeSnapshotProgress } from "../../_lib/snapshot-words.ts";
 import { type ColumnKey, columns } from "./columns.ts";
 import classes from "./history-table.module.css";
 
 const valueKeys: readonly ColumnKey[] = columns.filter(({ isValue }) => isValue).map(({ key }) => key);
 
 /** A row without values shows its progress or error in their place. */
-export function wideCell(row: SnapshotRow): { keys: readonly ColumnKey[]; content: ReactNode } | null {
+export function buildSpanningCell(
+  row: SnapshotRow,
+): { keys: readonly ColumnKey[]; content: ReactNode } | null {
   if (isInProgress(row) && row.progress) return { keys: valueKeys, content: <ProgressCell row={row} /> };
   if (row.state === "failed" && row.failureText !== null) {
     return { keys: valueKeys, content: <FailureCell text={row.failureText} tone="c-bad" /> };
@@ -37,8 +39,8 @@ function FailureCell({ text, tone }: { text: string; tone: string }) {
 function ProgressCell({ row }: { row: SnapshotRow }) {
   const progress = row.progress;
   if (progress === null) return null;
-  const share = progressShare(progress);
-  const words = phaseWords(progress, row.source === "upload");
+  const share = computeProgressFraction(progress);
+  const words = describeSnapshotProgress(progress, row.source === "upload");
   return (
     <span className={classes.progress}>
       <span className={classes.bar}>

@@ -1,6 +1,6 @@
 "use client";
 
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import { Ago } from "#app/_ui/text/time.tsx";
@@ -10,7 +10,7 @@ import { useLastGood } from "./use-last-good.ts";
 export function LastOne({ target }: { target: DatacenterChoice | null }) {
   const last = useLastGood(target);
   if (last === undefined || target === null) return null;
-  if (last === null) return <>No good snapshot of {datacenterLabel(target)} yet</>;
+  if (last === null) return <>No good snapshot of {formatDatacenterLabel(target)} yet</>;
   const took = last.durationMs === null ? "" : ` in ${formatDuration(last.durationMs)}`;
   return (
     <>

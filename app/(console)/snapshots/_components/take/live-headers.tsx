@@ -3,20 +3,20 @@
 import { Facts } from "#app/_ui/layout/facts.tsx";
 import { unknownText } from "#app/_ui/text/format.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { headerValue } from "../../_lib/headers.ts";
+import { formatConsulHeader } from "../../_lib/headers.ts";
 import classes from "./take.module.css";
 
-const shown = ["X-Consul-Index", "X-Consul-KnownLeader", "X-Consul-LastContact"];
+const shownHeaders = ["X-Consul-Index", "X-Consul-KnownLeader", "X-Consul-LastContact"];
 
 /** Consul's response headers, shown as soon as they arrive. */
 export function LiveHeaders({ row }: { row: SnapshotDetail }) {
   if (row.responseHeaders.length === 0) return null;
-  const facts = shown.map((name) => {
-    const found = row.responseHeaders.find(([candidate]) => candidate.toLowerCase() === name.toLowerCase());
+  const facts = shownHeaders.map((name) => {
+    const header = row.responseHeaders.find(([candidate]) => candidate.toLowerCase() === name.toLowerCase());
     return {
       key: name,
-      label: <span className="mono">{found?.[0] ?? name}</span>,
-      value: <span className="tn">{found ? headerValue(found[0], found[1]) : unknownText}</span>,
+      label: <span className="mono">{header?.[0] ?? name}</span>,
+      value: <span className="tn">{header ? formatConsulHeader(header[0], header[1]) : unknownText}</span>,
     };
   });
   const leader = {

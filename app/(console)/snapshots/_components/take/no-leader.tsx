@@ -13,7 +13,7 @@ import { Glyph } from "#app/_ui/status/glyph.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatDuration, formatNumber } from "#app/_ui/text/format.ts";
-import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
+import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { ServerAnswer, ServerAnswers } from "#core/platform/clusters/contract.ts";
@@ -48,11 +48,11 @@ export function NoLeader({ row }: { row: SnapshotDetail }) {
   const servers = useQuery({ ...serversQuery(clusterId, datacenter), enabled: clusterId !== "" });
   const [picked, setPicked] = useState<string | null>(null);
   const lastGood = useLastGood(clusterId === "" ? null : { clusterId, datacenter });
-  const server = useful(servers.data, picked);
+  const server = chooseServer(servers.data, picked);
   const take = useTakeAgain(row, server?.httpAddress ?? null);
   return (
     <>
-      <Head datacenter={datacenterOf(row)} />
+      <Head datacenter={formatSnapshotDatacenter(row)} />
       <Modal.Body>
         <div className={`stack ${classes.content}`}>
           <FailureLines row={row} />
@@ -66,7 +66,7 @@ export function NoLeader({ row }: { row: SnapshotDetail }) {
               <ServersTable
                 servers={servers.data.servers}
                 picked={server ?? null}
-                onPick={(one) => setPicked(one.httpAddress)}
+                onPick={(pickedServer) => setPicked(pickedServer.httpAddress)}
               />
             )}
           </section>
@@ -146,7 +146,7 @@ function Footer({ row, server, pending, onTake }: FooterProps) {
         loading={pending === "stale"}
         onClick={() => onTake("stale")}
       >
-        {server ? `Take stale snapshot from ${hostOf(server)}` : "Take stale snapshot"}
+        {server ? `Take stale snapshot from ${formatServerHost(server)}` : "Take stale snapshot"}
       </Button>
     </ModalFooter>
   );
@@ -169,12 +169,12 @@ function useTakeAgain(row: SnapshotDetail, address: string | null) {
 }
 
 /** The selected server, or else the most current one. */
-function useful(answers: ServerAnswers | undefined, picked: string | null): ServerAnswer | undefined {
+function chooseServer(answers: ServerAnswers | undefined, picked: string | null): ServerAnswer | undefined {
   const usable =
     answers?.servers.filter(
       (server) => server.answers && !server.isRestarted && server.httpAddress !== null,
     ) ?? [];
-  return usable.find((one) => one.httpAddress === picked) ?? freshest(usable);
+  return usable.find((candidate) => candidate.httpAddress === picked) ?? findMostCurrentServer(usable);
 }
 
 /** Compares the possible stale snapshot with the last good one. */
@@ -187,7 +187,7 @@ function Worth({ server, lastGood }: { server: ServerAnswer; lastGood: SnapshotR
       ? ""
       : ` This server's last contact with a leader was ${formatDuration(server.lastContactMs)} ago.`;
   return (
-    <Note tone="warn" icon={IconHourglassLow} title={worthTitle(lastGood, ahead)}>
+    <Note tone="warn" icon={IconHourglassLow} title={describeStaleSnapshotBenefit(lastGood, ahead)}>
       {lastGood != null && ahead !== null && ahead > 0
         ? `It has ${formatNumber(ahead)} more raft entries than the ${times.exact(lastGood.takenAt)} snapshot. `
         : ""}
@@ -196,7 +196,10 @@ function Worth({ server, lastGood }: { server: ServerAnswer; lastGood: SnapshotR
   );
 }
 
-function worthTitle(lastGood: SnapshotRow | null | undefined, ahead: number | null): string {
+function describeStaleSnapshotBenefit(
+  lastGood: SnapshotRow | null | undefined,
+  ahead: number | null,
+): string {
   if (lastGood === null) return "This datacenter has no good snapshot yet.";
   if (ahead === null) return "It is unknown whether this would be newer than your last good snapshot.";
   if (ahead > 0) return "A stale snapshot would still be newer than your last good snapshot.";
@@ -204,14 +207,14 @@ function worthTitle(lastGood: SnapshotRow | null | undefined, ahead: number | nu
 }
 
 /** The server with the highest index, or the first of several. */
-function freshest(servers: readonly ServerAnswer[]): ServerAnswer | undefined {
+function findMostCurrentServer(servers: readonly ServerAnswer[]): ServerAnswer | undefined {
   return servers.reduce<ServerAnswer | undefined>(
-    (best, one) => (best === undefined || (one.index ?? -1) > (best.index ?? -1) ? one : best),
+    (best, server) => (best === undefined || (server.index ?? -1) > (best.index ?? -1) ? server : best),
     undefined,
   );
 }
 
-function hostOf(server: ServerAnswer): string {
+function formatServerHost(server: ServerAnswer): string {
   const address = server.serverAddress ?? server.httpAddress ?? "";
   return address.replace(/^https?:\/\//, "").replace(/:\d+$/, "");
 }

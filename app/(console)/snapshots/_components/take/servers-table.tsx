@@ -17,7 +17,7 @@ type Props = {
 };
 
 const facts: readonly Column<ServerAnswer>[] = [
-  { head: "Server", className: "mono", cell: (server) => nameOf(server) },
+  { head: "Server", className: "mono", cell: (server) => formatServerAddress(server) },
   {
     head: "Response",
     cell: ({ answers, answerText }) => <StateText state={answers ? "ok" : "failed"} word={answerText} />,
@@ -34,7 +34,7 @@ const facts: readonly Column<ServerAnswer>[] = [
     phone: "hidden",
     cell: ({ knownLeader }) => (knownLeader === null ? null : String(knownLeader)),
   },
-  { head: "LastContact", numeric: true, cell: contactOf },
+  { head: "LastContact", numeric: true, cell: renderLastContact },
 ];
 
 /** Every server of the datacenter with its state. Those that respond can be selected. */
@@ -47,7 +47,7 @@ export function ServersTable({ servers, picked, onPick }: Props) {
         name="server"
         checked={server === picked}
         disabled={!server.answers || server.isRestarted === true || server.httpAddress === null}
-        aria-label={`Take from ${nameOf(server)}`}
+        aria-label={`Take from ${formatServerAddress(server)}`}
         onChange={() => onPick(server)}
       />
     ),
@@ -67,9 +67,10 @@ export function ServersTable({ servers, picked, onPick }: Props) {
   );
 }
 
-const nameOf = (server: ServerAnswer): string => server.serverAddress ?? server.httpAddress ?? "unknown";
+const formatServerAddress = (server: ServerAnswer): string =>
+  server.serverAddress ?? server.httpAddress ?? "unknown";
 
-function contactOf(server: ServerAnswer) {
+function renderLastContact(server: ServerAnswer) {
   if (server.lastContactMs === null) return null;
   const words = formatDuration(server.lastContactMs);
   if (server.lastContactMs <= lastContactQuietMs) return words;

@@ -6,7 +6,7 @@ import { useQuery } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { useAction } from "#app/_client/use-action.ts";
-import { useCan, useCanIn } from "#app/_client/viewer.tsx";
+import { useCan, useScopePermissionCheck } from "#app/_client/viewer.tsx";
 import { type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import { Optional } from "#app/_ui/controls/optional.tsx";
 import { OwnToken } from "#app/_ui/controls/own-token.tsx";
@@ -41,23 +41,23 @@ export function TakeForm({ seed }: { seed: TakeSeed }) {
   const [token, setToken] = useState("");
   const can = useCan("snapshot.take", target ?? undefined);
   const take = useAction(takeSnapshot, ({ id }) => showTakeProgress(id));
-  const change = (next: Partial<Options>) => setOptions({ ...options, ...next });
+  const updateOptions = (next: Partial<Options>) => setOptions({ ...options, ...next });
 
   function submit(event: FormEvent) {
     event.preventDefault();
     if (target === null || !can.allowed || take.isPending) return;
-    const own = token.trim();
-    take.mutate({ ...target, ...options, ...(own === "" ? {} : { token: own }) });
+    const enteredToken = token.trim();
+    take.mutate({ ...target, ...options, ...(enteredToken === "" ? {} : { token: enteredToken }) });
   }
 
   return (
     <form onSubmit={submit}>
       <div className={`stack ${classes.content}`}>
         <DatacenterSelect label="Datacenter" value={target} onChange={setTarget} />
-        <ModeCards mode={options.mode} onMode={(mode) => change({ mode })} />
-        <NoteFields options={options} onChange={change} />
+        <ModeCards mode={options.mode} onMode={(mode) => updateOptions({ mode })} />
+        <NoteFields options={options} onChange={updateOptions} />
         <Fold look="section" title="Advanced" sub="maximum staleness, ACL token, command line">
-          <StalenessField options={options} onChange={change} />
+          <StalenessField options={options} onChange={updateOptions} />
           <OwnToken value={token} onChange={setToken} purpose="this snapshot" />
           {target !== null && <TakeCommands target={target} stale={options.mode === "stale"} />}
         </Fold>
@@ -88,7 +88,7 @@ function StalenessField({ options, onChange }: FieldsProps) {
   return (
     <Select
       label="Maximum staleness"
-      description={staleHint(options.mode)}
+      description={describeStalenessLimit(options.mode)}
       classNames={{ root: classes.staleness, wrapper: classes.staleField }}
       data={staleOptions}
       value={String(options.maxStaleMs)}
@@ -126,7 +126,7 @@ function NoteFields({ options, onChange }: FieldsProps) {
   );
 }
 
-function staleHint(mode: Mode): string {
+function describeStalenessLimit(mode: Mode): string {
   const what =
     "If the server's last contact with the leader is older than this, Snapkeep still saves the snapshot, but marks it as stale.";
   return mode === "consistent" ? `Stale mode only. ${what}` : what;
@@ -170,20 +170,20 @@ function ModeCard({ value, title, children }: { value: Mode; title: string; chil
  */
 function useTarget(seed: TakeSeed): [DatacenterChoice | null, (next: DatacenterChoice | null) => void] {
   const { data } = useQuery(datacentersQuery);
-  const canTake = useCanIn("snapshot.take");
+  const canTake = useScopePermissionCheck("snapshot.take");
   const [target, setTarget] = useState<DatacenterChoice | null>(null);
   if (target !== null || data === undefined) return [target, setTarget];
-  const asked = data.datacenters.filter(
-    (one) =>
-      (seed.datacenter === undefined || one.datacenter === seed.datacenter) &&
-      (seed.clusterId === undefined || one.clusterId === seed.clusterId),
+  const matchingDatacenters = data.datacenters.filter(
+    (dc) =>
+      (seed.datacenter === undefined || dc.datacenter === seed.datacenter) &&
+      (seed.clusterId === undefined || dc.clusterId === seed.clusterId),
   );
-  const allowed = asked.filter(canTake);
+  const allowed = matchingDatacenters.filter(canTake);
   // A datacenter given by name stays, with or without a leader.
   const first =
-    (seed.datacenter === undefined ? allowed.find((one) => one.state === "ok") : undefined) ??
+    (seed.datacenter === undefined ? allowed.find((dc) => dc.state === "ok") : undefined) ??
     allowed[0] ??
-    asked[0];
+    matchingDatacenters[0];
   if (first) setTarget({ clusterId: first.clusterId, datacenter: first.datacenter });
   return [target, setTarget];
 }

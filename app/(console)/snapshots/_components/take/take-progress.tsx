@@ -14,10 +14,10 @@ import { Phases } from "#app/_ui/status/phases.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { formatAge, formatBytes, formatNumber, formatSentence } from "#app/_ui/text/format.ts";
-import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
+import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useTicking } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { stepWords } from "../../_lib/snapshot-words.ts";
+import { describeSnapshotPhase } from "../../_lib/snapshot-words.ts";
 import { takePhases } from "../../_lib/take-phases.tsx";
 import { closeTake, openTakeAgain } from "../../_lib/take-store.ts";
 import { cancelTake } from "../../actions.ts";
@@ -30,7 +30,7 @@ type Row = SnapshotDetail | undefined;
 
 export function TakeProgressTitle({ row }: { row: Row }) {
   if (row === undefined) return "Taking snapshot";
-  const of = datacenterOf(row);
+  const of = formatSnapshotDatacenter(row);
   if (!isInProgress(row)) {
     const end = row.state === "failed" ? "failed" : row.state === "cancelled" ? "cancelled" : "stored";
     return (
@@ -155,21 +155,21 @@ function EndFooter({ row }: { row: Row }) {
 /** Announces each step politely and the result at once, but no numbers. */
 function Announcements({ row }: { row: Row }) {
   const running = row !== undefined && isInProgress(row);
-  const step = running && row.progress !== null ? stepWords(row.progress.phase, false) : "";
+  const step = running && row.progress !== null ? describeSnapshotPhase(row.progress.phase, false) : "";
   return (
     <>
       <p className="sr-only" role="status" aria-live="polite">
         {step}
       </p>
       <p className="sr-only" role="alert">
-        {row === undefined || running ? "" : endWords(row)}
+        {row === undefined || running ? "" : describeOutcome(row)}
       </p>
     </>
   );
 }
 
-function endWords(row: SnapshotDetail): string {
-  const of = `Snapshot of ${datacenterOf(row)}`;
+function describeOutcome(row: SnapshotDetail): string {
+  const of = `Snapshot of ${formatSnapshotDatacenter(row)}`;
   if (row.state === "verified") return `${of} verified and stored.`;
   if (row.state === "stale") return `${of} stored and marked Stale.`;
   if (row.state === "cancelled") return `${of} cancelled. Nothing was stored.`;

@@ -65,10 +65,12 @@ export function UploadDialog() {
         )}
         {choosing && <FactFields from={from} onFrom={setFrom} note={note} onNote={setNote} />}
         <p className="sr-only" role="status" aria-live="polite">
-          {progressWords(items)}
+          {describeUploadProgress(items)}
         </p>
       </div>
-      <ModalFooter hint={choosing && refusal !== null ? refusal : hintWords(items, moving, finished)}>
+      <ModalFooter
+        hint={choosing && refusal !== null ? refusal : describeUploadStatus(items, moving, finished)}
+      >
         <Button onClick={close}>{moving ? "Run in background" : finished ? "Done" : "Cancel"}</Button>
         {choosing && <UploadButton count={chosen.length} refused={refusal !== null} onClick={start} />}
       </ModalFooter>
@@ -154,7 +156,7 @@ function Target({ hasFiles }: { hasFiles: boolean }) {
   );
 }
 
-function hintWords(items: readonly UploadItem[], moving: boolean, finished: boolean): string {
+function describeUploadStatus(items: readonly UploadItem[], moving: boolean, finished: boolean): string {
   if (moving) return "The upload continues if you close this window, but stops if you leave the site.";
   if (finished) {
     const stored = items.filter((item) => item.phase === "stored").length;
@@ -169,7 +171,7 @@ function hintWords(items: readonly UploadItem[], moving: boolean, finished: bool
 }
 
 /** Only quarters, so that screen readers don't announce every percent. */
-function progressWords(items: readonly UploadItem[]): string {
+function describeUploadProgress(items: readonly UploadItem[]): string {
   const item = items.find(isMoving);
   if (!item) return "";
   if (item.phase === "checking") return `${item.file.name}: verifying checksums`;

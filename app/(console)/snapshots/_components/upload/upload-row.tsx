@@ -9,8 +9,8 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatBytes, formatRate } from "#app/_ui/text/format.ts";
-import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
-import { leftWords } from "../../_lib/snapshot-words.ts";
+import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
+import { describeTransferTimeLeft } from "../../_lib/snapshot-words.ts";
 import { dropUpload } from "../../_lib/upload-runner.ts";
 import { closeUpload, isReady, type UploadItem } from "../../_lib/upload-store.ts";
 import { LabelCheck } from "./label-check.tsx";
@@ -91,7 +91,7 @@ function Stored({ id }: { id: string | null }) {
   return (
     <>
       <StateText state="verified" small />
-      {data !== undefined && <span className="t3 fs12">{`saved as ${datacenterOf(data)}`}</span>}
+      {data !== undefined && <span className="t3 fs12">{`saved as ${formatSnapshotDatacenter(data)}`}</span>}
       {copy !== undefined && (
         <Link className="link fs12" href={`/snapshots/${copy}`} onClick={closeUpload}>
           This archive already exists
@@ -136,7 +136,7 @@ function Below({ item }: { item: UploadItem }) {
   }
   if (item.phase !== "sending" && item.phase !== "asking" && item.phase !== "checking") return null;
   const sending = item.phase === "sending";
-  const left = leftWords({
+  const left = describeTransferTimeLeft({
     bytesDone: item.sentBytes,
     bytesExpected: item.file.size,
     bytesPerSecond: item.bytesPerSecond,
