@@ -16,7 +16,8 @@ export function toChanges(fields: readonly string[], before: object | null, afte
           fields.filter((field) => field in from).map((field) => [field, from[field as never]]),
         );
   if (before === null || after === null) return { before: pick(before), after: pick(after) };
-  const [old, now] = [extractSecrets(before), extractSecrets(after)];
+  const old = extractSecrets(before);
+  const now = extractSecrets(after);
   const changed = [...old.keys(), ...now.keys()]
     .filter((name) => (old.get(name) || "") !== (now.get(name) || ""))
     .map((name) => [name, changedSecret]);

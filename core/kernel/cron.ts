@@ -66,7 +66,8 @@ function withoutSteps(cron: string): string {
 
 function expandField(field: string, last: number): string {
   return field.replace(/(?:\*|(\d+)-(\d+))\/(\d+)|\*/g, (whole, from = 0, to = last, step = 1) => {
-    const [first, stride] = [Number(from), Number(step)];
+    const first = Number(from);
+    const stride = Number(step);
     const count = Math.floor((Number(to) - first) / stride) + 1;
     // Croner rejects invalid fields.
     if (Number(to) > last || stride < 1 || stride > last || count < 1) return whole;

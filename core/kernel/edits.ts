@@ -34,9 +34,11 @@ const labels = new Map([
 /** The fields that were changed, with old and new values in words. Empty if their object was added or removed. */
 export function listFieldEdits({ changes }: { changes: Changes | null }): Edit[] {
   if (changes?.before == null || changes.after === null) return [];
-  const [before, after] = [new Map(flatten(changes.before, [])), new Map(flatten(changes.after, []))];
+  const before = new Map(flatten(changes.before, []));
+  const after = new Map(flatten(changes.after, []));
   return [...new Set([...after.keys(), ...before.keys()])].flatMap((field): Edit[] => {
-    const [old, now] = [before.get(field), after.get(field)];
+    const old = before.get(field);
+    const now = after.get(field);
     const label = field.split(".").map(toFieldLabel).join(" ").trim();
     if (old === undefined && now === changedSecret)
       return [{ field, label, before: null, after: changedSecret }];

@@ -29,10 +29,8 @@ function readZone(timeZone: string): Zone {
   const ofDays = new Map<number, number | null>();
   /** null: the offset changes on that day. */
   const computeDayOffset = (day: number): number | null => {
-    const [first, last] = [
-      findQuarterHourOffset((day * dayMs) / quarterMs),
-      findQuarterHourOffset(((day + 1) * dayMs) / quarterMs),
-    ];
+    const first = findQuarterHourOffset((day * dayMs) / quarterMs);
+    const last = findQuarterHourOffset(((day + 1) * dayMs) / quarterMs);
     const offset = first === last ? first : null;
     ofDays.set(day, offset);
     return offset;

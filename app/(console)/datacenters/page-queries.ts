@@ -10,7 +10,8 @@ import { liveKeyQuery, pickQuery, timelineQuery } from "./queries.ts";
 
 /** Everything that the page of a datacenter shows. */
 export async function loadDatacenterQueries(dc: Datacenter, url: DatacenterUrl) {
-  const [page, timeline] = [datacenterPageQuery(dc), timelineQuery(dc, url, await requestZone())];
+  const page = datacenterPageQuery(dc);
+  const timeline = timelineQuery(dc, url, await requestZone());
   const id = chooseShownSnapshotId(
     url,
     ...(await Promise.all([prefetchResult(page), prefetchFirstPage(timeline)])),

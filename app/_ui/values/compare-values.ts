@@ -22,7 +22,8 @@ export function compareValues({ before, after }: ValuePair): Comparison {
   const lineEndNotes = lineEnds === null ? [] : [lineEnds];
   if (before === null || after === null) return withoutLines(...lineEndNotes);
   const { notes, lines } = compareContents(before, after);
-  const [from, to] = [before.entry.flags, after.entry.flags];
+  const from = before.entry.flags;
+  const to = after.entry.flags;
   const flagNotes = from === to ? [] : [`Flags change from ${from} to ${to}.`];
   return { notes: [...notes, ...lineEndNotes, ...flagNotes], lines };
 }
@@ -34,12 +35,14 @@ function readLineEnds(side: ShownValue | null): LineEnds {
 
 function compareContents(before: ShownValue, after: ShownValue): Comparison {
   if (isSameValue({ before, after })) return withoutLines("The value is the same.");
-  const [a, b] = [before.value, after.value];
+  const a = before.value;
+  const b = after.value;
   if (a.state === "closed" && b.state === "closed") return withoutLines("The values differ.");
   if (a.state === "closed" || b.state === "closed") return withoutLines();
   if (a.isCut || b.isCut) return withoutLines("The values are too large to compare.");
   if (chooseForm(a) !== "binary" && chooseForm(b) !== "binary") return compareTexts(a, b);
-  const [from, to] = [formatBytes(before.entry.valueBytes), formatBytes(after.entry.valueBytes)];
+  const from = formatBytes(before.entry.valueBytes);
+  const to = formatBytes(after.entry.valueBytes);
   const sizeNote = `Binary values differ (${from === to ? `${to} each` : `${from} and ${to}`}).`;
   // A mask shifts the bytes after it.
   if (a.state === "masked" || b.state === "masked") return withoutLines(sizeNote);

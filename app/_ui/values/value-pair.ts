@@ -15,7 +15,8 @@ export function findRedactionRule({ before, after }: ValuePair): string | null {
 /** Whether both are known to be equal. Two values that were cut can differ further on. */
 export function isSameValue({ before, after }: ValuePair): boolean {
   if (before === null || after === null || before.entry.valueBytes !== after.entry.valueBytes) return false;
-  const [a, b] = [before.value, after.value];
+  const a = before.value;
+  const b = after.value;
   if (a.state === "open" && b.state === "open") return !a.isCut && a.base64 === b.base64;
   return a.state !== "open" && b.state !== "open" && a.fingerprint === b.fingerprint;
 }

@@ -29,11 +29,9 @@ export function createOutlook(deps: OutlookDeps) {
   async function prepare(datacenters: readonly Held[]) {
     const now = clock.nowMs();
     const until = now + horizonMs;
-    const [lossHolds, old, waiting] = [
-      deps.lossHolds(),
-      deps.oldDatabase.read(),
-      deps.waitingForFirstCopy(null),
-    ];
+    const lossHolds = deps.lossHolds();
+    const old = deps.oldDatabase.read();
+    const waiting = deps.waitingForFirstCopy(null);
     const [candidatesOf, runsOf, attempts] = await Promise.all([
       retention.prepareCandidateLoader(datacenters.filter(({ retention }) => retention?.enabled)),
       deps.runsUntil(new Date(until)),

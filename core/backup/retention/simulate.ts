@@ -60,7 +60,12 @@ function listPastYearRuns(
   const latestFirst = minutes.toReversed();
   const youngest = nowThere - leastDays * dayMs;
   const times: number[] = [];
-  let [runs, hours, leftOut, quarter, hour, offsetMs] = [0, 0, 0, Number.NaN, Number.NaN, 0];
+  let runs = 0;
+  let hours = 0;
+  let leftOut = 0;
+  let quarter = Number.NaN;
+  let hour = Number.NaN;
+  let offsetMs = 0;
   for (const date of dates.reverse()) {
     const isFar = runs >= last && hours >= hourly && date < nowThere - 2 * dayMs;
     const isWhole = date > nowThere - 364 * dayMs && (date > youngest || date + dayMs <= youngest);

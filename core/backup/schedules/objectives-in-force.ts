@@ -73,7 +73,8 @@ export function createObjectives({ db, store, clock, log }: Deps) {
     schedule: ScheduleRecord | null,
     objectives: AllInForce,
   ): Promise<DatacenterHealth> {
-    const [key, now] = [toScopeKey(dc), new Date(clock.nowMs())];
+    const key = toScopeKey(dc);
+    const now = new Date(clock.nowMs());
     const targetMinutes = computeRpoMinutes(cluster, schedule, now);
     if (cluster.objectiveFollows && schedule?.enabled)
       objectives[key] = await resolveCurrentRpo(

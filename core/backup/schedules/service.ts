@@ -130,7 +130,8 @@ export function createScheduleService({ store, clusters, health, managed, clock 
 
     /** When the snapshots of each datacenter will begin, up to a time. */
     async runsUntil(until: Date): Promise<(dc: Datacenter) => readonly number[]> {
-      const [schedules, from] = [await store.list(), getNow()];
+      const schedules = await store.list();
+      const from = getNow();
       const runsOf = memoizeByKey(toTimingKey, (schedule, datacenter) => {
         const spread = computeStaggerMs(schedule, datacenter);
         const subtractStagger = (time: Date): Date => new Date(time.getTime() - spread);
@@ -157,7 +158,8 @@ export function createScheduleService({ store, clusters, health, managed, clock 
     },
 
     async list(reach: Reach): Promise<ScheduleList> {
-      const [records, names] = [await store.list(), await clusters.names()];
+      const records = await store.list();
+      const names = await clusters.names();
       const seen = assignSchedules(records, names).filter((dc) => isPartlyInReach(reach, dc));
       const wordsOf = memoizeByKey((cron: string) => cron, describeCron);
       const used = new Set(seen.map(({ schedule }) => schedule?.id));

@@ -23,7 +23,8 @@ export async function readDatabase(reading: Reading): Promise<ReadDatabase | nul
   if (damage === null)
     return { ...appliedParts, installation, faults: appliedParts.fault === null ? [] : [appliedParts.fault] };
   // Earlier versions went on uploading a damaged database. Damage stays, so the last whole part is found by halving.
-  let [good, bad] = [0, appliedParts.count];
+  let good = 0;
+  let bad = appliedParts.count;
   while (bad - good > 1) {
     const count = Math.floor((good + bad) / 2);
     const some = await applyParts(reading, count);

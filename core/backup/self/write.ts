@@ -76,7 +76,8 @@ export async function writeBackup(options: BackupOptions): Promise<BackupReport>
       userMessage: `The folder ${path.dirname(file)} doesn't exist, or this user can't reach it. Create or mount it first.`,
     });
   const unlock = lockBackup(path.join(dataFolder, "backup.lock"));
-  const [partial, copy] = [`${file}.partial`, `${file}.records`];
+  const partial = `${file}.partial`;
+  const copy = `${file}.records`;
   let tar: TarFile | null = null;
   try {
     tar = await createTarFile(partial, options.onBytes);

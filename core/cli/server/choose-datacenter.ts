@@ -7,7 +7,8 @@ export type DatacenterFlags = { cluster?: string | undefined; datacenter?: strin
 /** A cluster that has never responded counts, too: it may be the one that is meant. @throws UsageError */
 export function chooseDatacenter({ datacenters, unreached }: DatacenterList, flags: DatacenterFlags) {
   const candidates = [...datacenters, ...unreached];
-  const [cluster, datacenter] = [flags.cluster?.trim(), flags.datacenter?.trim()];
+  const cluster = flags.cluster?.trim();
+  const datacenter = flags.datacenter?.trim();
   const matches = candidates
     .filter((dc) => cluster === undefined || [dc.clusterId, dc.clusterName].includes(cluster))
     .filter((dc) => datacenter === undefined || !("datacenter" in dc) || dc.datacenter === datacenter);

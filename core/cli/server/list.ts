@@ -51,7 +51,8 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 
 /** A datacenter that is gone is still known by its snapshots, in any state. @throws UsageError */
 async function assertKnownDatacenter(api: Api, query: URLSearchParams): Promise<void> {
-  const [clusterId, name] = [query.get("clusterId"), query.get("datacenter")];
+  const clusterId = query.get("clusterId");
+  const name = query.get("datacenter");
   if (name === null) return;
   const inAnyState = new URLSearchParams({ datacenter: name, limit: "1", ...(clusterId && { clusterId }) });
   if ((await api<SnapshotPage>(`/snapshots?${inAnyState}`)).rows.length > 0) return;

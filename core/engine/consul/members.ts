@@ -39,7 +39,8 @@ const member = z.object({
   Tags: z.preprocess((value) => value ?? {}, tags),
 });
 /** Serf's statuses. The others are for members that leave, or have left. */
-const [alive, failed] = [1, 4];
+const alive = 1;
+const failed = 4;
 
 /** The live and failed members of a datacenter. An agent silently leaves out those that the token can't read. */
 export async function readGossipMembers(

@@ -51,7 +51,8 @@ const blockless = /^(acl|keyring|mesh|operator|peering)$/;
 export function findDeniedResources(rules: string): ListedResource[] {
   const outside = rules.trimStart().startsWith("{") ? 1 : 0;
   const denied = new Set<ListedResource>();
-  let [depth, block] = [0, ""];
+  let depth = 0;
+  let block = "";
   for (const [token] of rules.matchAll(tokens)) {
     const word = token.replace(/^"|"$/g, "").toLowerCase();
     if (token.startsWith("#") || token.startsWith("/")) continue;

@@ -50,7 +50,8 @@ export function prepareKeyFile(dataFolder: string, keys: { old: string; next: st
  * @throws AppError `storage_failed` with the command that does it.
  */
 export function settleKeyFile(dataFolder: string, storedKeyMark: string | null): void {
-  const [next, file] = [resolveNextKeyFile(dataFolder), resolveKeyFile(dataFolder)];
+  const next = resolveNextKeyFile(dataFolder);
+  const file = resolveKeyFile(dataFolder);
   if (storedKeyMark === null || markInFile(next) !== storedKeyMark) return;
   try {
     renameSync(next, file);

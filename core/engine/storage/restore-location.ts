@@ -47,10 +47,8 @@ function toLocation({ root, prefix, variables, flags }: Parts, service: string |
 
 function toBucketParts(config: DriverConfig & { kind: "s3" }): Parts {
   const { bucket, prefix, endpoint, region, addressingStyle } = config;
-  const [configured, automatic] = [
-    resolveBucketAddress(config),
-    resolveBucketAddress({ ...config, addressingStyle: "auto" }),
-  ];
+  const configured = resolveBucketAddress(config);
+  const automatic = resolveBucketAddress({ ...config, addressingStyle: "auto" });
   const isAutomatic =
     configured.isVirtual === automatic.isVirtual &&
     configured.endpoint.replace(/\/$/, "") === automatic.endpoint;

@@ -64,7 +64,8 @@ async function runInMemory({ id, sides, primary, results, signal }: RunOptions):
     writer = await results.create(id);
     lines = createDifferenceLines();
   };
-  const [a, b] = [open(sides[0]), open(sides[1])];
+  const a = open(sides[0]);
+  const b = open(sides[1]);
   try {
     const result = await compareArchives(
       () => a(),

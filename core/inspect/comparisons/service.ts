@@ -125,7 +125,8 @@ export function createComparisonService(deps: ComparisonDeps) {
         "snapshotId" in side
           ? loadSnapshotSide(snapshots, side.snapshotId)
           : loadLiveSide(clusters, side, byName);
-      const [a, b] = [await loadSide(input.a), await loadSide(input.b)];
+      const a = await loadSide(input.a);
+      const b = await loadSide(input.b);
       const entry = register.add({ id: newComparisonId(), input, a, b });
       const start = (subject: AuditSubject | null) =>
         jobs.start(entry.id, {

@@ -49,7 +49,8 @@ export function createValues(contents: ContentsService) {
             throw error;
           },
         );
-      const [before, after] = [await readRecordFields(a, identity), await readRecordFields(b, identityNow)];
+      const before = await readRecordFields(a, identity);
+      const after = await readRecordFields(b, identityNow);
       if (before === null && after === null)
         throw new AppError({ code: "not_found", userMessage: "Neither snapshot contains this record." });
       const differences = diffFields(before ?? {}, after ?? {}, { kind, identity });

@@ -39,7 +39,8 @@ export async function findWrites(states: readonly FolderState[], keysMax = scann
     return sums.get(at) ?? null;
   }
   async function search(from: number, to: number): Promise<void> {
-    const [later, earlier] = [await readCachedSum(to), await readCachedSum(from)];
+    const later = await readCachedSum(to);
+    const earlier = await readCachedSum(from);
     if (later === null || earlier === null) writes.unchecked += to - from;
     else if (later === earlier) return;
     else if (to - from === 1) writes.written.add(to);

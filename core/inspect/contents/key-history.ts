@@ -44,7 +44,8 @@ export async function readKeyHistory(name: string, keptSnapshots: readonly Looke
   const { written, unchecked } = await findWrites(isKey ? [] : states.map(toFolderState));
   const steps: HistoryStep[] = [];
   for (const [at, { snapshot }] of states.entries()) {
-    const [before, now] = [measures[at - 1], measures[at]];
+    const before = measures[at - 1];
+    const now = measures[at];
     const change = written.has(at) ? "changed" : classifyChange(before, now);
     if (change === null || now === undefined) continue;
     const { keys, valueBytes, modifyIndex } = now;

@@ -60,7 +60,8 @@ export const judgeLossOutcome: OutcomeRule = async (alert, context) => {
   const severity = loss.level === "critical" ? "critical" : alert.severity;
   if (loss.markedBy !== null) return { why: `${loss.markedBy} marked the loss as intended.`, severity };
   // The title has shrunk with each record that came back. The resolution and the evidence are about all of them.
-  const [dc, original] = [findAlertDatacenter(alert, context), getLargestLossParts(loss)];
+  const dc = findAlertDatacenter(alert, context);
+  const original = getLargestLossParts(loss);
   const hasShrunk = dc !== undefined && original !== loss.parts;
   return {
     why: loss.endedAt === null ? describeLastingLoss(loss) : await describeLossEnd(loss, context),

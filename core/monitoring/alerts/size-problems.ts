@@ -40,7 +40,8 @@ export async function findSizeProblems({
 }
 
 function describeSizeChange({ bytes, earlierBytes, sinceMs }: SizeChange, name: string): string {
-  const [now, earlier] = [formatByteSize(bytes), formatByteSize(earlierBytes)];
+  const now = formatByteSize(bytes);
+  const earlier = formatByteSize(earlierBytes);
   return sinceMs === null
     ? `The latest snapshot of ${name} is ${now} instead of the usual ${earlier}.`
     : `The snapshots of ${name} have grown from ${earlier} to ${now} since ${formatUtcTimestamp(new Date(sinceMs).toISOString())}.`;

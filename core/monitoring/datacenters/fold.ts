@@ -40,7 +40,8 @@ export function fold(
       : null;
   const runs: { group: string | null; rows: [TimelineRow, ...TimelineRow[]] }[] = [];
   for (const timelineRow of rows) {
-    const [last, group] = [runs.at(-1), toGroupKey(timelineRow)];
+    const last = runs.at(-1);
+    const group = toGroupKey(timelineRow);
     if (group !== null && last?.group === group) last.rows.push(timelineRow);
     else runs.push({ group, rows: [timelineRow] });
   }

@@ -48,7 +48,8 @@ function buildPeersInstructions(quorum: Quorum | null): Pick<OutageStep, "title"
     };
   const { all, silent } = groupVotersByState(quorum);
   const remaining = all.filter((peer) => !silent.includes(peer));
-  const [left, gone] = [formatAndList(toPeerNames(remaining)), formatAndList(toPeerNames(silent))];
+  const left = formatAndList(toPeerNames(remaining));
+  const gone = formatAndList(toPeerNames(silent));
   const how =
     remaining.length === 1
       ? "in its data folder, readable for Consul's user, and start it again"

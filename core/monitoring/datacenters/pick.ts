@@ -51,7 +51,8 @@ export function createPick({ snapshots, contents, losses, outages, clock }: Deps
   async function readChangesBetween(id: string, latestId: string): Promise<ChangedData | null> {
     const cachedChanges = pairs.get(`${id} ${latestId}`);
     if (cachedChanges !== undefined) return cachedChanges;
-    const [before, after] = [await open(id), await open(latestId)];
+    const before = await open(id);
+    const after = await open(latestId);
     if (before === null || after === null) return null;
     const { keyPaths, ...counts } = await findChangedKeys(before.kv, after.kv, groupNamesMax);
     const configEntries: string[] = [];

@@ -84,11 +84,9 @@ export function groupVotersByState({ peers }: Pick<Quorum, "peers">) {
   const voters = peers.filter(({ isVoter }) => isVoter);
   const filterByState = (state: Peer["state"]) =>
     voters.filter((peer) => peer.state === state && !peer.isOnlyInGossip);
-  const [responding, silent, unknown] = [
-    filterByState("responds"),
-    filterByState("silent"),
-    filterByState("unknown"),
-  ];
+  const responding = filterByState("responds");
+  const silent = filterByState("silent");
+  const unknown = filterByState("unknown");
   const inGossip = voters.filter(({ isOnlyInGossip }) => isOnlyInGossip);
   const needed = Math.floor(voters.length / 2) + 1;
   return {

@@ -60,7 +60,8 @@ export function connectAndRestore({ toRestore, newerStale, health }: Situation):
 }
 
 export function findRebuildPreferringStale(situation: Situation): Rebuild | null {
-  const [rebuild, stale] = [findRebuild(situation), situation.newerStale];
+  const rebuild = findRebuild(situation);
+  const stale = situation.newerStale;
   return rebuild !== null && stale?.isComplete
     ? { ...rebuild, snapshot: { snapshotId: stale.id, takenAt: stale.takenAt } }
     : rebuild;

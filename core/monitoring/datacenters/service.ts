@@ -64,7 +64,9 @@ function buildDatacenterPage(situation: FullSituation, serverBuild: string | nul
 export function createDatacenterService(deps: Deps) {
   const situations = createSituations(deps);
   const builds = createServerBuilds(deps);
-  const [timeline, keyTimeline, pick] = [createTimeline(deps), createKeyTimeline(deps), createPick(deps)];
+  const timeline = createTimeline(deps);
+  const keyTimeline = createKeyTimeline(deps);
+  const pick = createPick(deps);
 
   return {
     list: async (viewer: Rights | null, limit?: number) =>

@@ -58,10 +58,8 @@ function classifyWrites({ keyPaths, kinds }: Unusual, change: SnapshotChange) {
       ({ kind }) => kind !== "kv" && kinds.some((unusualKind) => unusualKind.kind === kind),
     ),
   ];
-  const [isAdded, isChanged] = [
-    counts.some(({ added }) => added > 0),
-    counts.some(({ changed }) => changed > 0),
-  ];
+  const isAdded = counts.some(({ added }) => added > 0);
+  const isChanged = counts.some(({ changed }) => changed > 0);
   return {
     kind: isChanged ? "changed" : "added",
     verb: isAdded && isChanged ? "added or changed" : undefined,
@@ -74,7 +72,8 @@ function buildChangeRows(change: SnapshotChange, routine: Routine, losses: reado
   if (before === null) return [];
   const href = isComparable ? `/comparisons?${new URLSearchParams({ a: before.snapshotId, b: id })}` : null;
   const between = { id, takenAt, href, beforeId: isComparable ? before.snapshotId : null };
-  const [lost, written] = [routine.lostIn(change), routine.readRestoredItems(change)];
+  const lost = routine.lostIn(change);
+  const written = routine.readRestoredItems(change);
   const isOpen = losses.some(({ missingIn }) => missingIn?.snapshotId === id);
   const { kind, verb } = classifyWrites(written, change);
   return [

@@ -29,9 +29,11 @@ export type Coverage = Pick<Datacenter, "addedAt" | "removedAt"> & {
 /** Finds the times without a good snapshot, while Snapkeep was responsible for the datacenter. */
 export function computeCoverage(input: CoverageInput, from: Date, until: Date): Coverage {
   const { times, before } = input;
-  const [addedAt, removedAt] = [findFirstAddedTime(input, from), findLastRemovedTime(input)];
+  const addedAt = findFirstAddedTime(input, from);
+  const removedAt = findLastRemovedTime(input);
   const endedAt = removedAt !== null && removedAt < until ? removedAt : null;
-  const [since, end] = [addedAt ?? from, endedAt ?? until];
+  const since = addedAt ?? from;
+  const end = endedAt ?? until;
   const isCovered = since < end;
   const days = isCovered ? listDaysWithoutSnapshot(times, since, end) : [];
   const gapsMinutes = isCovered ? findLongestGapsMinutes(times, addedAt ?? before ?? from, end) : [];

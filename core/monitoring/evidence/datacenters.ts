@@ -91,7 +91,8 @@ const isExpected = ({ clusterId, datacenter }: Known, { span, scope, clusters }:
   datacenter === (scope.datacenter ?? datacenter);
 
 async function readSettings(store: EvidenceStore, end: Date) {
-  const [schedules, retentions] = [await store.schedules(), await store.retentions()];
+  const schedules = await store.schedules();
+  const retentions = await store.retentions();
   const destinations = await store.destinations();
   return (
     tally: Tally,
@@ -102,7 +103,8 @@ async function readSettings(store: EvidenceStore, end: Date) {
     ) =>
       candidates.find((rule) => isSame(rule, tally)) ??
       candidates.find((rule) => rule.clusterId === tally.clusterId && rule.datacenter === null);
-    const [schedule, rules] = [findApplicableRule(schedules), findApplicableRule(retentions)];
+    const schedule = findApplicableRule(schedules);
+    const rules = findApplicableRule(retentions);
     return {
       objectiveMinutes: cluster === undefined ? null : computeRpoMinutes(cluster, schedule ?? null, end),
       schedule:

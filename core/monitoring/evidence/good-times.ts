@@ -61,7 +61,8 @@ export function listDaysWithoutSnapshot(
   from: Date,
   end: Date,
 ): { from: string; to: string }[] {
-  const [first, last] = [toDayNumber(from.getTime()), toDayNumber(end.getTime() - 1)];
+  const first = toDayNumber(from.getTime());
+  const last = toDayNumber(end.getTime() - 1);
   const covered = [first - 1, ...days.filter((day) => day >= first && day <= last), last + 1];
   return covered.flatMap((day, at) => {
     const next = covered[at + 1] ?? day;

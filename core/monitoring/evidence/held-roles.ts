@@ -38,7 +38,8 @@ export function withUnrecorded(history: History, roles: readonly string[], known
 
 /** Finds who had which role in a period, and when. */
 export function listHeldRoles(histories: readonly History[], { from, until }: Period): Evidence["rolesHeld"] {
-  const [firstMs, endMs] = [from.getTime(), until.getTime()];
+  const firstMs = from.getTime();
+  const endMs = until.getTime();
   const toIso = (ms: number): string => new Date(ms).toISOString();
   return histories.flatMap(({ kind, states }) =>
     toRolePeriods(states)

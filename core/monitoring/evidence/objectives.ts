@@ -22,7 +22,8 @@ export function judgeObjectives(
   currentMinutes: number | null,
   { since, end, gapsMinutes }: Coverage["judged"],
 ): Judged {
-  const [sinceMs, endMs] = [since.getTime(), end.getTime()];
+  const sinceMs = since.getTime();
+  const endMs = end.getTime();
   const changesMs = listRpoChangeTimes(records);
   const objectives = gapsMinutes.flatMap((longestGapMinutes, at) => {
     const minutes = records[at]?.minutes ?? currentMinutes;

@@ -41,8 +41,10 @@ export function createSettingsReader(deps: {
   drivers: Pick<Drivers, "computeRecoveryKitId" | "tryDecryptConfig">;
 }): () => Promise<Settings> {
   const { db, box, clusters, drivers } = deps;
-  const [schedules, retention] = [createScheduleStore(db), createRetentionStore(db)];
-  const [copies, alerts] = [createCopyStore(db), createAlertStore(db)];
+  const schedules = createScheduleStore(db);
+  const retention = createRetentionStore(db);
+  const copies = createCopyStore(db);
+  const alerts = createAlertStore(db);
   const drills = createDrillStore(db);
   return async () => ({
     clusters: (await clusters.list()).map(toCluster),

@@ -136,7 +136,8 @@ function findScheduleWeakenings(
   if (after === null) return [`remove ${name}`];
   if (!after.enabled) return [`disable ${name}`];
   if (after.cron === before.cron && after.timeZone === before.timeZone) return [];
-  const [old, next] = [measureYearlyRuns(before, now), measureYearlyRuns(after, now)];
+  const old = measureYearlyRuns(before, now);
+  const next = measureYearlyRuns(after, now);
   const isRarer = next.longestGapMs > old.longestGapMs || next.runs < old.runs;
   return [isRarer && `${work} less often: ${after.cron} instead of ${before.cron}`];
 }

@@ -64,7 +64,9 @@ export function createThrottle(clock: Clock) {
     begin(account: string, address: string, isFamiliarAddress = false): () => void {
       const from = toClientNetwork(address);
       const name = account.toLowerCase();
-      const [pair, every, source] = [`pair:${from} ${name}`, `account:${name}`, `address:${from}`];
+      const pair = `pair:${from} ${name}`;
+      const every = `account:${name}`;
+      const source = `address:${from}`;
       assertAllowed(pair, failuresPerPair);
       assertAllowed(source, failuresPerAddress);
       if (!isFamiliarAddress) assertAllowed(every, failuresPerAccount);

@@ -57,7 +57,8 @@ function createFeed({ store, clock, log }: Deps, { name, send }: Receiver) {
     const rows = await store.chainRows((await sentThrough()) + 1, 2 ** 31 - 1, entriesAtOnce);
     const entries = rows.map(toEntry);
     const lines = toBatchLines(entries);
-    const [first, last] = [entries[0], entries[lines.length - 1]];
+    const first = entries[0];
+    const last = entries[lines.length - 1];
     try {
       if (last !== undefined) await send(lines.join(""));
     } catch (error) {

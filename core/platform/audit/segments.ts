@@ -84,7 +84,8 @@ export function createSegments(deps: Deps) {
       );
     const lastHash = rows.at(-1)?.[1] ?? previousHash;
     const times = rows.map(getRowTime).sort();
-    const [firstAt = "", lastAt = ""] = [times[0], times.at(-1)];
+    const firstAt = times[0] ?? "";
+    const lastAt = times.at(-1) ?? "";
     if (rows.length !== size || lastAt >= cutoff) return null;
     const facts = { firstEntry, lastEntry, previousHash, lastHash };
     const file = formatSegmentFileName(firstEntry, lastEntry);

@@ -26,7 +26,8 @@ export async function findLaterChanges(
   changed: StoredArchive,
   now: StoredArchive,
 ): Promise<LaterChangeOf> {
-  const [changedKeys, otherKeys] = [createNameSet(), createNameSet()];
+  const changedKeys = createNameSet();
+  const otherKeys = createNameSet();
   const survey = createRecordSurvey(
     () => contents.indexOf(changed),
     () => contents.indexOf(now),

@@ -50,7 +50,8 @@ const toNameKey = ({ kind, fields }: WantedRecord): string =>
  * Collects the differences of a comparison, and then reads the facts of each restorable record, by `toKindAndIdentity`.
  */
 export function createRecordSurvey(openA: Side["open"], openB: Side["open"]) {
-  const [before, after] = [new Map<RecordKind, Set<string>>(), new Map<RecordKind, Set<string>>()];
+  const before = new Map<RecordKind, Set<string>>();
+  const after = new Map<RecordKind, Set<string>>();
   return {
     add(kind: RecordKind, identity: string, change: DifferenceChange): void {
       if (!restorableKinds.some((restorable) => restorable === kind)) return;
@@ -63,7 +64,8 @@ export function createRecordSurvey(openA: Side["open"], openB: Side["open"]) {
 
 async function readRecordFacts(a: Side, b: Side): Promise<Map<string, RecordFacts>> {
   const facts = new Map<string, RecordFacts>();
-  const [before, after] = [await readSide(a, facts), await readSide(b, facts)];
+  const before = await readSide(a, facts);
+  const after = await readSide(b, facts);
   const links = [...after.values()].some(({ kind }) => isAclKind(kind)) ? await readLinks(a, b) : noLinks;
   const added = groupBy(
     [...after.values()].filter((record) => !before.has(toIdentityKey(record))),
@@ -123,7 +125,8 @@ async function readSide({ identities, open }: Side, facts: Map<string, RecordFac
 
 async function readLinks(a: Side, b: Side): Promise<Links> {
   const index = await b.open();
-  const [before, after] = [await readPolicyAndRoleNames(await a.open()), await readPolicyAndRoleNames(index)];
+  const before = await readPolicyAndRoleNames(await a.open());
+  const after = await readPolicyAndRoleNames(index);
   // A link to a renamed record hasn't changed.
   return { names: { before: new Map([...before, ...after]), after }, idsNow: await readLinkedAclIds(index) };
 }

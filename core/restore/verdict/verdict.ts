@@ -22,7 +22,8 @@ export async function decideRestoreVerdict(
   areAlike: () => Promise<boolean> = async () => false,
 ): Promise<RestoreVerdict> {
   if (safety === null) return snapshot.matches ? "snapshot" : "neither";
-  const [snapshotDistance, safetyDistance] = [countDifferences(snapshot), countDifferences(safety)];
+  const snapshotDistance = countDifferences(snapshot);
+  const safetyDistance = countDifferences(safety);
   if (snapshotDistance < safetyDistance) return snapshot.matches ? "snapshot" : "neither";
   if (safetyDistance < snapshotDistance) return safety.matches ? "safety" : "neither";
   if (!snapshot.matches || !safety.matches) return "neither";

@@ -109,7 +109,8 @@ function withFiles(
       const here = [...at, name];
       const isFile = name.endsWith("File") && !paths.includes(name);
       if (!isFile || typeof inner !== "string") return [name, withFiles(inner, notes, here)];
-      const [setting, field] = [here.join("."), name.slice(0, -"File".length)];
+      const setting = here.join(".");
+      const field = name.slice(0, -"File".length);
       const secret = readSecretFile(setting, inner, { mayBeEmpty: true });
       fileFields.push({ setting, field, file: inner, isEmpty: secret === "" });
       if (field === "token" && !isToken(secret))

@@ -120,7 +120,8 @@ const patternCharsMax = 40;
 function describeConstraints(schema: Json): string[] {
   const getNumber = (name: string) => (typeof schema[name] === "number" ? (schema[name] as number) : null);
   const notes: string[] = [];
-  const [min, max] = [getNumber("minimum"), getNumber("maximum")];
+  const min = getNumber("minimum");
+  const max = getNumber("maximum");
   if (min !== null && min > Number.MIN_SAFE_INTEGER) notes.push(`from ${min}`);
   if (max !== null && max < Number.MAX_SAFE_INTEGER) notes.push(`up to ${max}`);
   const chars = getNumber("maxLength");

@@ -11,7 +11,8 @@ type Props = { page: AuditPage; shownRows: number; onPage: (cursor: PageCursor) 
 
 /** Says what the page shows, and leads to the pages beside it. */
 export function Pager({ page, shownRows, onPage }: Props) {
-  const [newer, older] = [getNewerPageCursor(page), getOlderPageCursor(page)];
+  const newer = getNewerPageCursor(page);
+  const older = getOlderPageCursor(page);
   return (
     <PanelFooter>
       <span className="tn grow" role="status">

@@ -13,7 +13,8 @@ type Parts = TextDiffLine["parts"];
 
 /** Compares two records line by line. Their fields have the same order, so changed ones are adjacent. */
 export function diffFields(before: Fields | null, after: Fields | null): ChangeDiff {
-  const [a, b] = [toFieldLines(before), toFieldLines(after)];
+  const a = toFieldLines(before);
+  const b = toFieldLines(after);
   const lines: TextDiffLine[] = [];
   const at = { before: 1, after: 1 };
   let run: Run = { removed: [], added: [] };
@@ -51,7 +52,8 @@ export function diffFields(before: Fields | null, after: Fields | null): ChangeD
 function runLines({ removed, added }: Run, at: { before: number; after: number }): TextDiffLine[] {
   const lines: TextDiffLine[] = [];
   for (let index = 0; index < Math.max(removed.length, added.length); index += 1) {
-    const [old, now] = [removed[index]?.text, added[index]?.text];
+    const old = removed[index]?.text;
+    const now = added[index]?.text;
     const marked = markChangedText(old, now);
     if (old !== undefined) {
       lines.push({ kind: "removed", beforeLine: at.before, afterLine: null, parts: marked.before });

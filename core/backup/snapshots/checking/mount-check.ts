@@ -40,7 +40,8 @@ export function createMountCheck(deps: {
   }
 
   async function checkFolder(): Promise<boolean> {
-    const [mark, savedMark] = [await archives.mark(), await store.setting(settingKey)];
+    const mark = await archives.mark();
+    const savedMark = await store.setting(settingKey);
     if (mark !== null && mark === savedMark) return true;
     const present = new Set(await archives.list());
     const isOurs = await hasStoredArchive(present);

@@ -20,7 +20,8 @@ export function writeCursor({ isBackwards, takenAt, id, rank }: Cursor, sort: Sn
 export function parseCursor(text: string, sort: SnapshotSort): Cursor {
   const words = Buffer.from(text, "base64url").toString("utf8").split(" ");
   const [direction, time = "", id = "", cursorSort = defaultSort, rankText = "0"] = words;
-  const [takenAt, rank] = [new Date(time), Number(rankText)];
+  const takenAt = new Date(time);
+  const rank = Number(rankText);
   const hasPosition = !Number.isNaN(takenAt.getTime()) && id !== "" && Number.isSafeInteger(rank);
   if ((direction !== "older" && direction !== "newer") || !hasPosition || cursorSort !== sort) {
     throw new AppError({

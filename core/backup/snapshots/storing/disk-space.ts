@@ -34,7 +34,8 @@ export function createDiskSpace({
      */
     async missingBytes(hasFailed: boolean): Promise<number> {
       if (!(await mountCheck.isThere())) return 0;
-      const [freeBytes, largest] = [await archives.freeBytes(), await readLargestLatestSize()];
+      const freeBytes = await archives.freeBytes();
+      const largest = await readLargestLatestSize();
       const isFull = freeBytes !== null && freeBytes <= largest;
       // The archive also has an index and can be larger than the last one.
       if (isFull) return 2 * largest - freeBytes;

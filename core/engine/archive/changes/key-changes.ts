@@ -39,8 +39,10 @@ export async function walkKeyChanges(
   after: KvReader,
   tell: (change: Change, key: Side, earlier?: Side) => void,
 ): Promise<void> {
-  const [olds, news] = [before.slices(), after.slices()];
-  let [old, now] = [await readNextSlice(olds), await readNextSlice(news)];
+  const olds = before.slices();
+  const news = after.slices();
+  let old = await readNextSlice(olds);
+  let now = await readNextSlice(news);
   while (old !== null || now !== null) {
     // Continues to the end of the shorter block without waiting.
     while ((old === null || old.at < old.end) && (now === null || now.at < now.end)) {
@@ -90,7 +92,8 @@ const getValueSize = ({ block, at }: Side): number =>
 
 /** A loop, as most neighbours are equal or differ in their last bytes: a call of Buffer.compare costs more. */
 function compareSides(old: Side, now: Side): number {
-  const [a, b] = [old.block.keys, now.block.keys];
+  const a = old.block.keys;
+  const b = now.block.keys;
   let from = old.block.ends[old.at] ?? 0;
   let to = now.block.ends[now.at] ?? 0;
   const endA = old.block.ends[old.at + 1] ?? 0;
@@ -109,6 +112,7 @@ function compareSides(old: Side, now: Side): number {
 
 /** Several namespaces of Consul Enterprise can have the key. */
 function compareNamespaces(old: Side, now: Side): number {
-  const [a, b] = [old.marks.namespaces.get(old.at) ?? "", now.marks.namespaces.get(now.at) ?? ""];
+  const a = old.marks.namespaces.get(old.at) ?? "";
+  const b = now.marks.namespaces.get(now.at) ?? "";
   return a === b ? 0 : a < b ? -1 : 1;
 }

@@ -19,7 +19,8 @@ export async function compareRecords(
   after: ContentsIndex,
   onChanged?: (identity: string) => void,
 ): Promise<ChangeCounts> {
-  const [gone, made]: [Waiting, Waiting] = [new Map(), new Map()];
+  const gone: Waiting = new Map();
+  const made: Waiting = new Map();
   const counts = { added: 0, changed: 0, removed: 0, churn: 0 };
   const countSingle = (identity: string, change: "added" | "removed", times = 1) => {
     counts[isDerivedRecord(kind, identity) ? "churn" : change] += times;
@@ -41,8 +42,10 @@ export async function compareRecords(
     if (change !== null) counts[change] += 1;
     if (change === "changed") onChanged?.(identity);
   };
-  const [olds, news] = [before.lines(kind), after.lines(kind)];
-  let [old, now] = [await olds.next(), await news.next()];
+  const olds = before.lines(kind);
+  const news = after.lines(kind);
+  let old = await olds.next();
+  let now = await news.next();
   while (!old.done || !now.done) {
     if (!old.done) for (const line of old.value) take(line, gone, made, now.done);
     if (!now.done) for (const line of now.value) take(line, made, gone, old.done);
@@ -55,14 +58,17 @@ export async function compareRecords(
 
 /** Returns null if nothing differs. */
 function classifyChange(kind: RecordKind, before: string, after: string): "changed" | "churn" | null {
-  const [old, now] = [extractFieldsText(before), extractFieldsText(after)];
+  const old = extractFieldsText(before);
+  const now = extractFieldsText(after);
   if (old === now) return null;
   // The index doesn't contain fields that are too large, so they can't be compared. But the record was written again.
   if (hasCutValue(now) || hasCutValue(old)) return "changed";
   // Nearly every check has a different output and nearly every record different indexes. This avoids decoding them.
   if (withoutChurn(kind, old) === withoutChurn(kind, now)) return "churn";
-  const [left, right] = [decodeRecord(kind, before), decodeRecord(kind, after)];
-  const [a, b] = [toCanonicalRecord(left.fields, left), toCanonicalRecord(right.fields, right)];
+  const left = decodeRecord(kind, before);
+  const right = decodeRecord(kind, after);
+  const a = toCanonicalRecord(left.fields, left);
+  const b = toCanonicalRecord(right.fields, right);
   if (a.content === b.content) return a.churn === b.churn ? null : "churn";
   return isDerivedRecord(kind, left.identity) ? "churn" : "changed";
 }

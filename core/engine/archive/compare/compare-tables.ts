@@ -77,7 +77,8 @@ const pairedKinds = [
 /** Explains records that exist on only one side but have a counterpart on the other, by `toPairKey`. */
 function explainPairs([a, b]: readonly [RecordTable, RecordTable]): ReadonlyMap<string, string> {
   const names = new Map<OtherRecord, string>();
-  const [gone, made]: [OtherRecord[], OtherRecord[]] = [[], []];
+  const gone: OtherRecord[] = [];
+  const made: OtherRecord[] = [];
   for (const kind of pairedKinds) {
     for (const pair of pairByIdentity(kind, a, b)) {
       const record = pair.before === null || pair.after === null ? toRecord(pair.before ?? pair.after) : null;

@@ -83,7 +83,8 @@ export function createRecordTables(): readonly [TableSide, TableSide] {
     add: (record, raw) => add(ownTable, other, record, raw),
     recognizes: (raw) => addIfIdentical(ownTable, other, raw),
   });
-  const [a, b] = [createTable(), createTable()];
+  const a = createTable();
+  const b = createTable();
   return [createTableSide(a, b), createTableSide(b, a)];
 }
 

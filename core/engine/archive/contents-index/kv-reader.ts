@@ -50,7 +50,8 @@ export function createKvReader(
   const cache = createBlockCache<KvBlock>(cacheBytes);
   const keys = createKvSequence(directories.map((run) => createKvRunReader(source, run, cache)));
   const locateRange = async (from: Uint8Array, to: Uint8Array | null) => {
-    const [start, end] = [await keys.locate(from), await keys.locate(to)];
+    const start = await keys.locate(from);
+    const end = await keys.locate(to);
     return { start, end, count: end.keysBefore - start.keysBefore };
   };
   return {

@@ -94,7 +94,8 @@ class Page {
       }
       this.left -= 1;
       this.scanned += 1;
-      const [from, to] = [block.ends[index] as number, block.ends[index + 1] as number];
+      const from = block.ends[index] as number;
+      const to = block.ends[index + 1] as number;
       this.lastMatched = isSame ? this.lastMatched : this.glob.matches(block.keys, from, to);
       if (!this.lastMatched) continue;
       this.items.push(toKvEntry(block.key(index), block.numbers(index)));
@@ -107,7 +108,8 @@ class Page {
   /** Whether a key repeats the previous one. Most differ in length or in their last bytes. */
   private isLastKey(block: KvBlock, index: number, start: number): boolean {
     const { keys, ends } = block;
-    const [from, to] = [ends[index] as number, ends[index + 1] as number];
+    const from = ends[index] as number;
+    const to = ends[index + 1] as number;
     if (index > start) {
       const before = ends[index - 1] as number;
       return to - from === from - before && keys.compare(keys, before, from, from, to) === 0;
@@ -128,7 +130,8 @@ class Page {
   /** A page that ends here must show all records of its last key. */
   async settleLast(keys: KvSequence): Promise<void> {
     if (!this.lastMatched) return;
-    const [from, to] = [await keys.locate(this.lastKey), await keys.locate(toKeySuccessor(this.lastKey))];
+    const from = await keys.locate(this.lastKey);
+    const to = await keys.locate(toKeySuccessor(this.lastKey));
     if (to.keysBefore - from.keysBefore > 1) this.putLast(await readEntryPerNamespace(keys, from, to));
     this.lastFrom = this.items.length;
   }

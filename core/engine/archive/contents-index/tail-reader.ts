@@ -51,8 +51,10 @@ export function decodeTail(tail: Tail): IndexDirectory {
 
 function decodeRun(from: ByteReader, end: number): RunDirectory {
   const separators = new ByteWriter();
-  const [ranges, separatorEnds, keysBefore, valueBytesBefore]: [BlockRange[], number[], number[], number[]] =
-    [[], [0], [0], [0]];
+  const ranges: BlockRange[] = [];
+  const separatorEnds = [0];
+  const keysBefore = [0];
+  const valueBytesBefore = [0];
   let expected = 0;
   buildArray(from.upTo(from.left, "the number of blocks"), (block) => {
     const start = separatorEnds[block - 1] ?? 0;

@@ -37,10 +37,8 @@ type Doubt = { words: string; loads: Loads };
 
 /** Finds the records that the target's version doesn't know. Those of Enterprise are judged separately. */
 export function findUnknownRecords(question: RecordQuestion): UnknownRecords {
-  const [target, source] = [
-    parseConsulVersion(question.targetVersion),
-    parseConsulVersion(question.snapshotVersion),
-  ];
+  const target = parseConsulVersion(question.targetVersion);
+  const source = parseConsulVersion(question.snapshotVersion);
   if (target === null) return { refused: [], doubtful: [], isOwn: false };
   const doubts = findDoubtfulRecords(question, target);
   const isOwn = source !== null && !isOlder(target, source) && !isOlder(source, target);

@@ -5,7 +5,8 @@ import { type ConsulVersion, isOlder, parseConsulVersion } from "#core/kernel/co
 /** During an upgrade, the latest version may have written records that others can't read. */
 export function findNewestConsulVersion(versions: readonly string[]): string | null {
   return versions.reduce<string | null>((newest, each) => {
-    const [a, b] = [parseConsulVersion(newest), parseConsulVersion(each)];
+    const a = parseConsulVersion(newest);
+    const b = parseConsulVersion(each);
     return b === null || (a !== null && !isOlder(a, b)) ? newest : each;
   }, null);
 }

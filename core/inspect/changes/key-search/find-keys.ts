@@ -75,7 +75,8 @@ export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock:
       .filter((dc) => (datacenter ?? dc.datacenter) === dc.datacenter)
       .sort((a, b) => (toScopeKey(a) < toScopeKey(b) ? -1 : 1));
     const rows: FoundKey[] = [];
-    let [steps, unread] = [0, 0];
+    let steps = 0;
+    let unread = 0;
     let nextCursor: string | null = null;
     let isCutOff = false;
     for await (const { cursor, search, older } of listSearchSteps(datacenters, input)) {

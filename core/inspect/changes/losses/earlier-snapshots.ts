@@ -27,7 +27,8 @@ export function createEarlierSnapshots(deps: IndexDeps & { store: LossStore; clo
 
   /** By snapshot. They hold until the loss lacks other records. */
   function getOrResetReadings({ id, parts, grewAt }: StoredLoss): Map<string, Reading> {
-    const [state, memory] = [JSON.stringify([parts, grewAt]), memories.get(id)];
+    const state = JSON.stringify([parts, grewAt]);
+    const memory = memories.get(id);
     const readings = memory?.state === state ? memory.readings : new Map<string, Reading>();
     memories.set(id, { state, usedMs: clock.monotonicMs(), readings });
     return readings;
@@ -67,7 +68,8 @@ export function createEarlierSnapshots(deps: IndexDeps & { store: LossStore; clo
   return async (losses: readonly StoredLoss[]): Promise<Map<string, Finding>> => {
     for (const [id, { usedMs }] of memories) if (clock.monotonicMs() - usedMs > dayMs) memories.delete(id);
     const budget = { ms: readingMsPerCall };
-    const [findings, histories] = [new Map<string, Finding>(), new Map<string, Candidates>()];
+    const findings = new Map<string, Finding>();
+    const histories = new Map<string, Candidates>();
     for (const loss of losses.filter(({ parts }) => parts.length > 0)) {
       const candidates = histories.get(toScopeKey(loss)) ?? (await store.allTaken(loss));
       histories.set(toScopeKey(loss), candidates);

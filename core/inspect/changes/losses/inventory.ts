@@ -52,7 +52,8 @@ export const createUnreadableIndexError = (): AppError =>
   new AppError({ code: "storage_failed", userMessage: "The contents of the latest snapshot can't be read." });
 
 export function createSnapshotInventory(index: ContentsIndex, primary: Primary | null = null): Inventory {
-  const [linkedIds, permissions] = [memoize(readLinkedAclIds), memoize(readTokenPermissions)];
+  const linkedIds = memoize(readLinkedAclIds);
+  const permissions = memoize(readTokenPermissions);
   async function countIssued(counts: (token: IndexedRecord) => boolean): Promise<number> {
     let issued = 0;
     for await (const token of readNamedRecords(index, "acl-token"))

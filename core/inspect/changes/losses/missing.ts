@@ -150,7 +150,8 @@ export async function findStillMissing(
   missing: Missing,
   inventory: Inventory,
 ): Promise<{ left: Missing; seen: Missing }> {
-  const [left, seen] = [mergeMissing([]), mergeMissing([])];
+  const left = mergeMissing([]);
+  const seen = mergeMissing([]);
   const present = missing.keys.length === 0 ? null : await inventory.names("kv");
   for (const list of ["keys", "watchedKeys", "excusedKeys", "bigKeys"] as const) {
     left[list] = present?.lacking(missing[list]) ?? missing[list];

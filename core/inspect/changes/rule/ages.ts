@@ -90,13 +90,11 @@ export async function judgeAges(
   const isProtected = (record: Aged, group: string): boolean =>
     record.wasRestored && !(isInOwnFolder(record, group) && usualAgeOf(group + restoredMark) !== null);
 
-  const [oldest, sizes, restored, gained, lost] = [
-    newTally(),
-    newTally(),
-    newTally(),
-    newTally(),
-    newTally(),
-  ];
+  const oldest = newTally();
+  const sizes = newTally();
+  const restored = newTally();
+  const gained = newTally();
+  const lost = newTally();
   for await (const batch of added) countInGroups(gained, batch);
   for await (const batch of deleted) {
     countInGroups(lost, batch);
@@ -111,7 +109,8 @@ export async function judgeAges(
 
   const sumWithLessons = (part: "gained" | "lost", now: Tally, group: string) =>
     lessons.reduce((sum, past) => sum + (past[part]?.[group] ?? 0), now.get(group) ?? 0);
-  const [ages, cleanupAges]: [ByGroup, ByGroup] = [{}, {}];
+  const ages: ByGroup = {};
+  const cleanupAges: ByGroup = {};
   const bySize = [...oldest].sort(([a], [b]) => (sizes.get(b) ?? 0) - (sizes.get(a) ?? 0));
   for (const [group, age] of bySize.slice(0, groupsMax)) {
     const hasTurnover = 2 * sumWithLessons("gained", gained, group) >= sumWithLessons("lost", lost, group);

@@ -109,7 +109,9 @@ type Tests = { isExcused: (deleted: Deleted) => boolean; isTooMany: (record: Nam
 async function judgeKeys({ keys, watchedFolders, survives }: Deletion, { isExcused, isTooMany }: Tests) {
   const isInWatchedFolder = createKeyPathMatcher(watchedFolders.map(toFolder));
   const isWatched = (key: Named): boolean => isInWatchedFolder(key) && isWatchable(key.name);
-  const [lost, watched, big] = [createNameSet(), createNameSet(), createNameSet()];
+  const lost = createNameSet();
+  const watched = createNameSet();
+  const big = createNameSet();
   function addLost(deleted: DeletedKey): void {
     if (deleted.isClaimed) return;
     addKey(lost, deleted.key);

@@ -39,10 +39,8 @@ export async function readDeletion(
       missing === null ? [] : { ...missing, shortfalls: snapshotId === base.id ? missing.shortfalls : [] },
     ),
   );
-  const [claimedKeys, claimedRecords] = [
-    toNameSet(claimed.keys),
-    new Set(claimed.records.map(toMissingRecordKey)),
-  ];
+  const claimedKeys = toNameSet(claimed.keys);
+  const claimedRecords = new Set(claimed.records.map(toMissingRecordKey));
   const keyPaths =
     claimed.keys.length === 0 || absent.keyPaths.length === 0
       ? absent.keyPaths

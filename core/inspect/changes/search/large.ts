@@ -51,7 +51,8 @@ export async function findFallsHiddenByPeers(
     const ofPeersBefore = await countForeign(base.index, name, null);
     if (ofPeersBefore === 0) continue;
     const ofPeers = await countForeign(snapshot.index, name, null);
-    const [had = 0, left = 0] = [base.counts[name], counts[name]];
+    const had = base.counts[name] ?? 0;
+    const left = counts[name] ?? 0;
     if (isLargeFall(Math.min(had, usual[name] ?? 0) - ofPeersBefore, left - ofPeers, percent))
       lostCounts.push({ name, usual: had - ofPeersBefore + ofPeers, left, ofPeers });
   }

@@ -19,7 +19,8 @@ export async function findRemovedAgain(loss: Followed, observation: Observation)
   const { restore, base, previousId, inventory, watchedFolders, open } = observation;
   const hasShrunk = loss.endedAt !== null || getLargestLossParts(loss) !== loss.parts;
   if (restore === null || base === null || loss.markedBy !== null || !hasShrunk) return null;
-  const [complete, previous] = [await open(loss.snapshotId), await open(previousId)];
+  const complete = await open(loss.snapshotId);
+  const previous = await open(previousId);
   if (complete === null || previous === null) return null;
   // Its first snapshot tells its records from those that the same folder lost later, but retention doesn't keep it.
   const lost = await findLostBetweenIndexes(

@@ -71,7 +71,8 @@ export async function learnFromRestores(
 
 /** A new CreateIndex shows a record that was deleted and restored without a snapshot in between. */
 async function* streamRestoredKeys(source: ContentsIndex, { before, after }: Around) {
-  const [offered, had] = [await readIndexKeyNames(source), await readIndexKeyNames(before)];
+  const offered = await readIndexKeyNames(source);
+  const had = await readIndexKeyNames(before);
   yield* findMissingKeys(after, (key) => key.createIndex > before.facts.lastIndex || !isAmong(had, key))
     .where((key) => isAmong(offered, key))
     .list([rootFolder]);
@@ -79,7 +80,8 @@ async function* streamRestoredKeys(source: ContentsIndex, { before, after }: Aro
 
 async function* streamRestoredRecords(source: ContentsIndex, { before, after }: Around) {
   for (const kind of namedKinds) {
-    const [offered, had] = [await readRecordNameSet(source, kind), await readRecordNameSet(before, kind)];
+    const offered = await readRecordNameSet(source, kind);
+    const had = await readRecordNameSet(before, kind);
     for await (const { names, fields } of readNamedRecords(after, kind))
       for (const record of [{ kind, names }, ...(kind === "config-entry" ? extractEntryItems(fields) : [])]) {
         const name = Buffer.from(record.names.at(-1) ?? "");

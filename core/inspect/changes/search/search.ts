@@ -42,7 +42,8 @@ export function createSearch(deps: SearchDeps) {
   async function learnRestored(dc: Datacenter, last: Taken, next: OpenSnapshot) {
     const sources: OpenSnapshot[] = [];
     for (const id of await deps.restoredFrom(dc, last.takenAt, next.takenAt)) {
-      const [source, index] = [await store.good(id), await openIndex(deps, id)];
+      const source = await store.good(id);
+      const index = await openIndex(deps, id);
       if (source !== null && index !== null) sources.push({ ...source, index });
     }
     const before = sources.length === 0 ? null : await openIndex(deps, last.id);

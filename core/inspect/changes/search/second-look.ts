@@ -45,7 +45,8 @@ export function createSecondLooks(deps: {
   async function runRound(): Promise<void> {
     await store.forget(new Date(clock.seenMs() - keptMs));
     const since = new Date(clock.nowMs() - hourMs);
-    const [urgentLosses, restores] = [await store.urgent(since), await deps.restoresFromOffers(since)];
+    const urgentLosses = await store.urgent(since);
+    const restores = await deps.restoresFromOffers(since);
     if (urgentLosses.every(({ isSeenTwice }) => isSeenTwice)) wantedMs.clear();
     if (urgentLosses.length + restores.length === 0) return;
     const restoring = await deps.restoringDatacenters();

@@ -20,7 +20,8 @@ export async function findShortfalls(
   const before = createSnapshotInventory(index, primary);
   const shortfalls: Shortfall[] = [];
   for (const kind of turnoverKinds) {
-    const [had, has] = [await before.turnover(kind), await inventory.turnover(kind)];
+    const had = await before.turnover(kind);
+    const has = await inventory.turnover(kind);
     if (had === null || has === null) continue;
     const of = had - (await before.foreign(kind));
     const count = of - (has - (await inventory.foreign(kind)));

@@ -57,10 +57,8 @@ export async function findBeforeAccident(
 ): Promise<string | null> {
   const latest = await findBeforeLoss(deps, dc, snapshot, await openIndex(deps, later.id));
   if (latest !== undefined) return latest.id;
-  const [counts, laterCounts] = [
-    (await deps.readRecordCounts(snapshot.id)) ?? {},
-    (await deps.readRecordCounts(later.id)) ?? {},
-  ];
+  const counts = (await deps.readRecordCounts(snapshot.id)) ?? {};
+  const laterCounts = (await deps.readRecordCounts(later.id)) ?? {};
   // After a cleanup, both can be depleted, and the earlier one is then an ordinary snapshot.
   const isAsDepleted = later.isWreck && counts.keys !== 0 && !isRefilled(counts, laterCounts);
   return isAsDepleted ? null : findComplete(deps, dc, snapshot);

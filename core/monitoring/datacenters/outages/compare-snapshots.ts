@@ -5,7 +5,8 @@ import type { TakenSnapshot } from "./history-store.ts";
 
 /** @returns null if an index can't be read */
 export async function compareSnapshots(deps: IndexDeps, earlier: TakenSnapshot, later: TakenSnapshot) {
-  const [before, after] = [await openIndex(deps, earlier.id), await openIndex(deps, later.id)];
+  const before = await openIndex(deps, earlier.id);
+  const after = await openIndex(deps, later.id);
   if (before === null || after === null) return null;
   const { contradictions, highestFork } = await compareHistories(
     { ...earlier, index: before },

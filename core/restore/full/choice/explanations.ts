@@ -44,7 +44,8 @@ export async function explainCounts(
       continue;
     }
     const { counts, created } = parseFacts(row);
-    const [acl, config] = [created?.acl ?? 0, created?.config ?? 0];
+    const acl = created?.acl ?? 0;
+    const config = created?.config ?? 0;
     refills.push({ atMs: appliedMs, counts: { keys: counts.create - acl - config, acl, config } });
     if (counts.delete > 0) {
       // A plan only deletes what its snapshot lacks.

@@ -37,7 +37,8 @@ function detectLack(
   refills: readonly Point[],
   sinceMs: number,
 ): Omit<Lack, "name"> | null {
-  const [latest, oldest] = [points[0], points.at(-1)];
+  const latest = points[0];
+  const oldest = points.at(-1);
   if (latest === undefined || oldest === undefined) return null;
   const left = latest.count;
   const peaks = findPeaksAbove(left, points).filter(({ after }) => after.atMs >= sinceMs);
@@ -53,7 +54,8 @@ function detectLack(
 function findPeaksAbove(left: number, points: readonly Point[]): Peak[] {
   const peaks: Peak[] = [];
   for (const [at, point] of points.entries()) {
-    const [after, before] = [points[at - 1], points[at + 1]];
+    const after = points[at - 1];
+    const before = points[at + 1];
     if (after === undefined || !isLargeFall(point.count, left)) continue;
     const peak = peaks.at(-1);
     if (peak?.before === point) {

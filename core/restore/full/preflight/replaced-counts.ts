@@ -29,11 +29,9 @@ export function describeReplaced(
     count: replaced.reduce((sum, counts) => sum + (counts[how] ?? 0), 0),
     words: formatLossCounts(replaced.map((counts) => ({ kind: counts.kind, count: counts[how] ?? 0 }))),
   });
-  const [removed, changed, added] = [
-    summarizeChange("removed"),
-    summarizeChange("changed"),
-    summarizeChange("added"),
-  ];
+  const removed = summarizeChange("removed");
+  const changed = summarizeChange("changed");
+  const added = summarizeChange("added");
   const others = [
     ...(changed.count === 0 ? [] : [`${action === "copy" ? "replaced" : "reverted"} ${changed.words}`]),
     ...(added.count === 0 ? [] : [`added ${added.words}`]),

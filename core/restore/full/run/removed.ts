@@ -76,7 +76,8 @@ async function countInArchives([safety, restored]: Sides, signal: AbortSignal) {
 
 /** An empty datacenter has no keys, whose values only the archives have. */
 async function countInIndexes({ contents }: Deps, [safety, restored]: Sides) {
-  const [before, after] = [await contents.indexOf(safety), await contents.indexOf(restored)];
+  const before = await contents.indexOf(safety);
+  const after = await contents.indexOf(restored);
   const kinds = countedKinds.filter((kind) => before.count(kind) > 0);
   return Promise.all(
     kinds.map(async (kind) => {

@@ -52,7 +52,8 @@ async function findMissing(reading: Reading, below: KeysBelow) {
   for (const [parent, { names }] of below)
     if (names.length > transactionOpsMax)
       for await (const { name } of listKeys(reading, ensureTrailingSlash(parent))) unseen.delete(name);
-  const [missing, unreadable] = [new Set<string>(), new Set<string>()];
+  const missing = new Set<string>();
+  const unreadable = new Set<string>();
   const names = [...unseen];
   for (let from = 0; from < names.length; from += transactionOpsMax) {
     const batch = names.slice(from, from + transactionOpsMax);

@@ -32,7 +32,8 @@ export async function updateOlderPlan(deps: Deps, selections: readonly Selection
   const choice = toChoice(selections);
   const isLeftOut = choice.prefixes.length === 0 ? () => false : await readLocks(deps, choice);
   const counts = { ...facts.counts };
-  const [remainingLines, locks]: [string[], string[]] = [[], []];
+  const remainingLines: string[] = [];
+  const locks: string[] = [];
   for await (const { text } of files.lines(id, "items")) {
     const { kind, id: keyId, label, action } = parsePlanItem(text);
     if (kind === "kv" && isLeftOut(keyToLatin1(Buffer.from(keyId, "base64url")))) {

@@ -23,7 +23,8 @@ export function checkChangedAcls({ records }: Planned): Words {
 }
 
 export function checkDroppedFields({ records }: Planned): Words {
-  const [unwritten, changed] = [checkUnwrittenFields(records), checkChangedSettings(records)];
+  const unwritten = checkUnwrittenFields(records);
+  const changed = checkChangedSettings(records);
   if (unwritten === null || changed === null) return unwritten ?? changed;
   return {
     title: unwritten.title,

@@ -70,7 +70,8 @@ export async function readWanted(
   plan: ValueSink,
   signal: AbortSignal,
 ): Promise<Wanted> {
-  const [elsewhere, ambiguous] = [new Set<string>(), new Set<string>()];
+  const elsewhere = new Set<string>();
+  const ambiguous = new Set<string>();
   const absent = {
     prefixes: new Set(choice.prefixes),
     keys: new Set(choice.keys),

@@ -71,7 +71,8 @@ const collectServiceNames = (value: Json): string[] =>
 
 /** As of Consul 1.11. Later versions name the missing permission themselves. */
 function rights(body: PlainFields): Right[] {
-  const [kind, Segment] = [getPlainText(body, "Kind"), getPlainText(body, "Name")];
+  const kind = getPlainText(body, "Kind");
+  const Segment = getPlainText(body, "Name");
   if (kind === "service-intentions") return [{ Resource: "intention", Segment, Access: "write" }];
   const toRead = (name: string): Right => ({ Resource: "service", Segment: name, Access: "read" });
   if (kind.startsWith("service-"))

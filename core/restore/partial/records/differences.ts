@@ -14,7 +14,8 @@ export function findDifferingFields(a: PlainFields, b: PlainFields): string[] {
 
 /** Both records in one form, whether they are from a snapshot or from Consul's API. */
 export function toComparable(a: PlainFields, b: PlainFields): [PlainFields, PlainFields] {
-  const [left, right] = [withSortedItems(a), withSortedItems(b)];
+  const left = withSortedItems(a);
+  const right = withSortedItems(b);
   const convert = (record: PlainFields, compared: PlainFields): PlainFields =>
     Object.fromEntries(
       Object.entries(record).map(([name, value]) => [name, asStored(name, value, compared[name])]),

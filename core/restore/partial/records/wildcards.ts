@@ -23,7 +23,8 @@ const pickEffect = (fields: PlainFields): PlainFields => pick(fields, ["Action",
 export function extractIntentions(body: PlainFields): Intention[] {
   if ("SourceName" in body) {
     const peer = getPlainText(body, "SourcePeer") || getPlainText(body, "SourceSamenessGroup");
-    const [source, destination] = [getPlainText(body, "SourceName"), getPlainText(body, "DestinationName")];
+    const source = getPlainText(body, "SourceName");
+    const destination = getPlainText(body, "DestinationName");
     const name = `${peer && `${peer}/`}${toRecordName("intention", body)}`;
     return [{ name, peer, source, destination, effect: pickEffect(body) }];
   }

@@ -108,7 +108,8 @@ export function createPlanValues(deps: Deps) {
         if (item.kind === "kv") return { ...(await readKey(item, values, disclosure)), fields: null, live };
         const readRecordBody = async (stored: StoredValue | null) =>
           stored === null ? {} : (await values.readRecord(stored.at)).body;
-        const [before, after] = [await readRecordBody(item.before), await readRecordBody(item.want)];
+        const before = await readRecordBody(item.before);
+        const after = await readRecordBody(item.want);
         const fields = buildChangedFields(
           item.kind,
           [before, after],

@@ -141,7 +141,8 @@ async function readUndoneResults(
   }
   const settled = await readSettledChanges(reading, changes);
   return items.map(({ n }): KnownResult => {
-    const [state, applied] = [settled.get(n), results.of.get(n)];
+    const state = settled.get(n);
+    const applied = results.of.get(n);
     if (state === undefined || applied === undefined) return null;
     switch (state.kind) {
       case "done":
