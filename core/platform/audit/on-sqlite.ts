@@ -1,6 +1,6 @@
 import { sqliteDialect } from "#core/engine/db/index.ts";
 import { hashedColumns } from "./canonical.ts";
-import { sql, toWords } from "./filter-sql.ts";
+import { parseSearchTerms, sql } from "./filter-sql.ts";
 import { type OnDatabase, searchedColumns } from "./on-database.ts";
 import { buildWhereClauses } from "./page-sql.ts";
 
@@ -68,6 +68,6 @@ export const onSqlite: OnDatabase = {
 
 /** The user's text as a phrase in which nothing is left of FTS5's language; none if it has no words. */
 function toColumnPhrases(columns: readonly string[], text: string): string[] {
-  const { words } = toWords(text.normalize("NFC"));
+  const { words } = parseSearchTerms(text.normalize("NFC"));
   return words.length === 0 ? [] : [`{${columns.join(" ")}} : "${words.join(" ")}"`];
 }

@@ -2,7 +2,7 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { findDownloadName } from "#core/kernel/download-name.ts";
 import { countMax } from "./contract.ts";
 import { toFileTerm } from "./file-term.ts";
-import { type Direction, type Filter, toWords } from "./filter-sql.ts";
+import { type Direction, type Filter, parseSearchTerms } from "./filter-sql.ts";
 import { buildEntryRangeSql, buildFilterEntriesSql, type Plan, type Range } from "./page-sql.ts";
 import type { AuditStore } from "./store.ts";
 import { type Names, type Term, toActionSearchKey, toClusterSearchKey, toTerms } from "./terms.ts";
@@ -101,7 +101,7 @@ async function loadSearchMatches(
   let phrase = onDatabase.buildSearchPhrase(terms, filter, false);
   let matching = await findNewestMatches(phrase);
   // Treats a very frequent word as complete, because reading all words with this beginning would take long.
-  if (toWords(filter.q ?? "").isOpen && matching.length <= most) {
+  if (parseSearchTerms(filter.q ?? "").isOpen && matching.length <= most) {
     phrase = onDatabase.buildSearchPhrase(terms, filter, true);
     matching = await findNewestMatches(phrase);
   }

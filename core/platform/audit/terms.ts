@@ -1,5 +1,5 @@
 import type { AuditCluster, AuditOutcome, AuditToken, Told } from "./contract.ts";
-import { normalizeSearchText, toWords } from "./filter-sql.ts";
+import { normalizeSearchText, parseSearchTerms } from "./filter-sql.ts";
 import { otherWords, outcomesByWord } from "./search-words.ts";
 import { buildAuditSentence, getActionWording } from "./sentence.ts";
 
@@ -40,7 +40,7 @@ export function toTerms(q: string, names: Names): Term[] {
     do {
       to -= 1;
       const text = parts.slice(from, to).join(" ");
-      term = { text, keys: keysOf(text, to === parts.length && toWords(q).isOpen) };
+      term = { text, keys: keysOf(text, to === parts.length && parseSearchTerms(q).isOpen) };
     } while (term.keys.length === 0 && to > from + 1);
     const last = terms.at(-1);
     term.outcomes = outcomesByWord.get(splitNormalizedText(term.text).join(" ")) ?? [];
@@ -63,7 +63,7 @@ function splitLabel(part: string, clusters: Names["clusters"]): string[] {
   return isLabel ? [cluster, datacenter] : [part];
 }
 
-const splitNormalizedText = (text: string): string[] => toWords(normalizeSearchText(text)).words;
+const splitNormalizedText = (text: string): string[] => parseSearchTerms(normalizeSearchText(text)).words;
 
 /** These only name an action together with other words. */
 const smallWords = new Set("a an and as for from in its not of on or s that the to up was with".split(" "));

@@ -61,7 +61,7 @@ export function createHealthRounds(deps: HealthRoundDeps, knownDatacenters: Know
 
   function tellNews(): void {
     const datacenterStates = knownDatacenters
-      .all()
+      .list()
       .map(({ raftIndex: _, checkedAt: __, lastContactMs: ___, indexAskedMs: ____, ...rest }) => rest);
     const now = JSON.stringify([datacenterStates, knownDatacenters.unreached()]);
     if (now === lastAnnouncedJson) return;

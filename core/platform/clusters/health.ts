@@ -53,9 +53,9 @@ export function createHealthMonitor(deps: HealthDeps) {
       const ageMs = Math.abs(clock.nowMs() - lastRoundMs());
       // A server that doesn't respond must not delay the page that reports it.
       if (lastRoundMs() === 0) await Promise.race([refresh(), sleep(firstLookMs, undefined, { ref: false })]);
-      else if (knownDatacenters.all().length === 0) await refresh();
+      else if (knownDatacenters.list().length === 0) await refresh();
       else if (ageMs > freshMs) rounds.refreshInBackground();
-      const lastReadings = await withLargeLosses(knownDatacenters.all());
+      const lastReadings = await withLargeLosses(knownDatacenters.list());
       // A round that started before a cluster was removed or renamed still has its old data.
       const current = await clusters.list();
       const names = new Map(current.map(({ id, name }) => [id, name]));
@@ -112,7 +112,7 @@ export function createHealthMonitor(deps: HealthDeps) {
     /** The servers of all connected datacenters, without asking. */
     async knownServers(): Promise<KnownServers[]> {
       await rounds.recall();
-      return readKnownServers(deps, knownDatacenters.all());
+      return readKnownServers(deps, knownDatacenters.list());
     },
 
     /** @throws AppError `consul_error` if an answer is known to be from other servers than the datacenter's. */
@@ -143,11 +143,11 @@ export function createHealthMonitor(deps: HealthDeps) {
 
     /** All known datacenters with their last state, without asking. */
     lastKnown: () =>
-      knownDatacenters.all().map(({ clusterId, datacenter, state }) => ({ clusterId, datacenter, state })),
+      knownDatacenters.list().map(({ clusterId, datacenter, state }) => ({ clusterId, datacenter, state })),
 
     /** The same with all facts. During an outage, `serverIds` are those from before it. */
     lastReadings: () =>
-      knownDatacenters.all().map((dc) => ({ ...dc, serverIds: toServerIds(dc.raftServers) })),
+      knownDatacenters.list().map((dc) => ({ ...dc, serverIds: toServerIds(dc.raftServers) })),
 
     isUnreachable: (dc: Datacenter): boolean => knownDatacenters.get(toScopeKey(dc))?.state === "unreachable",
 

@@ -11,7 +11,7 @@ function afterChecks(readings: readonly HealthReading[]) {
     known.note({ id: "c-1", name: "prod" } as ClusterView, "dc1", reading);
     nowMs += 1;
   }
-  return known.all()[0];
+  return known.list()[0];
 }
 
 it.each<[HealthReading["state"][], number]>([

@@ -35,8 +35,8 @@ export function createKnownDatacenters(clock: Clock) {
   const datacentersByKey = new Map<string, KnownDatacenter>();
   /** Clusters of which no datacenter is known, since none ever answered. */
   const unreached = new Map<string, UnreachedCluster>();
-  const all = (): KnownDatacenter[] => [...datacentersByKey.values()];
-  const inCluster = (id: string): KnownDatacenter[] => all().filter(({ clusterId }) => clusterId === id);
+  const list = (): KnownDatacenter[] => [...datacentersByKey.values()];
+  const inCluster = (id: string): KnownDatacenter[] => list().filter(({ clusterId }) => clusterId === id);
 
   function note(cluster: ClusterView, datacenter: string, { answeredBy, ...found }: HealthReading): void {
     const key = toScopeKey({ clusterId: cluster.id, datacenter });
@@ -61,7 +61,7 @@ export function createKnownDatacenters(clock: Clock) {
         : advanceServerTrail(
             before,
             { servers: found.raftServers, address: answeredBy, addresses: cluster.addresses },
-            all(),
+            list(),
           );
     datacentersByKey.set(key, {
       clusterId: cluster.id,
@@ -127,7 +127,7 @@ export function createKnownDatacenters(clock: Clock) {
   }
 
   return {
-    all,
+    list,
     inCluster,
     getExpectedDatacenters,
     get: (key: string) => datacentersByKey.get(key),
@@ -154,7 +154,7 @@ export function createKnownDatacenters(clock: Clock) {
 
     /** What the next process recalls. */
     toSeen: (): SeenDatacenter[] =>
-      all()
+      list()
         .map(({ stateBefore, lastContactMs: _, indexAskedMs: __, ...one }) => ({
           ...one,
           state: stateBefore,

@@ -54,14 +54,14 @@ export function Compare() {
     // The live cluster at another time is another comparison.
     if (params.b === live) change({ id: null, key: null });
   };
-  const named = [state.a.side, state.b.side].find((side) => side?.datacenter);
+  const sideWithDatacenter = [state.a.side, state.b.side].find((side) => side?.datacenter);
   const name = params.view === "lost" ? "Lost writes" : params.b === live ? "Compare with now" : "Compare";
   return (
     <>
       <Crumbs
         items={[
           { label: "Snapshots", href: "/snapshots" },
-          ...(named ? [{ label: formatSnapshotDatacenter(named) }] : []),
+          ...(sideWithDatacenter ? [{ label: formatSnapshotDatacenter(sideWithDatacenter) }] : []),
           { label: name },
         ]}
       />

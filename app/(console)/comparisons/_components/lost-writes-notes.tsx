@@ -3,7 +3,7 @@ import strip from "#app/_ui/layout/cli-strip.module.css";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { pluralize } from "#core/kernel/words.ts";
 import type { DifferenceList } from "#core/restore/differences/contract.ts";
-import { leftOutWritesWords } from "../_lib/left-out-writes.ts";
+import { describeLeftOutWrites } from "../_lib/left-out-writes.ts";
 import css from "./compare.module.css";
 import { RecordsToCheck } from "./records-to-check.tsx";
 
@@ -16,7 +16,7 @@ function describePreselection({ groups }: DifferenceList): string {
 
 /** What the list of lost writes has preselected, and the lost writes that a plan can't repair. */
 export function LostWritesNotes({ list, onShowAll }: { list: DifferenceList; onShowAll: () => void }) {
-  const lines = leftOutWritesWords(list);
+  const lines = describeLeftOutWrites(list);
   const newer = list.leftOut.find(({ reason }) => reason === "newer")?.count ?? 0;
   return (
     <Panel aria-label="About these writes" className={css.remarks}>

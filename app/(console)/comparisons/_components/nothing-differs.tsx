@@ -51,12 +51,14 @@ function Earlier({ comparison, onPick }: { comparison: Comparison; onPick: (id: 
   const lists = useQueries({
     queries: earlier.map(({ query }) => ({ ...query, refetchInterval: false as const })),
   });
-  const found = earlier.flatMap(({ label }, at) => {
+  const suggestions = earlier.flatMap(({ label }, at) => {
     const row = lists[at]?.data?.rows[0];
     return row === undefined ? [] : [{ label, id: row.id }];
   });
   // Both times can lead to the same snapshot.
-  const different = found.filter(({ id }, at) => found.findIndex((one) => one.id === id) === at);
+  const different = suggestions.filter(
+    ({ id }, at) => suggestions.findIndex((other) => other.id === id) === at,
+  );
   return different.map(({ label, id }) => (
     <Button key={id} onClick={() => onPick(id)}>
       {label}

@@ -60,7 +60,7 @@ export function OtherSide({ a, b, known, onPick }: Props) {
       {rows.length > 0 && (
         <DataTable
           label="Snapshots to compare with"
-          columns={columnsOf(times)}
+          columns={buildColumns(times)}
           rows={rows.slice(0, shownRows)}
           rowKey={({ id }) => id}
           narrow
@@ -89,7 +89,7 @@ function LiveButton({ known, onClick }: { known: Side | null; onClick: () => voi
   );
 }
 
-const columnsOf = (times: Times): Column<SnapshotRow>[] => [
+const buildColumns = (times: Times): Column<SnapshotRow>[] => [
   { head: "State", phone: "hidden", cell: ({ state }) => <StateText state={state} /> },
   {
     head: "Snapshot",

@@ -18,7 +18,7 @@ export function RunningPanel({ comparison }: { comparison: Comparison }) {
       <div className={classes.running}>
         <RemoteArchiveNote snapshotId={comparison.a.snapshotId} />
         <RemoteArchiveNote snapshotId={comparison.b.snapshotId} />
-        <Phases phases={phasesOf(comparison)} />
+        <Phases phases={listPhases(comparison)} />
         <p className="t3 fs12">Both archives are read in full. You can leave this page.</p>
         <span className="sr-only" role="status">
           {comparison.phase === "taking" ? "Taking a snapshot of the live cluster" : "Comparing"}
@@ -28,7 +28,7 @@ export function RunningPanel({ comparison }: { comparison: Comparison }) {
   );
 }
 
-function phasesOf(comparison: Comparison): Phase[] {
+function listPhases(comparison: Comparison): Phase[] {
   const taking = comparison.phase === "taking";
   const phases: Phase[] = [];
   if (comparison.b.snapshotId === null) {
@@ -37,7 +37,7 @@ function phasesOf(comparison: Comparison): Phase[] {
       what: `Taking a snapshot of ${formatSnapshotDatacenter(comparison.b)}`,
       state: taking ? "run" : "done",
       icon: IconCamera,
-      ...(taking ? progressOf(comparison, "Taking") : {}),
+      ...(taking ? describeProgress(comparison, "Taking") : {}),
     });
   }
   phases.push({
@@ -45,12 +45,12 @@ function phasesOf(comparison: Comparison): Phase[] {
     what: "Comparing records",
     state: taking ? "wait" : "run",
     icon: IconGitCompare,
-    ...(taking ? {} : progressOf(comparison, "Comparing")),
+    ...(taking ? {} : describeProgress(comparison, "Comparing")),
   });
   return phases;
 }
 
-function progressOf(comparison: Comparison, label: string): Pick<Phase, "when" | "more"> {
+function describeProgress(comparison: Comparison, label: string): Pick<Phase, "when" | "more"> {
   const percent = comparison.progress === null ? null : Math.floor(comparison.progress * 100);
   return {
     ...(percent === null ? {} : { when: <span className="tn">{percent}%</span> }),

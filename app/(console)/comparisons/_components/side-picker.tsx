@@ -35,9 +35,9 @@ const pauseMs = 250;
 /** All snapshots with a search, newest first, and the live cluster. */
 export function SidePicker({ name, chosen, other, liveDc, onPick }: Props) {
   const [text, setText] = useState("");
-  const [all, setAll] = useState(false);
+  const [showsEveryDatacenter, setShowsEveryDatacenter] = useState(false);
   const [q] = useDebouncedValue(text.trim(), pauseMs);
-  const within = toSameDatacenterFilter(all ? null : other);
+  const within = toSameDatacenterFilter(showsEveryDatacenter ? null : other);
   // Times are searched among the latest snapshots, because the server only searches notes, IDs and indexes.
   const isTime = /^\d{1,2}:\d{0,2}|^\d{1,2} [A-Za-z]{3}/.test(q);
   const list = useQuery({
@@ -90,7 +90,7 @@ export function SidePicker({ name, chosen, other, liveDc, onPick }: Props) {
             role="menuitem"
             className={popup.item}
             data-popup-item
-            onClick={() => setAll(true)}
+            onClick={() => setShowsEveryDatacenter(true)}
           >
             <span className="t2">Show other datacenters</span>
           </button>

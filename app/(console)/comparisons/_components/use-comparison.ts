@@ -42,9 +42,9 @@ export function useComparison(params: CompareParams, setId: (id: string) => void
   const liveDc = detailA.data === undefined ? null : chooseLiveDatacenter(params, detailA.data, datacenters);
   const input = startInput(params, detailA.data, detailB.data, liveDc);
   const isLive = params.b === live;
-  const known = isLive ? params.id : null;
-  const started = useStart(JSON.stringify(input), known === null ? input : null);
-  const id = known ?? started.id;
+  const linkedId = isLive ? params.id : null;
+  const started = useStart(JSON.stringify(input), linkedId === null ? input : null);
+  const id = linkedId ?? started.id;
   const read = useQuery({
     ...comparisonQuery(id ?? ""),
     enabled: id !== undefined && id !== started.followedId,
@@ -61,7 +61,7 @@ export function useComparison(params: CompareParams, setId: (id: string) => void
     started.again();
   }
 
-  const expired = read.error instanceof ApiError && read.error.code === "not_found" && known === null;
+  const expired = read.error instanceof ApiError && read.error.code === "not_found" && linkedId === null;
   useEffect(() => {
     // Comparisons are kept for an hour and not over a restart. That of two snapshots can always be repeated.
     if (expired) retry();
@@ -69,16 +69,16 @@ export function useComparison(params: CompareParams, setId: (id: string) => void
 
   // A preflight compares the other way round: from the live cluster to the snapshot in the URL.
   if (comparison?.a.snapshotId === null) {
-    const a = { side: sideOf(detailA, comparison.b), error: pickPanelError(detailA) };
+    const a = { side: resolveSide(detailA, comparison.b), error: pickPanelError(detailA) };
     return { a, b: { side: comparison.a, error: null }, liveDc, comparison, error: null, retry };
   }
   const namedDc = [...datacenters, detailA.data].find(
     (dc) => dc && liveDc && toScopeKey(dc) === toScopeKey(liveDc),
   );
   return {
-    a: { side: sideOf(detailA, comparison?.a), error: pickPanelError(detailA) },
+    a: { side: resolveSide(detailA, comparison?.a), error: pickPanelError(detailA) },
     b: {
-      side: isLive ? (comparison?.b ?? unreadSide(namedDc)) : sideOf(detailB, comparison?.b),
+      side: isLive ? (comparison?.b ?? unreadSide(namedDc)) : resolveSide(detailB, comparison?.b),
       error: isLive ? null : pickPanelError(detailB),
     },
     liveDc: isLive && comparison !== undefined ? getDefaultRestoreTarget(comparison) : liveDc,
@@ -108,7 +108,7 @@ function startInput(
   return liveDc === null ? null : { a: { snapshotId: params.a }, b: liveDc };
 }
 
-function sideOf(detail: UseQueryResult<SnapshotDetail>, compared: Side | undefined): Side | null {
+function resolveSide(detail: UseQueryResult<SnapshotDetail>, compared: Side | undefined): Side | null {
   if (detail.data !== undefined) return toSide(detail.data);
   return compared ?? null;
 }

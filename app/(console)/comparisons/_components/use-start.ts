@@ -16,7 +16,7 @@ type ComparisonRequest = { pair: string; input: StartInput };
 export function useStart(pair: string, input: StartInput | null) {
   const { follow, followedId } = useFollowed();
   const { mutate, reset, variables, data, error } = useMutation({
-    mutationFn: (asked: ComparisonRequest) => unwrapAsync(startComparison(asked.input)),
+    mutationFn: (startRequest: ComparisonRequest) => unwrapAsync(startComparison(startRequest.input)),
     onSuccess: (started) => void follow(started),
   });
   const begun = useRef<string | null>(null);

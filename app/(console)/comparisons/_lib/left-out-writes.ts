@@ -14,7 +14,7 @@ const leftOutNouns: Record<LeftOutReason, readonly [one: string, many: string]> 
 };
 
 /** `2 Vault keys: vault/a, vault/b` */
-export const leftOutWritesWords = ({ leftOut }: DifferenceList): string[] =>
+export const describeLeftOutWrites = ({ leftOut }: DifferenceList): string[] =>
   leftOut.flatMap(({ reason, lost }) =>
     lost === undefined
       ? []

@@ -76,7 +76,7 @@ export function PartialRestoreDetail({ id, demo }: { id: string; demo: string | 
 
 function Detail({ row }: { row: Row }) {
   const times = useTimes();
-  const shown = toPartialRestoreBadge(row.state, row.requestState);
+  const badge = toPartialRestoreBadge(row.state, row.requestState);
   const viewerRole = useApprovalRole(row);
   const isApprover = viewerRole === "approver" && row.requestState === "waiting";
   useItemsAfter(row.id, row.state);
@@ -84,7 +84,7 @@ function Detail({ row }: { row: Row }) {
     <>
       <PageHead
         title={`Partial restore of ${formatDatacenterLabel(row)}`}
-        badge={<StateBadge state={shown.name} word={shown.word} size="lg" />}
+        badge={<StateBadge state={badge.name} word={badge.word} size="lg" />}
         sub={
           <>
             Snapshot from{" "}

@@ -17,8 +17,8 @@ export function ImpactTable({ impact, isCopy, isByType }: Props) {
       density="compact"
       narrow
       empty={null}
-      columns={columnsOf(isCopy)}
-      rows={rowsOf(impact, isByType)}
+      columns={buildColumns(isCopy)}
+      rows={toImpactRows(impact, isByType)}
       rowKey={({ key }) => key}
     />
   );
@@ -26,7 +26,7 @@ export function ImpactTable({ impact, isCopy, isByType }: Props) {
 
 type Row = { key: string; label: string; comesBack: number; reverts: number; disappears: number };
 
-function rowsOf(impact: Impact, byType: boolean): Row[] {
+function toImpactRows(impact: Impact, byType: boolean): Row[] {
   const rows = byType
     ? impact.kinds.map((kind) => ({
         ...kind,
@@ -44,7 +44,7 @@ const count = (head: string, of: "comesBack" | "reverts" | "disappears", tone: s
   cell: (row) => <span className={row[of] === 0 ? "t3" : tone}>{formatNumber(row[of])}</span>,
 });
 
-const columnsOf = (isCopy: boolean): Column<Row>[] => [
+const buildColumns = (isCopy: boolean): Column<Row>[] => [
   { head: "Records", cell: ({ label }) => label },
   count(isCopy ? "Added" : "Restored", "comesBack", "c-good"),
   count(isCopy ? "Replaced" : "Reverted", "reverts", "c-warn"),

@@ -9,7 +9,7 @@ import layout from "#app/_ui/restores/restore-page.module.css";
 import { formatDuration } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
-import { acceptedWords } from "../_lib/check-names.ts";
+import { describeAcceptedWarnings } from "../_lib/check-names.ts";
 
 /** Includes the ID that the audit log uses. */
 export function RestoreFacts({ row }: { row: RestoreDetail }) {
@@ -28,18 +28,23 @@ export function RestoreFacts({ row }: { row: RestoreDetail }) {
             value: formatDuration(Date.parse(row.finishedAt) - Date.parse(row.startedAt)),
           },
         ]),
-    { label: "Accepted warnings", value: acceptedWords(row.accepted) },
+    { label: "Accepted warnings", value: describeAcceptedWarnings(row.accepted) },
     ...(row.folded.length === 0
       ? []
       : [
           {
             label: "Folded warnings",
-            value: `${acceptedWords(row.folded)}. The form doesn't list these for a copy.`,
+            value: `${describeAcceptedWarnings(row.folded)}. The form doesn't list these for a copy.`,
           },
         ]),
     ...(row.unaccepted.length === 0
       ? []
-      : [{ label: "Other warnings", value: acceptedWords(row.unaccepted.map(({ name }) => name)) }]),
+      : [
+          {
+            label: "Other warnings",
+            value: describeAcceptedWarnings(row.unaccepted.map(({ name }) => name)),
+          },
+        ]),
     ...toLinkFacts(row),
     toCorrelationIdFact(row.correlationId),
   ];

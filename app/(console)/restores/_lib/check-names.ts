@@ -37,6 +37,6 @@ const lineNames: Record<PreflightName, string> = {
   shared_servers: "Shared servers",
 };
 
-export function acceptedWords(accepted: RestoreDetail["accepted"]): string {
+export function describeAcceptedWarnings(accepted: RestoreDetail["accepted"]): string {
   return accepted.length === 0 ? "None" : accepted.map((name) => lineNames[name]).join(", ");
 }

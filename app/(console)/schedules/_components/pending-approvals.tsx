@@ -18,7 +18,7 @@ type Waiting = ApprovalList["waiting"][number];
 /** Changes that wait for an approval. */
 export function PendingApprovals() {
   const { data } = useQuery(approvalsQuery);
-  return data?.waiting.map((one) => <PendingApproval key={one.id} one={one} />);
+  return data?.waiting.map((request) => <PendingApproval key={request.id} one={request} />);
 }
 
 /** The changes that this user can approve. */

@@ -43,8 +43,8 @@ export function findUnknownRecords(question: RecordQuestion): UnknownRecords {
   const doubts = findDoubtfulRecords(question, target);
   const isOwn = source !== null && !isOlder(target, source) && !isOlder(source, target);
   const refused = isOwn ? [] : doubts.filter(({ loads }) => loads === false || isRefused(target, source));
-  const toWords = ({ words }: Doubt): string => words;
-  return { refused: refused.map(toWords), doubtful: doubts.map(toWords), isOwn };
+  const describeDoubt = ({ words }: Doubt): string => words;
+  return { refused: refused.map(describeDoubt), doubtful: doubts.map(describeDoubt), isOwn };
 }
 
 /** Whether a server refuses unknown records. That is only certain if it is older than the version that wrote them. */

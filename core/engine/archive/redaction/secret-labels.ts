@@ -2,7 +2,7 @@
 import { BoundedMemo } from "./bounded-memo.ts";
 import { findCredentialNameRule } from "./credential-rule.ts";
 import { harmlessEndings } from "./credential-rules.ts";
-import { toWords } from "./words.ts";
+import { splitName } from "./words.ts";
 
 /**
  * What a name says about its value. `group`: it is secret, and so are the values below it, as in `credentials:`.
@@ -24,7 +24,7 @@ const describingEndings: ReadonlySet<string> = new Set([
 const secretSettings: readonly string[] = ["pass", "encrypt", "requirepass", "masterauth"];
 
 const labelKinds = new BoundedMemo((label: string): LabelKind => {
-  if (describingEndings.has(toWords(label).at(-1) ?? "")) return "description";
+  if (describingEndings.has(splitName(label).at(-1) ?? "")) return "description";
   // `spring.datasource.password`, `Smtp:Password` and `SMTP__PASSWORD` are paths.
   const [name = "", parent = ""] = label.split(/[.:]|__/).reverse();
   if (isGroup(name)) return "group";
@@ -36,7 +36,7 @@ const labelKinds = new BoundedMemo((label: string): LabelKind => {
 });
 
 function isGroup(name: string): boolean {
-  const lastWord = toWords(name).at(-1) ?? "";
+  const lastWord = splitName(name).at(-1) ?? "";
   return (
     findCredentialNameRule(name) !== null &&
     (lastWord === "keys" || findCredentialNameRule(lastWord) !== null)

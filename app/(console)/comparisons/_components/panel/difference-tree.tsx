@@ -56,7 +56,7 @@ export function DifferenceTree({ ref, list, current, findCheck, onPick, onToggle
   const [measured, setMeasured] = useState<Readonly<Record<string, number>>>({});
   const measure = useCallback(
     (title: string, px: number) =>
-      setMeasured((known) => (known[title] === px ? known : { ...known, [title]: px })),
+      setMeasured((heights) => (heights[title] === px ? heights : { ...heights, [title]: px })),
     [],
   );
   const heights = useMemo(

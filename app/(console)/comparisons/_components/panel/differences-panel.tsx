@@ -71,9 +71,10 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
     tree.current?.focus();
   }
 
-  const shown = entry?.type === "row" ? entry : null;
+  const rowEntry = entry?.type === "row" ? entry : null;
   const address =
-    shown?.row ?? (entry === undefined && params.key !== null ? { kind: linkedKind, id: params.key } : null);
+    rowEntry?.row ??
+    (entry === undefined && params.key !== null ? { kind: linkedKind, id: params.key } : null);
   return (
     <>
       <Toolbar differences={differences} params={params} onChange={filter}>
@@ -109,7 +110,7 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
                   differences={differences}
                   restore={selectable}
                   address={address}
-                  entry={shown}
+                  entry={rowEntry}
                   onBack={goBack}
                 />
               </LazyControl>

@@ -29,7 +29,7 @@ function summarize({ entry, groups }: Props): Summary {
 /** The counts and first names of a folder, or the folders of a section. */
 export function FolderPane(props: Props) {
   const { title, counts, lines, total } = summarize(props);
-  const shown = lines.slice(0, linesMax);
+  const visibleLines = lines.slice(0, linesMax);
   return (
     <>
       <div className={panes.head}>
@@ -40,13 +40,15 @@ export function FolderPane(props: Props) {
       </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard */}
       <ul className={`${css.body} ${css.names}`} aria-label="Contents" tabIndex={0}>
-        {shown.map(({ name, note }, position) => (
+        {visibleLines.map(({ name, note }, position) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a folder can be in a section twice
           <li key={position} className="row between">
             <KeyName text={name} dimsFolder /> <span className={css.word}>{note}</span>
           </li>
         ))}
-        {total > shown.length && <li className="t3 fs12">and {formatNumber(total - shown.length)} more</li>}
+        {total > visibleLines.length && (
+          <li className="t3 fs12">and {formatNumber(total - visibleLines.length)} more</li>
+        )}
       </ul>
     </>
   );

@@ -34,7 +34,11 @@ export function Toolbar({
   const kinds = outline?.kinds ?? [];
   const identical =
     comparison.summary?.kinds.filter((counts) => sumDifferences(counts) + counts.churn === 0) ?? [];
-  const all = { kind: undefined, title: "All", count: kinds.reduce((sum, { count }) => sum + count, 0) };
+  const allKindsChip = {
+    kind: undefined,
+    title: "All",
+    count: kinds.reduce((sum, { count }) => sum + count, 0),
+  };
   return (
     <div className={params.key === null ? css.toolbar : `${css.toolbar} from-768`}>
       <div className={css.search}>
@@ -47,7 +51,7 @@ export function Toolbar({
       </div>
       <div className={css.filters}>
         {outline !== undefined &&
-          [all, ...kinds].map(({ kind, title, count }) => (
+          [allKindsChip, ...kinds].map(({ kind, title, count }) => (
             <button
               key={kind ?? ""}
               type="button"
@@ -78,9 +82,9 @@ export function Toolbar({
 function ChangeFilter({ params, onChange }: FilterProps) {
   const id = useId();
   const anchor = useRef<HTMLButtonElement>(null);
-  const shown = params.changes ?? listedChanges;
+  const visibleChanges = params.changes ?? listedChanges;
   function toggle(toggled: ListedChange): void {
-    const next = listedChanges.filter((change) => shown.includes(change) !== (change === toggled));
+    const next = listedChanges.filter((change) => visibleChanges.includes(change) !== (change === toggled));
     onChange({ changes: next.length === listedChanges.length ? null : next });
   }
   return (
@@ -94,13 +98,18 @@ function ChangeFilter({ params, onChange }: FilterProps) {
         popoverTarget={id}
       >
         Filter
-        {params.changes !== null && `: ${shown.map((change) => changeTitles[change]).join(", ") || "none"}`}
+        {params.changes !== null &&
+          `: ${visibleChanges.map((change) => changeTitles[change]).join(", ") || "none"}`}
       </Button>
       <Popup id={id} anchor={anchor} placement="bottom-end" role="dialog" label="Filter" width={160}>
         {() => (
           <div className={css.changes}>
             {listedChanges.map((change) => (
-              <PlainCheckbox key={change} checked={shown.includes(change)} onToggle={() => toggle(change)}>
+              <PlainCheckbox
+                key={change}
+                checked={visibleChanges.includes(change)}
+                onToggle={() => toggle(change)}
+              >
                 {changeTitles[change]}
               </PlainCheckbox>
             ))}

@@ -177,17 +177,17 @@ function RowName({ entry: { row, folder, isNested } }: { entry: Extract<Entry, {
 
 /** If there isn't enough room, the folder is cut before the name. */
 function Path({ text, whole = text, isPlain = false }: { text: string; whole?: string; isPlain?: boolean }) {
-  const shown = formatKeyName(text);
-  const nameStart = shown.lastIndexOf("/", shown.length - 2) + 1;
+  const visibleName = formatKeyName(text);
+  const nameStart = visibleName.lastIndexOf("/", visibleName.length - 2) + 1;
   return (
     <bdi className={`mono ${css.path}`} dir="ltr" title={formatKeyName(whole, 1_000)}>
       {nameStart > 0 && (
         <span className={`t3 trunc ${css.folderPart}`}>
-          <VisibleText text={shown.slice(0, nameStart)} />
+          <VisibleText text={visibleName.slice(0, nameStart)} />
         </span>
       )}
       <span className={isPlain ? "trunc" : "trunc med"}>
-        <VisibleText text={shown.slice(nameStart)} />
+        <VisibleText text={visibleName.slice(nameStart)} />
       </span>
     </bdi>
   );
