@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import ts from "typescript";
+import { findUnclearNames } from "./ordinary-names.mjs";
 import { inRepo } from "./paths.mjs";
 import { failedOnce, passedOnce } from "./test-reports.mjs";
 
@@ -152,6 +153,7 @@ export function findOldNames(file, source) {
 
 /** Tests contain old texts, but their comments are checked, too. */
 const isTest = (file) => /\.(?:test|spec)\.\w+$/.test(file);
+const isProductSource = (file) => /^(?:app|core|server)\b/.test(file) && !isTest(file);
 /** Has the released wording of texts whose hash is stored. */
 const releasedTexts = path.join("core", "monitoring", "protection", "request-state.ts");
 const isRead = (file) =>
@@ -185,6 +187,7 @@ export function checkWords(name) {
       ...(isShown ? findOldWords(file, source) : []),
       ...findVagueComments(file, source),
       ...findOldNames(file, source),
+      ...(isProductSource(file) ? findUnclearNames(file, source) : []),
     ];
   });
   const found = [...inManual, ...inCode];
