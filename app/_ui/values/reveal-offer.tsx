@@ -7,20 +7,27 @@ import { RevealForm } from "./reveal-form.tsx";
 import { countSecrets, findRedactionRule, type ValuePair } from "./value-pair.ts";
 import css from "./value-view.module.css";
 
-type Props = { values: ValuePair; isOpen: boolean; onOpen: () => void } & Omit<
+/** Why the form is open. A browser only copies right after a click, so the user has to click again after revealing. */
+export type RevealPurpose = "read" | "save";
+
+type Props = { values: ValuePair; purpose: RevealPurpose | null; onOpen: () => void } & Omit<
   ComponentProps<typeof RevealForm>,
   "title" | "what"
 >;
 
 /** Says what is redacted, if anything is, and opens the form that reveals it. */
-export function RevealOffer({ values, isOpen, onOpen, ...form }: Props) {
+export function RevealOffer({ values, purpose, onOpen, ...form }: Props) {
   const title = describeRedaction(values);
   if (title === null) return null;
-  if (isOpen) {
+  if (purpose !== null) {
     const what = values.before !== null && values.after !== null ? "both values" : "the value";
     return (
       <div ref={focusForm} className={css.offer}>
-        <RevealForm title={title} what={what} {...form} />
+        <RevealForm
+          title={purpose === "save" ? "Reveal the value first, and then copy or download it" : title}
+          what={what}
+          {...form}
+        />
       </div>
     );
   }

@@ -5,7 +5,7 @@ import type { Scope } from "#core/kernel/scope.ts";
 import { compareValues } from "./compare-values.ts";
 import { RevealedBar } from "./reveal-form.tsx";
 import { useReveal } from "./reveal-form-timer.ts";
-import { RevealOffer } from "./reveal-offer.tsx";
+import { RevealOffer, type RevealPurpose } from "./reveal-offer.tsx";
 import { TextDiff, type TextDiffView } from "./text-diff.tsx";
 import { findRedactionRule, type ValuePair } from "./value-pair.ts";
 import { SideHeadings, type SideWords, ValueSides } from "./value-sides.tsx";
@@ -38,10 +38,10 @@ export function ValueViewBody({
   scopes,
   onReveal,
 }: ValueViewProps) {
-  const [isFormOpen, setFormOpen] = useState(false);
+  const [purpose, setPurpose] = useState<RevealPurpose | null>(null);
   const reveal = useReveal(async (reason) => {
     const revealed = await onReveal(reason);
-    setFormOpen(false);
+    setPurpose(null);
     return revealed;
   });
   const { before, after } = reveal.value ?? values;
@@ -59,8 +59,8 @@ export function ValueViewBody({
   const offer = (
     <RevealOffer
       values={{ before, after }}
-      isOpen={isFormOpen}
-      onOpen={() => setFormOpen(true)}
+      purpose={purpose}
+      onOpen={() => setPurpose("read")}
       scopes={scopes}
       pending={reveal.pending}
       error={reveal.error}
@@ -82,7 +82,7 @@ export function ValueViewBody({
           isRedacted={rule !== null}
           diff={diff}
           footer={footer}
-          onReveal={() => setFormOpen(true)}
+          onReveal={() => setPurpose("save")}
         >
           {offer}
         </WholeValue>

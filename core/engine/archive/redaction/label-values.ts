@@ -10,11 +10,13 @@ export type Label = {
 };
 
 const lineEnd = /[\r\n]/g;
+/** In properties and in a shell, a backslash continues the line. */
+const continuedLineEnd = /(?<!\\\r?)[\r\n]/g;
 /** Indentation, a list's dash, a comment's sign, a shell's `export` and a quote can come before a line's first name. */
 const lineStart = /(?:^\ufeff?|[\r\n])([ \t]*(?:(?:-|#+|\/\/|export|set|ENV)[ \t]*)?)(["']?)$/;
 const indentCharsMax = 200;
 /** Nothing, a bracket or YAML's `|`, perhaps with a comment: the value is in the next lines. */
-const blockStart = /(?:[{[(\\]|[|>][+\d-]{0,2}|[!&]\S{1,40})?[ \t]*(?=[\r\n]|$|(?<=[ \t])# )/y;
+const blockStart = /(?:[{[(\\]|[|>][+\d-]{0,2})?[ \t]*(?=[\r\n]|$|(?<=[ \t])# )/y;
 const hereDocument = /<<-?["']?(\w{1,40})["']?(?=[\r\n])/y;
 /** What can't be a secret ends at the next delimiter, even at the start of a line. */
 const literal = /(?:true|false|null|\d{1,9})(?=,(?:\s|["'])|[ \t]+#|[ \t]*[}\]])/iy;
@@ -51,7 +53,7 @@ function chooseValueEnd(text: string, label: Label): RegExp {
   const [, indent, quote] = lineStart.exec(head) ?? [];
   // In `- "PASSWORD=x"`, the quote encloses the value, too.
   const isQuotedWhole = quote && text[label.start + label.name.length] !== quote;
-  if (indent !== undefined && !isQuotedWhole) return lineEnd;
+  if (indent !== undefined && !isQuotedWhole) return continuedLineEnd;
   if (text[label.valueStart] === "[") return /(?<=\])|[\r\n]/g;
   if (text[label.valueStart] === "{") return /(?<=\})|[\r\n]/g;
   const before = head.trimEnd().at(-1) ?? "";

@@ -16,8 +16,19 @@ const describingEndings: ReadonlySet<string> = new Set([
   ...harmlessEndings,
   ...["url", "uri", "host", "port", "file", "path", "dir", "directory", "location", "arn", "ref", "region"],
   ...["name", "user", "username", "issuer", "audience", "header", "prefix", "scope", "scopes", "label"],
-  ...["provider", "method", "mode", "class", "format", "version", "encryption", "encoder", "description"],
-  ...["validity", "duration", "ms", "seconds", "minutes", "hours", "days"],
+  ...[
+    "provider",
+    "method",
+    "mode",
+    "class",
+    "format",
+    "version",
+    "encryption",
+    "encoder",
+    "validators",
+    "description",
+  ],
+  ...["validity", "lifespan", "duration", "ms", "seconds", "minutes", "hours", "days"],
 ]);
 
 /** Too ordinary for the name of a key, but in a file they are a password or Consul's gossip key. */
@@ -58,6 +69,11 @@ export function isSecretLabel(kind: LabelKind, isInGroup: boolean): boolean {
 /** `${DB_PASSWORD}`, `$DB_PASSWORD`, `{{ key "x" }}` and their like. A default, as in `${NAME:x}`, can be the secret. */
 const reference =
   /^(?:\$\{[\w./-]+:?\}|\$[A-Z]+(?:_[A-Z]+)*|\$\(\w+\)|%\w+%|\{\{.*\}\}|<%.*%>|(?:var|local|data)\.[\w.]+)$/;
+/** Code that reads a variable, and a parameter of an SQL statement. */
+const lookup =
+  /^(?:(?:os\.environ(?:\.get)?|os\.getenv|getenv|ENV(?:\.fetch)?|env)[[(]["']\w+["'][\])]|process\.env\.\w+|:[a-z_]+)[,;]?$/;
+/** As in a translation: "Forgot your password?" */
+const sentence = /^\p{Lu}\p{Ll}*(?:,? [\p{L}']+){2,}[.?]$/u;
 const filePath = /^(?:classpath:|file:|\.{0,2}\/)[\w./-]*\.[a-z]\w{1,7}$|^\/(?:etc|run|var|opt)\/[\w./-]+$/;
 const switchWord = /^(?:true|false|yes|no|on|off|none|null|nil|~|\[\]|\{\})$/i;
 const quantity = /^-?\d{1,9}(?:\.\d+)?(?:ms|[smhd])?$/;
@@ -74,5 +90,10 @@ export function isReference(value: string): boolean {
 export function isHarmlessValue(label: string, value: string): boolean {
   if (value.length > harmlessCharsMax) return false;
   if (quantity.test(value)) return !passwordLabel.test(label);
-  return value === "" || switchWord.test(value) || isReference(value) || filePath.test(value);
+  return (
+    value === "" ||
+    switchWord.test(value) ||
+    isReference(value) ||
+    [lookup, sentence, filePath].some((pattern) => pattern.test(value))
+  );
 }

@@ -37,6 +37,9 @@ const shapes: readonly Shape[] = [
   { mark: "$", pattern: /(\$(?:apr1|2[abxy]|[156y]|scrypt|pbkdf2[\w-]{0,10})\$[\w./$+]{12,})/dg },
   { mark: "$argon2", pattern: /(\$argon2(?:id|i|d)\$[\w/$+=,]{12,})/dg },
   { mark: "SHA", pattern: /\{S?SHA\d{0,3}\}([\w/+]{12,}=*)/dg },
+  // An address whose password has a / or a #, and one with a token in place of the user.
+  { mark: "@", pattern: /:\/\/[^/?#\s@:]*:(?!\d{1,5}[/?#])([^\s@"',;]{1,200})(?=@)/dg },
+  { mark: "@", pattern: /:\/\/([\w-]{16,})(?=@)/dg },
   // The addresses of Go's MySQL driver and of Oracle's JDBC driver.
   { mark: "@tcp(", pattern: /(?=@tcp\()(?<=\w:([^\s:"']{1,200}))/dg },
   { mark: "jdbc:oracle:", pattern: /jdbc:oracle:\w{1,10}:\w{1,200}\/([^\s@]{1,200})(?=@)/dg },
