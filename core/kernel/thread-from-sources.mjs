@@ -14,7 +14,7 @@ const listFile = path.join(folder, "sources.json");
 const keptMs = 24 * 60 * 60_000;
 
 /** The name of the bundle for the current sources, or null if one of them is missing. */
-function bundleOf(sources) {
+function bundleProgram(sources) {
   const hash = createHash("sha256");
   for (const source of sources) {
     const state = statSync(path.join(root, source), { throwIfNoEntry: false });
@@ -26,7 +26,7 @@ function bundleOf(sources) {
 
 function findKept() {
   if (!existsSync(listFile)) return null;
-  const file = bundleOf(JSON.parse(readFileSync(listFile, "utf8")));
+  const file = bundleProgram(JSON.parse(readFileSync(listFile, "utf8")));
   return file !== null && existsSync(file) ? file : null;
 }
 
@@ -58,7 +58,7 @@ async function makeBundle() {
     target: "node20",
   });
   const sources = Object.keys(metafile.inputs);
-  const file = bundleOf(sources);
+  const file = bundleProgram(sources);
   if (file === null) throw new Error(`A source of ${name} went away while it was bundled.`);
   mkdirSync(folder, { recursive: true });
   removeOld();

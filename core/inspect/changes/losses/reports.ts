@@ -54,13 +54,11 @@ export function createLossReports({ store, clusters, datacenters, findEarlierSna
     check: LiveCheck,
     open: readonly ShownLoss[],
   ): LossState {
-    const [large = null] = open
-      .filter(isLarge)
-      .map((loss) => ({
-        id: loss.id,
-        words: describeLostCounts(loss.lostCounts),
-        snapshot: toRestorableSnapshot(loss),
-      }));
+    const [large = null] = open.filter(isLarge).map((loss) => ({
+      id: loss.id,
+      words: describeLostCounts(loss.lostCounts),
+      snapshot: toRestorableSnapshot(loss),
+    }));
     return { clusterId, datacenter, check, losses: toLosses(open, clock.nowMs()), large };
   }
 
