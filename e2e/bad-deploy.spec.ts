@@ -139,6 +139,10 @@ test("a bad deploy is undone with only the keyboard, and a hotfix and a deselect
   await page.keyboard.press("Space");
   await tabTo(page.getByRole("button", { name: "Restore 2 keys…" }), "Shift+Tab");
   await page.keyboard.press("Enter");
+  await expect(page.getByLabel("Reason")).toBeVisible();
+  await page.goBack();
+  await expect(line("api/port, Changed")).toHaveAttribute("aria-checked", "false");
+  await page.goForward();
   await tabTo(page.getByLabel("Reason"));
   await page.keyboard.insertText("bad deploy");
   await tabTo(page.getByRole("button", { name: "Restore 2 keys in dc1" }));

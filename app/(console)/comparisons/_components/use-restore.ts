@@ -2,12 +2,18 @@
 
 import { useRouter } from "next/navigation";
 import { useState } from "react";
+import { createStore } from "#app/_client/store.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { useCanAll } from "#app/_client/use-can-all.ts";
 import type { Datacenter, Scope } from "#core/kernel/scope.ts";
 import type { DifferenceGroup } from "#core/restore/differences/contract.ts";
 import type { Selection } from "#core/restore/partial/contract.ts";
-import { createPreselectedChoice, type DifferenceChoice, toSelection } from "../_lib/difference-choice.ts";
+import {
+  createPreselectedChoice,
+  type DifferenceChoice,
+  keepDeselections,
+  toSelection,
+} from "../_lib/difference-choice.ts";
 import { getDefaultRestoreTarget } from "../_lib/live-datacenter.ts";
 import { planDifferences, planOneDifference } from "../actions.ts";
 import type { Differences } from "./use-differences.ts";
@@ -32,10 +38,15 @@ export type Restore = {
   error: Error | null;
 };
 
+/** `source` is the snapshot and the focus, which stay the same when the user compares again. */
+type Edit = { source: string; listId: string; groups: readonly DifferenceGroup[]; choice: DifferenceChoice };
+/** It outlives the page, or going back from a plan would select a deselected hotfix again. */
+const lastEdit = createStore<Edit | null>(null);
+
 /** The selection, and the plan that is made of it. null unless the page lists what can be restored. */
 export function useRestore(differences: Differences | null): Restore | null {
   const router = useRouter();
-  const [edited, setEdited] = useState<{ listId: string; choice: DifferenceChoice } | null>(null);
+  const edit = lastEdit.useValue((state) => state);
   const [ownTarget, setTarget] = useState<Datacenter | null>(null);
   const [token, setToken] = useState("");
   const openPlan = ({ id }: { id: string }) => router.push(`/recoveries/${id}`);
@@ -50,8 +61,11 @@ export function useRestore(differences: Differences | null): Restore | null {
   const { listId, focus, list } = differences;
   const { id, a } = differences.comparison;
   const groups = list?.groups ?? [];
+  const source = JSON.stringify([a.snapshotId, focus]);
   // In another list, the same IDs stand for other groups.
-  const choice = edited?.listId === listId ? edited.choice : createPreselectedChoice(groups);
+  const preselection =
+    edit?.source === source ? keepDeselections(groups, edit) : createPreselectedChoice(groups);
+  const choice = edit?.listId === listId ? edit.choice : preselection;
   const destination = target && {
     clusterId: target.clusterId,
     datacenter: target.datacenter,
@@ -60,7 +74,7 @@ export function useRestore(differences: Differences | null): Restore | null {
   return {
     groups,
     choice,
-    setChoice: (next) => setEdited({ listId, choice: next }),
+    setChoice: (next) => lastEdit.set({ source, listId, groups, choice: next }),
     target,
     hasOwnTarget: ownTarget !== null,
     setTarget,

@@ -7,6 +7,7 @@ import {
   countShownChosen,
   createPreselectedChoice,
   type DifferenceChoice,
+  keepDeselections,
   toggleFolders,
   toggleItem,
   toSelection,
@@ -111,4 +112,47 @@ it.each([
 ])("the main button names the selection %j", (groupIds, label) => {
   const choice = { groups: new Set(groupIds), exceptions: new Set<number>() };
   expect(describeSelection(choice, [...groups, group(4, 3, { kind: "config-entry" })])).toBe(label);
+});
+
+const createFolder = (id: number, labels: string): DifferenceGroup =>
+  group(id, 0, {
+    title: "shop/",
+    isPreselected: true,
+    items: [...labels].map((label, position) => ({ id: 10 * id + position, label })),
+  });
+
+it.each([
+  [
+    "a deselected key stays deselected under its new ID",
+    [0],
+    [1],
+    "cab",
+    { groups: [1], except: [12], items: [] },
+  ],
+  [
+    "a deselected folder only keeps its selected key",
+    [],
+    [1],
+    "cab",
+    { groups: [], except: [], items: [12] },
+  ],
+  [
+    "a deselected key that no longer differs changes nothing",
+    [0],
+    [1],
+    "acd",
+    { groups: [1], except: [], items: [] },
+  ],
+  [
+    "a folder isn't selected if the key may have lost its checkbox",
+    [0],
+    [1],
+    "ac",
+    { groups: [], except: [], items: [] },
+  ],
+])("after comparing again, %s", (_, chosenGroups, exceptions, labels, expected) => {
+  const choice = { groups: new Set(chosenGroups), exceptions: new Set(exceptions) };
+  const newGroups = [group(0, 3), createFolder(1, labels)];
+  const kept = keepDeselections(newGroups, { groups: [createFolder(0, "abc")], choice });
+  expect(toSelection(kept, newGroups)).toEqual(expected);
 });
