@@ -11,7 +11,7 @@ import layout from "#app/_ui/restores/restore-page.module.css";
 import { formatRestorePoint } from "#app/_ui/restores/restore-words.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { Ago, useTimes } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail, TokenPlan } from "#core/restore/full/contract.ts";
 import { approveRestore, cancelRestore, declineRestore } from "../actions.ts";
 import { RestoreFacts } from "./restore-facts.tsx";
@@ -79,6 +79,10 @@ export function RestoreRequest({ row }: { row: RestoreDetail }) {
           <p className="t2">
             Approval is required for every full restore of {name}. Nothing has been sent to Consul.
           </p>
+          <Note tone="warn" title="Later writes will also be lost.">
+            The impact is from before the request (<Ago at={row.startedAt} suffix=" ago" />
+            ), and doesn't list them.
+          </Note>
           {row.tokenPlan !== null && (
             <Note tone={row.tokenPlan === "source" || row.tokenPlan === "entered" ? "idle" : "warn"}>
               {tokenPlanTexts[row.tokenPlan](row.clusterName)}
