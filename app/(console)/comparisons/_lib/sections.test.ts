@@ -21,16 +21,16 @@ it.each([
 );
 
 it.each([
-  ["", [createGroup("kv", false)], /^No keys are selected/],
+  ["", [createGroup("kv", false)], /^No keys are preselected/],
   [
     "kind:config-entry",
     [createGroup("config-entry", true), createGroup("kv", false)],
-    /^No keys are selected/,
+    /^No keys are preselected/,
   ],
   ["prefix:YS8", [createGroup("kv", true), createGroup("kv", false)], /^Keys outside this change's folders/],
   ["prefix:YS8", [createGroup("kv", false)], /^Nothing is preselected/],
   ["prefix:YS8", [createGroup("kv", true)], /^Preselected, but/],
-])("the list of a change within %j says which keys aren't selected (%#)", (within, groups, hint) => {
+])("the list of a change within %j says which keys aren't preselected (%#)", (within, groups, hint) => {
   expect(toGroupSections(groups, { within, changedIn: "s-2" }, "")[0]?.hint).toMatch(hint);
 });
 

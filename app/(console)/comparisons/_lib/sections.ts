@@ -8,8 +8,8 @@ type GroupSection = { title: string; hint: string; groups: readonly DifferenceGr
 function describeUnnamedKeys(unselected: readonly DifferenceGroup[], within: string): string {
   if (!unselected.some(({ kind }) => kind === "kv")) return "";
   return /(?:^|,)(?:prefix|key):/.test(within)
-    ? "Keys outside this change's folders aren't selected. Check below whether you need any of them too."
-    : "No keys are selected, because this change isn't limited to a folder, and other teams may have written some of them. Select the folders that you want to restore.";
+    ? "Keys outside this change's folders aren't preselected. Check below whether you need any of them too."
+    : "No keys are preselected, because this change isn't limited to a folder, and other teams may have written some of them. Select the folders that you want to restore.";
 }
 
 /** Snapshots don't say who wrote a record, so only the user can tell an accident from other writes of that time. */

@@ -33,8 +33,8 @@ function ResultSteps({ row, clusterId }: { row: PartialRestore; clusterId: strin
         <li>
           <div className="med">Check what still differs</div>
           <p className="t2">
-            An application may have written defaults to {formatDatacenterLabel(row)} before Snapkeep saw a
-            deletion.
+            If keys were deleted, an application may have written defaults to {formatDatacenterLabel(row)}{" "}
+            before Snapkeep noticed.
           </p>
           <div>
             <GuardedButton

@@ -9,7 +9,7 @@ const todos = {
     "Management tokens and issued tokens stay invalid, because someone may have revoked them on purpose. Ask before you restore one, and then select it individually in the snapshot.",
   unsupported: "Restore the whole snapshot to get the keys that a partial restore can't write.",
   changedSinceList:
-    "Items that changed after the comparison were skipped, because someone may have repaired them. To restore them anyway, run the comparison again.",
+    "Items that are newer in Consul than in the comparison were skipped, because someone may have repaired them. To restore them anyway, start a new comparison with Compare with now.",
   conflict:
     "Values that were written after the plan was created were kept. Check that your applications work with them.",
   refused: "Fix the error that Consul reported, then create a new plan.",
