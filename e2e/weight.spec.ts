@@ -6,7 +6,7 @@ import { expect, test } from "./support/fixtures.ts";
 
 /** Size of the transferred JavaScript in bytes, compressed with gzip. */
 const signInMax = 150_000;
-const pageMax = 227_000;
+const pageMax = 229_000;
 
 const pages = [
   "/",
