@@ -1,26 +1,30 @@
+import { randomBytes } from "node:crypto";
 import {
   createServer,
   type IncomingMessage,
+  maxHeaderSize,
   type RequestListener,
   type Server,
   type ServerResponse,
+  STATUS_CODES,
 } from "node:http";
+import type { Duplex } from "node:stream";
 import compression from "compression";
+import { RateLimiterMemory, RateLimiterRes } from "rate-limiter-flexible";
 import { AppError, errorTable, toAppError } from "#core/kernel/errors.ts";
-import type { Runtime } from "#core/runtime/index.ts";
+import { newRequestId } from "#core/kernel/ids.ts";
+import { buildHttpProblem } from "#core/kernel/problem.ts";
+import { type Runtime, toClientNetwork } from "#core/runtime/index.ts";
 import { answerConsulClient, isForConsul } from "./consul-api.ts";
 import { answerHealth } from "./health.ts";
 import { countAnswer, metricsPath, sendMetrics } from "./metrics.ts";
 import { assertSameOrigin } from "./origin.ts";
-import { isAction, sendProblem } from "./problem.ts";
-import { createRateLimit } from "./rate-limit.ts";
+import { isAction, lingerMs, sendProblem } from "./problem.ts";
 import { hostHeader, type Identified, identify } from "./request-context.ts";
 import { normalizeRequestTarget } from "./request-target.ts";
-import { setSecurityHeaders } from "./security-headers.ts";
 import { handleStream, isStream } from "./streams.ts";
 import { renameStyleAttributes } from "./style-attributes.ts";
 import { createHopCounter } from "./trusted-proxies.ts";
-import { answerUnreadable } from "./unreadable-request.ts";
 import { onResponseClosed } from "./when-closed.ts";
 
 /** The timeout for small request bodies, which all except streams are. */
@@ -121,4 +125,113 @@ function limitBodyTime(req: IncomingMessage, res: ServerResponse, bodyMs: number
     if (!req.complete) req.destroy();
   }, bodyMs);
   onResponseClosed(res, () => clearTimeout(timer));
+}
+
+const windowS = 60;
+
+/**
+ * Limits expensive requests per address (for IPv6, per customer network). Not per token, because made-up tokens would
+ * each get their own limit. Static files don't count: a browser requests many at once, and they are cheap.
+ */
+function createRateLimit(requestsPerMinute: number) {
+  const limiter = new RateLimiterMemory({ points: requestsPerMinute, duration: windowS });
+
+  return {
+    /** @throws AppError `rate_limited` with the time of the next attempt. */
+    async count(req: IncomingMessage, address: string): Promise<void> {
+      if (req.url?.startsWith("/_next/static/")) return;
+      try {
+        await limiter.consume(toClientNetwork(address));
+      } catch (refused) {
+        if (!(refused instanceof RateLimiterRes)) throw refused;
+        const waitS = Math.max(1, Math.ceil(refused.msBeforeNext / 1_000));
+        throw new AppError({
+          code: "rate_limited",
+          userMessage: `Too many requests. Try again in ${waitS} s.`,
+          retryable: true,
+          retryAfterS: waitS,
+        });
+      }
+    },
+  };
+}
+
+/**
+ * Sets the headers of every response. Next reads the nonce from the request's headers and adds it to its scripts. This
+ * isn't done in Next's proxy, because that truncates bodies at 10 MB.
+ */
+function setSecurityHeaders(
+  req: IncomingMessage,
+  res: ServerResponse,
+  options: { https: boolean; hsts: boolean; dev: boolean },
+): void {
+  const nonce = randomBytes(16).toString("base64");
+  const policy = [
+    "default-src 'self'",
+    `script-src 'self' 'nonce-${nonce}' 'strict-dynamic'${options.dev ? " 'unsafe-eval'" : ""}`,
+    // style-attributes.ts handles the style attributes of the initial HTML. In development, they are allowed.
+    options.dev ? "style-src 'self' 'unsafe-inline'" : `style-src 'self' 'nonce-${nonce}'`,
+    "img-src 'self' data:",
+    "font-src 'self'",
+    `connect-src 'self'${options.dev ? " ws:" : ""}`,
+    "object-src 'none'",
+    "base-uri 'none'",
+    "form-action 'self'",
+    "frame-ancestors 'none'",
+  ].join("; ");
+  req.headers["x-nonce"] = nonce;
+  req.headers["content-security-policy"] = policy;
+  res.setHeader("Content-Security-Policy", policy);
+  res.setHeader("X-Content-Type-Options", "nosniff");
+  res.setHeader("X-Frame-Options", "DENY");
+  res.setHeader("Referrer-Policy", "same-origin");
+  res.setHeader("Cross-Origin-Opener-Policy", "same-origin");
+  res.setHeader("Cross-Origin-Resource-Policy", "same-origin");
+  res.setHeader("Permissions-Policy", "camera=(), microphone=(), geolocation=()");
+  // Browsers store this for the host and all its ports, so disabling it must also revoke it.
+  const strict = options.hsts ? "max-age=31536000; includeSubDomains" : "max-age=0";
+  if (options.https) res.setHeader("Strict-Transport-Security", strict);
+}
+
+/** The statuses that Node sends for its errors. All others get 400. */
+const statuses: Record<string, number> = {
+  HPE_CHUNK_EXTENSIONS_OVERFLOW: 413,
+  ERR_HTTP_REQUEST_TIMEOUT: 408,
+};
+
+const formatResponseHead = (
+  status: number,
+  headers: Readonly<Record<string, string | number>> = {},
+): string =>
+  [
+    `HTTP/1.1 ${status} ${STATUS_CODES[status]}`,
+    ...Object.entries(headers).map(([name, value]) => `${name}: ${value}`),
+    "connection: close\r\n\r\n",
+  ].join("\r\n");
+
+/** Responds to a request that Node can't parse. Unlike Node's own response, it names the limit for URL and headers. */
+function answerUnreadable(
+  { code = "" }: NodeJS.ErrnoException,
+  socket: Duplex & { _httpMessage?: ServerResponse | null },
+): void {
+  // In the middle of a response, another one would look like a part of its body.
+  const isResponding = socket._httpMessage?.headersSent === true;
+  if (code !== "HPE_HEADER_OVERFLOW" || isResponding) {
+    if (socket.writable && !isResponding) socket.write(formatResponseHead(statuses[code] ?? 400));
+    socket.destroy();
+    return;
+  }
+  // Each further piece of the request causes the error again.
+  if (!socket.writable) return;
+  const message = `The URL and the headers of a request can have at most ${maxHeaderSize / 1024} KB together.`;
+  const { status, headers, body } = buildHttpProblem(431, {
+    code: "too_large",
+    message,
+    retryable: false,
+    requestId: newRequestId(),
+  });
+  socket.end(
+    `${formatResponseHead(status, { ...headers, "content-length": Buffer.byteLength(body) })}${body}`,
+  );
+  setTimeout(() => socket.destroy(), lingerMs).unref();
 }

@@ -1,6 +1,5 @@
 "use client";
 import { useCallback, useMemo, useSyncExternalStore } from "react";
-import { fromJson } from "./from-json.ts";
 
 const listeners = new Set<() => void>();
 
@@ -47,4 +46,13 @@ export function useStored<Value>(
     [name],
   );
   return [useMemo(() => read(fromJson(text)), [read, text]), keep];
+}
+
+/** Parses stored text. null if there is none or it isn't JSON; the caller checks the value. */
+function fromJson(text: string | undefined): unknown {
+  try {
+    return JSON.parse(text ?? "null");
+  } catch {
+    return null;
+  }
 }

@@ -1,14 +1,19 @@
 "use client";
-import { useState } from "react";
+import { IconIdBadge2, IconKey } from "@tabler/icons-react";
+import { type FormEvent, useRef, useState } from "react";
+import type { ActionResult } from "#app/_client/action-result.ts";
 import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
+import { PlainButton } from "#app/_ui/controls/plain-button.tsx";
+import { PlainField } from "#app/_ui/controls/plain-field.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import type { SignInOffer, SignInStep } from "#core/platform/access/contract.ts";
-import { CodeStep } from "./code-step.tsx";
+import { beginProvider, passkey, secondFactor } from "./actions.ts";
+import { askForPasskey } from "./ask-for-passkey.ts";
 import { NewPasswordStep } from "./new-password-step.tsx";
-import { PasskeyButton } from "./passkey-button.tsx";
 import { PasswordStep } from "./password-step.tsx";
-import { ProviderButton } from "./provider-button.tsx";
 import css from "./sign-in.module.css";
+import { SignInError } from "./sign-in-error.tsx";
+import { useStep } from "./use-step.ts";
 
 type Given = { username: string; password: string; newPassword?: string };
 
@@ -63,5 +68,95 @@ export function SignIn({
         All sign-ins are logged.
       </p>
     </>
+  );
+}
+
+function ProviderButton({ provider, next }: { provider: string; next: string }) {
+  const begin = useStep(beginProvider, { done: (url) => window.location.assign(url) });
+  return (
+    <>
+      <PlainButton
+        variant="primary"
+        icon={<IconIdBadge2 size={18} aria-hidden />}
+        busy={begin.busy}
+        onClick={() => void begin.run(next)}
+      >
+        Continue with {provider}
+      </PlainButton>
+      <SignInError error={begin.error} />
+    </>
+  );
+}
+
+async function askBrowser(): Promise<ActionResult<SignInStep | null>> {
+  const response = await askForPasskey();
+  return response === null ? { ok: true, data: null } : passkey({ response });
+}
+
+/** Needs no username, because the browser lists its passkeys for this host. */
+function PasskeyButton({ onStep }: { onStep: (missing: SignInStep) => void }) {
+  const attempt = useStep(askBrowser, { done: (missing) => onStep(missing) });
+  return (
+    <>
+      <PlainButton
+        icon={<IconKey size={18} aria-hidden />}
+        busy={attempt.busy}
+        onClick={() => void attempt.run(undefined)}
+      >
+        Sign in with a passkey
+      </PlainButton>
+      <SignInError error={attempt.error} />
+    </>
+  );
+}
+
+type Props = { newPassword?: string | undefined; onStep: (missing: SignInStep) => void; onBack: () => void };
+
+/** Asks for the code of the authenticator app, or for a recovery code. */
+function CodeStep({ newPassword, onStep, onBack }: Props) {
+  const field = useRef<HTMLInputElement>(null);
+  const [recovery, setRecovery] = useState(false);
+  const attempt = useStep(secondFactor, {
+    done: (missing) => onStep(missing),
+    failed: () => field.current?.select(),
+  });
+  const submit = (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    const code = String(new FormData(event.currentTarget).get("code") ?? "");
+    void attempt.run({
+      ...(recovery ? { recoveryCode: code } : { code }),
+      ...(newPassword === undefined ? {} : { newPassword }),
+    });
+  };
+  const toggleCodeKind = () => {
+    attempt.forget();
+    setRecovery(!recovery);
+  };
+  return (
+    <form method="post" onSubmit={submit} className="stack" style={{ gap: 16 }} noValidate>
+      <PlainField
+        key={recovery ? "recovery" : "code"}
+        ref={field}
+        label={recovery ? "Recovery code" : "Code"}
+        description={recovery ? "Each code works once." : "6-digit code from your authenticator app."}
+        name="code"
+        required
+        autoFocus
+        autoComplete={recovery ? "off" : "one-time-code"}
+        inputMode={recovery ? "text" : "numeric"}
+        autoCapitalize="none"
+        spellCheck={false}
+      />
+      <SignInError error={attempt.error} />
+      <PlainButton type="submit" variant="primary" busy={attempt.busy}>
+        Sign in
+      </PlainButton>
+      <PlainButton variant="subtle" size="sm" onClick={toggleCodeKind}>
+        {recovery ? "Use authenticator app" : "Use a recovery code"}
+      </PlainButton>
+      <PlainButton variant="subtle" size="sm" onClick={onBack}>
+        Back
+      </PlainButton>
+    </form>
   );
 }

@@ -1,5 +1,11 @@
 "use client";
-import { Button, Drawer } from "@mantine/core";
+import {
+  Button,
+  Drawer,
+  type MantineColorScheme,
+  SegmentedControl,
+  useMantineColorScheme,
+} from "@mantine/core";
 import { IconBook, IconUserCircle } from "@tabler/icons-react";
 import { useTransition } from "react";
 import { useViewer } from "#app/_client/use-viewer.ts";
@@ -8,7 +14,7 @@ import { leave } from "#app/sign-in/index.ts";
 import { areas, settings } from "./areas.ts";
 import { InTrouble } from "./in-trouble.tsx";
 import css from "./more-sheet.module.css";
-import { ThemeChoice } from "./theme-choice.tsx";
+import { schemes } from "./schemes.ts";
 import { VersionNote } from "./version.tsx";
 
 type Props = { opened: boolean; onClose: () => void };
@@ -56,5 +62,18 @@ export function MoreSheet({ opened, onClose }: Props) {
         <VersionNote />
       </div>
     </Drawer>
+  );
+}
+
+function ThemeChoice() {
+  const { colorScheme, setColorScheme } = useMantineColorScheme();
+  return (
+    <SegmentedControl
+      fullWidth
+      aria-label="Theme"
+      data={[...schemes]}
+      value={colorScheme}
+      onChange={(value) => setColorScheme(value as MantineColorScheme)}
+    />
   );
 }

@@ -1,22 +1,26 @@
 "use client";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { usePathname } from "next/navigation";
-import { type ReactNode, useEffect } from "react";
+import { lazy, type ReactNode, Suspense, useEffect, useRef, useState } from "react";
+import { watchActivity } from "#app/_client/activity.ts";
 import { Awake } from "#app/_client/awake.ts";
 import { followChanges, reloadMissedChanges } from "#app/_client/changes.ts";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { type KnownClusters, noteClusters } from "#app/_client/datacenter-label.ts";
-import { AfterUpgrade } from "./after-upgrade.tsx";
+import { sessionEnded, watchTyping } from "#app/_client/session-end.ts";
+import { filterRunningSnapshots, snapshotStatusQuery } from "#app/_client/snapshot-queries.ts";
+import { isPageOutdated, keepInput, keptInputKey } from "#app/_client/upgrade.ts";
+import { useViewer } from "#app/_client/use-viewer.ts";
+import { ReloadButton, reloadHint, upgradeToastId } from "#app/_ui/controls/reload-button.tsx";
+import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
+import { hideToast, showToast } from "#app/_ui/status/toast.ts";
 import { BottomTabs } from "./bottom-tabs.tsx";
-import { JobWatcher } from "./job-watcher.tsx";
 import { LoadingBar } from "./loading-bar.tsx";
-import { SessionEnd } from "./session-end.tsx";
 import css from "./shell.module.css";
-import { Shortcuts } from "./shortcuts.tsx";
+import { shortcutList } from "./shortcut-store.ts";
 import { SideBar } from "./side-bar.tsx";
 import { StaleBanner } from "./stale-banner.tsx";
 import { TopBar } from "./top-bar.tsx";
-import { useReturnToLink } from "./use-return-to-link.ts";
 
 /** Must be rendered before all components that show a datacenter. */
 function DatacenterLabels({ clusters, ...rest }: KnownClusters): null {
@@ -61,4 +65,155 @@ export function Shell({ children, ...knownClusters }: KnownClusters & { children
       <Awake />
     </>
   );
+}
+
+const ShortcutList = lazy(() =>
+  import("./shortcut-list.tsx").then((module) => ({ default: module.ShortcutList })),
+);
+
+/** `?` lists all shortcuts. The dialog is loaded on its first use. */
+function Shortcuts() {
+  const opened = shortcutList.useValue((state) => state);
+  const [wanted, setWanted] = useState(false);
+  useReturnFocus(opened);
+  if (opened && !wanted) setWanted(true);
+  if (!wanted) return null;
+  return (
+    <Suspense>
+      <ShortcutList opened={opened} onClose={() => shortcutList.set(false)} />
+    </Suspense>
+  );
+}
+
+const id = "session-end";
+
+/** Shown over an open form. Redirecting to the sign-in page would lose the input. */
+function SessionEnd(): null {
+  const isEnded = sessionEnded.useValue((value) => value);
+  useEffect(watchTyping, []);
+  useEffect(watchActivity, []);
+  useEffect(() => {
+    if (!isEnded) return;
+    showToast({
+      tone: "warn",
+      id,
+      autoClose: false,
+      title: "You need to sign in again. Your input on this page is kept.",
+      message: (
+        <a className="link" href="/sign-in" target="_blank" rel="noreferrer">
+          Use a new tab to sign in, then continue here
+        </a>
+      ),
+    });
+    return () => hideToast(id);
+  }, [isEnded]);
+  return null;
+}
+
+async function refillSavedInput(): Promise<void> {
+  const savedJson = sessionStorage.getItem(keptInputKey);
+  if (savedJson === null) return;
+  sessionStorage.removeItem(keptInputKey);
+  await (await import("./refill.ts")).refillForms(JSON.parse(savedJson));
+}
+
+/** Offers a reload if the failed button has no error note that does, and fills in the input afterwards. */
+function AfterUpgrade(): null {
+  const isOutdated = isPageOutdated.useValue((value) => value);
+  // The page also works if storage is forbidden.
+  useEffect(() => void refillSavedInput().catch(() => undefined), []);
+  useEffect(() => {
+    window.addEventListener("snapkeep:outdated", keepInput);
+    return () => window.removeEventListener("snapkeep:outdated", keepInput);
+  }, []);
+  useEffect(() => {
+    if (!isOutdated) return;
+    const message = (
+      <div className="row between">
+        {reloadHint} <ReloadButton />
+      </div>
+    );
+    showToast({
+      id: upgradeToastId,
+      tone: "warn",
+      autoClose: false,
+      title: "Snapkeep was upgraded",
+      message,
+    });
+  }, [isOutdated]);
+  return null;
+}
+
+/**
+ * Announces the end of running snapshots on every page, with a notification and for screen readers. Compares two
+ * responses of the status, so a snapshot that starts and ends in between isn't announced.
+ */
+function JobWatcher() {
+  const { data } = useQuery(snapshotStatusQuery);
+  const { name } = useViewer();
+  const seen = useRef<ReadonlySet<string>>(new Set());
+  const [spoken, setSpoken] = useState("");
+  useEffect(() => {
+    if (data === undefined) return;
+    const watched = data.recent.filter((row) => seen.current.has(row.id));
+    seen.current = new Set(filterRunningSnapshots(data).map((row) => row.id));
+    if (watched.length === 0) return;
+    void import("./snapshot-end.ts").then(({ toFinishedSnapshotToast }) => {
+      for (const row of watched) {
+        const end = toFinishedSnapshotToast(row);
+        // Users only see successes of their own snapshots, but all failures.
+        if (end === null || (end.tone !== "bad" && row.byName !== name)) continue;
+        setSpoken(`${end.title} ${end.message}`);
+        showToast({ ...end, id: row.id });
+      }
+    });
+  }, [data, name]);
+  return (
+    <div className="sr-only" role="alert">
+      {spoken}
+    </div>
+  );
+}
+
+/** How long to wait for the list to be rendered again. */
+const waitMs = 2_000;
+
+/** After a step back the focus is on the link that had led away, and its row in view. */
+function useReturnToLink(): void {
+  const path = usePathname();
+  const previousPath = useRef(path);
+  const isBack = useRef(false);
+  useEffect(() => {
+    const note = () => {
+      isBack.current = window.location.pathname !== previousPath.current;
+    };
+    window.addEventListener("popstate", note);
+    return () => window.removeEventListener("popstate", note);
+  }, []);
+  useEffect(() => {
+    const left = previousPath.current;
+    previousPath.current = path;
+    if (!isBack.current || left === path) return;
+    isBack.current = false;
+    const endMs = performance.now() + waitMs;
+    let frame = 0;
+    const focusLinkWhenRendered = () => {
+      // The user has already moved the focus elsewhere.
+      if (document.activeElement !== document.body) return;
+      const link = findVisibleLink(left);
+      if (link === undefined) {
+        if (performance.now() < endMs) frame = requestAnimationFrame(focusLinkWhenRendered);
+        return;
+      }
+      link.scrollIntoView({ block: "center" });
+      link.focus({ preventScroll: true });
+    };
+    frame = requestAnimationFrame(focusLinkWhenRendered);
+    return () => cancelAnimationFrame(frame);
+  }, [path]);
+}
+
+function findVisibleLink(path: string): HTMLAnchorElement | undefined {
+  const links = document.querySelectorAll<HTMLAnchorElement>("#page a[href]");
+  return [...links].find((link) => link.pathname === path && link.offsetParent !== null);
 }

@@ -1,16 +1,18 @@
 "use client";
 import { ActionIcon } from "@mantine/core";
 import { IconChevronRight, IconSearch } from "@tabler/icons-react";
-import { usePathname } from "next/navigation";
+import { usePathname, useRouter } from "next/navigation";
+import { useEffect } from "react";
+import { isTyping } from "#app/_client/is-typing.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { BrandMark } from "#app/_ui/layout/brand.tsx";
 import { type Crumb, useTrail } from "#app/_ui/layout/crumbs.tsx";
-import { findAreaByPath } from "./areas.ts";
+import { areas, findAreaByPath } from "./areas.ts";
 import { Clock } from "./clock.tsx";
 import { FindField, useFind } from "./find-field.tsx";
 import { RunningJobs } from "./running-jobs.tsx";
 import css from "./shell.module.css";
-import { useKeyboard } from "./use-keyboard.ts";
+import { openShortcuts } from "./shortcut-store.ts";
 
 export function TopBar() {
   const find = useFind();
@@ -55,4 +57,43 @@ function Trail() {
 function CrumbText({ item, last }: { item: Crumb; last: boolean }) {
   if (last) return <span aria-current="page">{item.label}</span>;
   return item.href === undefined ? <span>{item.label}</span> : <Link href={item.href}>{item.label}</Link>;
+}
+
+const sequenceMs = 1_200;
+
+/** Ctrl K, `g` and an area's letter, `/` and `?`. No shortcut restores or deletes. */
+function useKeyboard(focusFind: () => void): void {
+  const router = useRouter();
+  useEffect(() => {
+    let goUntil = 0;
+    const onKey = (event: KeyboardEvent) => {
+      if ((event.ctrlKey || event.metaKey) && !event.shiftKey && event.key.toLowerCase() === "k") {
+        event.preventDefault();
+        focusFind();
+        return;
+      }
+      if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented || isTyping(event)) return;
+      if (performance.now() < goUntil) {
+        goUntil = 0;
+        const area = areas.find((candidate) => candidate.key === event.key);
+        if (area !== undefined) {
+          event.preventDefault();
+          router.push(area.href);
+        }
+        return;
+      }
+      if (event.key === "g") goUntil = performance.now() + sequenceMs;
+      if (event.key === "?") openShortcuts();
+      if (event.key === "/" && focusFilter()) event.preventDefault();
+    };
+    window.addEventListener("keydown", onKey);
+    return () => window.removeEventListener("keydown", onKey);
+  }, [router, focusFind]);
+}
+
+/** A page marks its filter field with `data-filter-input`. */
+function focusFilter(): boolean {
+  const field = document.querySelector<HTMLElement>("[data-filter-input]");
+  field?.focus();
+  return field !== null;
 }

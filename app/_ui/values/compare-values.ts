@@ -1,11 +1,10 @@
 import { diffTexts } from "#core/engine/archive/contract.ts";
 import { formatBytes, formatNumber } from "../text/format.ts";
-import { chooseForm, type ReadableValue, toDisplayText } from "./display-text.ts";
+import { chooseForm, maskMark, maskPattern, type ReadableValue, toDisplayText } from "./display-text.ts";
 import { describeLineEnds, dropCarriageReturns, findLineEnds, type LineEnds } from "./line-ends.ts";
 import type { TextDiffLine } from "./text-diff-rows.ts";
 import { isSameValue, type ShownValue, type ValuePair } from "./value-pair.ts";
 import { fromBase64, indentJson } from "./value-view-text.ts";
-import { markWholeMasks } from "./whole-masks.ts";
 
 type Comparison = {
   /** Sentences about what the lines don't show. */
@@ -113,4 +112,25 @@ function findFirstDifference<Item>(a: ArrayLike<Item>, b: ArrayLike<Item>): numb
   let at = 0;
   while (at < a.length && a[at] === b[at]) at += 1;
   return at;
+}
+
+type Parts = TextDiffLine["parts"];
+
+/** A comparison of words can end a changed part inside a mask. This marks each such mask as a whole. */
+function markWholeMasks(parts: Parts): Parts {
+  if (!parts.some(({ text }) => text.includes(maskMark))) return parts;
+  const line = parts.map(({ text }) => text).join("");
+  const isMarked = parts.flatMap(({ text, marked }) => Array<boolean>(text.length).fill(marked));
+  for (const { index, 0: mask } of line.matchAll(maskPattern)) {
+    const end = index + mask.length;
+    if (isMarked.slice(index, end).includes(true)) isMarked.fill(true, index, end);
+  }
+  const wholeParts: Parts[number][] = [];
+  for (let start = 0, end = 0; start < line.length; start = end) {
+    const marked = isMarked[start] === true;
+    const next = isMarked.indexOf(!marked, start);
+    end = next < 0 ? line.length : next;
+    wholeParts.push({ text: line.slice(start, end), marked });
+  }
+  return wholeParts;
 }

@@ -1,7 +1,20 @@
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { createZone, type Zone } from "#core/kernel/zone.ts";
-import { toMonthNumber, toMonthStartMs } from "./months.ts";
 import { type GuardName, type RuleName, ruleNames } from "./names.ts";
+
+/** When a month begins. Months are counted from January of the year 0. */
+const toMonthStartMs = (month: number): number => Date.UTC(Math.floor(month / 12), month % 12);
+
+let lastMonth = { month: 0, from: 0, until: 0 };
+
+/** Caches the latest month, because a date takes a third of a plan's time, and the next snapshot is usually in it. */
+function toMonthNumber(local: number): number {
+  if (local >= lastMonth.from && local < lastMonth.until) return lastMonth.month;
+  const date = new Date(local);
+  const month = date.getUTCFullYear() * 12 + date.getUTCMonth();
+  lastMonth = { month, from: toMonthStartMs(month), until: toMonthStartMs(month + 1) };
+  return month;
+}
 
 export type Rules = Record<RuleName, number> & { leastDays: number; timeZone: string };
 

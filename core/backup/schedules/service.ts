@@ -34,7 +34,6 @@ import {
 } from "./contract.ts";
 import { badStates } from "./names.ts";
 import { computeLongestGapMinutes } from "./objective.ts";
-import { groupSimilarRuns } from "./recent.ts";
 import { computeNextStart, computeStaggerMs } from "./slots.ts";
 import type { RunRecord, ScheduleRecord, ScheduleStore } from "./store.ts";
 
@@ -251,3 +250,17 @@ function toSchedule(
 }
 
 const toRun = (run: RunRecord): ScheduleRun => toJson(scheduleRun, run);
+
+type Bad = RecentRuns["bad"][number];
+
+/** Groups runs by datacenter, state and reason, with the latest run and the number of each group. */
+function groupSimilarRuns(runs: readonly ScheduleRun[]): Bad[] {
+  const kinds = new Map<string, Bad>();
+  for (const run of runs) {
+    const key = JSON.stringify([run.clusterId, run.datacenter, run.state, run.text]);
+    const group = kinds.get(key);
+    if (group === undefined) kinds.set(key, { ...run, runs: run.times });
+    else group.runs += run.times;
+  }
+  return [...kinds.values()];
+}

@@ -1,19 +1,26 @@
 import { toSafeFolderName } from "#core/backup/destinations/index.ts";
-import { inspectArchive } from "#core/engine/archive/index.ts";
+import { readArchiveOutline } from "#core/engine/archive/changes/index.ts";
+import { type Inspection, inspectArchive } from "#core/engine/archive/index.ts";
+import { fewerLeast, isLargeFall } from "#core/inspect/changes/index.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { ensureFullStop } from "#core/kernel/sentence.ts";
 import { pluralize } from "#core/kernel/words.ts";
+import {
+  type Candidate,
+  chooseSnapshot,
+  describeChoice,
+  missedForMs,
+} from "#core/restore/full/choice/index.ts";
 import type { SnapshotChoice } from "#core/restore/full/contract.ts";
 import type { ArchiveFile } from "../archive-file.ts";
 import { UsageError } from "../exit.ts";
+import { createRunFingerprinter } from "../fingerprinter.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
 import { describeLoadProblem } from "../load-text.ts";
 import { formatTime } from "../numbers.ts";
 import { escapeForTerminal } from "../visible-text.ts";
 import { formatSnapshotChoice } from "./choice-text.ts";
-import { assertNotEmptied } from "./emptied-archive.ts";
 import { type FolderArchive, listArchives, openInFolder } from "./folder-archives.ts";
-import { chooseInFolder } from "./sample-folder.ts";
 
 type FolderSearch = {
   cluster?: string | undefined;
@@ -117,3 +124,82 @@ function formatDatacenterChoice({ file, cluster, datacenter, takenMs }: FolderAr
       : `  --cluster ${cluster} --datacenter ${datacenter} (${file})`,
   );
 }
+
+/** Nodes, instances and tokens come and go, so they don't count. */
+const countStableRecords = ({ kv, counts }: Inspection): number =>
+  kv.count + counts.configEntries + counts.aclPolicies + counts.serviceNames;
+
+const formatArchiveChoice = ({ file, takenMs }: FolderArchive, records: number): string =>
+  `  ${escapeForTerminal(file)} (${formatTime(takenMs)}, ${pluralize(records, "key or record", "keys and records")})`;
+
+/**
+ * Schedules and safety snapshots also save a datacenter after its accident. This compares the latest archive with the
+ * last one before it that isn't nearly empty.
+ * @param earlier newest first
+ * @throws UsageError if most records are gone, because only the user knows whether that was intended.
+ */
+async function assertNotEmptied(
+  latest: FolderArchive & { inspection: Inspection },
+  earlier: readonly FolderArchive[],
+  open: (file: string) => Promise<ArchiveFile>,
+): Promise<void> {
+  const latestRecords = countStableRecords(latest.inspection);
+  for (const earlierArchive of earlier) {
+    // An earlier copy may need another recovery kit.
+    const inspected = await open(earlierArchive.file)
+      .then((archive) => inspectArchive(archive.open()))
+      .catch(() => null);
+    const earlierRecords = inspected?.report.ok ? countStableRecords(inspected.inspection) : 0;
+    if (isLargeFall(earlierRecords, latestRecords))
+      throw new UsageError(
+        `The latest archive lacks most of an earlier archive's data, so it may be from after an accident. Use a file name instead of latest:\n${formatArchiveChoice(latest, latestRecords)}\n${formatArchiveChoice(earlierArchive, earlierRecords)}`,
+      );
+    if (earlierRecords >= fewerLeast) return;
+  }
+}
+
+/** Each archive is read completely, and a month can have thousands. */
+const sampleSize = 12;
+
+/**
+ * Chooses the archive to restore from a sample of the month before the latest one. The IDs in the result are paths.
+ * @param earlier newest first
+ */
+async function chooseInFolder(
+  latest: FolderArchive,
+  earlier: readonly FolderArchive[],
+  open: (file: string) => Promise<ArchiveFile>,
+): Promise<SnapshotChoice> {
+  async function readCandidate({ file, takenMs }: FolderArchive): Promise<Candidate> {
+    // An earlier copy may be damaged, or need another recovery kit.
+    const outline = await open(file)
+      .then((archive) => readArchiveOutline(archive.open(), createRunFingerprinter()))
+      .catch(() => null);
+    return { id: file, atMs: takenMs, counts: outline?.counts ?? {}, isRestorable: outline !== null };
+  }
+
+  const latestCandidate = await readCandidate(latest);
+  const inMonth = earlier.filter(({ takenMs }) => takenMs >= latest.takenMs - missedForMs).length;
+  const sample: (Candidate | null)[] = earlier.slice(0, inMonth + 1).map(() => null);
+  let positionsToRead = pickSamplePositions(sample.length);
+  for (let round = 0; ; round += 1) {
+    for (const [at, archive] of earlier.entries())
+      if (positionsToRead.includes(at)) sample[at] = await readCandidate(archive);
+    const choice = chooseSnapshot(
+      latestCandidate,
+      sample.filter((candidate) => candidate !== null),
+    );
+    // An unread archive that is newer than the complete one can be complete, too. Each round reads the
+    // middle of that unread range, as in a binary search.
+    const completeAt = choice.pick === "latest" ? 0 : sample.indexOf(choice.complete);
+    const unreadAt = sample.slice(0, completeAt).findLastIndex((candidate) => candidate !== null) + 1;
+    if (unreadAt === completeAt || round === sampleSize) return describeChoice(choice);
+    positionsToRead = [Math.floor((unreadAt + completeAt) / 2)];
+  }
+}
+
+/** Positions with growing distances, from the first to the last. */
+const pickSamplePositions = (length: number): number[] =>
+  Array.from({ length: sampleSize }, (_, step) =>
+    Math.max(step, Math.round(length ** (step / (sampleSize - 1))) - 1),
+  );

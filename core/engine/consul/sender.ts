@@ -1,3 +1,4 @@
+import { randomBytes } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { type Dispatcher, request } from "undici";
 import { toBasicAuthHeader } from "#core/kernel/basic-auth.ts";
@@ -12,7 +13,6 @@ import { findHeaderValue, toHeaderPairs } from "./headers.ts";
 import { redactAnswer } from "./redact-answer.ts";
 import { redirectStatuses, redirectsMax, resolveRedirectUrl } from "./redirects.ts";
 import { createTransport } from "./transport.ts";
-import { addCacheBuster, withoutUniqueParameter } from "./uncached.ts";
 
 export type SendOptions = Omit<Dispatcher.RequestOptions, "origin" | "path" | "headers"> & {
   /** Replaces the connection's token for this request. */
@@ -162,3 +162,26 @@ export function toFailure(error: unknown, signal: unknown, addressText: string):
   if (signal instanceof AbortSignal && signal.aborted && isAppError(signal.reason)) return signal.reason;
   return fromFault(error, addressText);
 }
+
+const parameter = "nocache=";
+
+/**
+ * Adds a parameter that no other request has had, and that Consul ignores. Consul sends no `Cache-Control`, so Varnish
+ * keeps its responses for two minutes, and an old archive would pass as a new snapshot. Headers don't help: caches
+ * ignore those of a request, and don't always send `Age`.
+ */
+const addCacheBuster = (url: URL): URL =>
+  withParameters(url, [...listOtherParameters(url), `${parameter}${randomBytes(12).toString("hex")}`]);
+
+/** Removes that parameter from the target of a redirect, which usually repeats the query. */
+const withoutUniqueParameter = (url: URL): URL => withParameters(url, listOtherParameters(url));
+
+/** `searchParams` would encode the parameters again. */
+const listOtherParameters = ({ search }: URL): string[] =>
+  search
+    .slice(1)
+    .split("&")
+    .filter((pair) => pair !== "" && !pair.startsWith(parameter));
+
+const withParameters = (url: URL, parameters: string[]): URL =>
+  Object.assign(new URL(url), { search: parameters.join("&") });

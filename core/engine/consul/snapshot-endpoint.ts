@@ -1,13 +1,14 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import type { AppError } from "#core/kernel/errors.ts";
 import { explainRefusal } from "./acl-replication.ts";
 import type { ConsulAddress } from "./address.ts";
 import { type createAddressOrder, createNoAddressError, pickMoreUsefulError } from "./address-order.ts";
 import { bodyBufferBytes, createRefusalReader } from "./answer-bodies.ts";
 import type { RestoreRequest, SnapshotAnswer, SnapshotRequest } from "./client-types.ts";
+import { hasConsulErrorText } from "./consul-texts.ts";
 import type { ConsulAnswer } from "./gateway-answers.ts";
 import { type HeaderPair, parseStalenessHeaders, toHeaderPairs } from "./headers.ts";
 import { isBeforeWork, isNeverSent } from "./no-work.ts";
-import { retryIfOvertaken } from "./overtaken.ts";
 import { RateLimitError, waitOutRateLimit } from "./rate-limit.ts";
 import { type Answer, type createSender, toFailure } from "./sender.ts";
 import type { AskAddress } from "./server-status.ts";
@@ -160,4 +161,24 @@ function toSnapshot(
     firstByteMs: Math.round(performance.now() - startedAt),
     body: answer.body,
   };
+}
+
+/**
+ * A server writes each requested snapshot among its own, of which it keeps two (one with -dev), and opens it
+ * afterwards. With several requests at once, the first snapshot may already be deleted (hashicorp/consul#12078).
+ */
+const triesMax = 4;
+const longestPauseMs = 600;
+
+/** Retries while parallel snapshots get in the way. Returns the last response in any case. */
+async function retryIfOvertaken<Outcome extends { refusal?: ConsulAnswer }>(
+  ask: () => Promise<Outcome>,
+  signal: AbortSignal,
+): Promise<Outcome> {
+  for (let tries = 1; ; tries += 1) {
+    const outcome = await ask();
+    if (tries === triesMax || !hasConsulErrorText("snapshotOvertaken", outcome.refusal?.text)) return outcome;
+    // A random pause, so that the same requests don't collide again.
+    await sleep(Math.random() * longestPauseMs, undefined, { signal });
+  }
 }

@@ -7,15 +7,17 @@ import {
   getLongKeyStart,
   ignoreDamagedIndex,
   isLongKey,
+  isSameNamespace,
   type KvChild,
   type KvEntry,
   parseKeyId,
+  shortenLongKey,
 } from "#core/engine/archive/contents-index/index.ts";
 import { type RecordFields, type RecordKind, toPlainFields } from "#core/engine/archive/index.ts";
 import { redactTextsWithSecrets } from "#core/engine/archive/redaction/index.ts";
 import { createFingerprinter } from "#core/engine/archive/thread/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { AppError, createConflictError, isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { openContents, openStored, readOther, readValue } from "./archive-contents.ts";
 import type {
@@ -34,9 +36,9 @@ import type {
 } from "./contract.ts";
 import type { Disclosure } from "./disclosure.ts";
 import { createDueIndexes } from "./due-indexes.ts";
-import { findKey } from "./find-key.ts";
 import { createFolderExport } from "./folder-export.ts";
 import { historySnapshotsMax, readKeyHistory } from "./key-history.ts";
+import { formatNamespace } from "./names.ts";
 import { createOpenIndexes } from "./open-indexes.ts";
 import { toKeyChild, toKeyEntry, toKeyValue, toRecordRow, toRevealed, toSummary } from "./rows.ts";
 
@@ -244,4 +246,25 @@ async function translateQueryErrors<T>(work: () => Promise<T>): Promise<T> {
     const field = error.field === "after" ? "cursor" : error.field;
     throw new AppError({ code: "invalid_input", userMessage: error.message, field, cause: error });
   }
+}
+
+const namespacesMax = 5;
+
+/**
+ * Finds the key with this ID, or returns null.
+ * @param whatToDo the end of the error message if several partitions or namespaces have the key and the ID doesn't
+ * select one.
+ * @throws AppError `conflict`
+ */
+async function findKey(index: ContentsIndex, keyId: string, whatToDo: string): Promise<KvEntry | null> {
+  const { key, ns } = parseKeyId(keyId);
+  const entries = await index.kv.findAll(shortenLongKey(key));
+  if (ns !== null) return entries.find((entry) => isSameNamespace(entry, ns)) ?? null;
+  const [only = null, ...others] = entries;
+  if (others.length === 0) return only;
+  const names = entries.slice(0, namespacesMax).map(formatNamespace);
+  const more = entries.length > namespacesMax ? ` and ${entries.length - namespacesMax} more` : "";
+  throw createConflictError(
+    `This key exists ${entries.length} times: ${names.join("; ")}${more}. ${whatToDo}`,
+  );
 }

@@ -1,5 +1,6 @@
 import { setTimeout as after } from "node:timers/promises";
 import type { SeenClock } from "#core/kernel/clock.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
 import type { Rights } from "#core/kernel/operation.ts";
 import { everywhere } from "#core/kernel/scope.ts";
 import type { Supervisor } from "#core/kernel/supervisor.ts";
@@ -7,8 +8,9 @@ import { compareBySeverity } from "#core/monitoring/channels/names.ts";
 import { evaluateAccess, isPartlyInReach } from "#core/platform/access/contract.ts";
 import { assessDatacenterCondition } from "#core/platform/clusters/names.ts";
 import type { AlertList, AlertView } from "./contract.ts";
+import { toCauseKey } from "./names.ts";
+import { parseLatestMessages } from "./receipts.ts";
 import { getViewerReach, isSeenBy } from "./seen-by.ts";
-import { readSentNotifications } from "./sent-notifications.ts";
 import { createSilenceFinder } from "./silence.ts";
 import { findStalledAlertCheck } from "./stalled-work.ts";
 import type { AlertRecord, AlertStore } from "./store.ts";
@@ -93,4 +95,34 @@ export function createAlertList({ store, facts, supervisor, clock }: AlertListDe
       return seen.map((alert) => toAlert(alert, [], silenceOf(alert))).sort(compareBySeverity);
     },
   };
+}
+
+/**
+ * Finds the last notifications about open alerts and whether they arrived. A message has the same time as the entry in
+ * its alerts.
+ */
+async function readSentNotifications(
+  store: Pick<AlertStore, "listDeliveriesByTimes">,
+  alerts: readonly AlertRecord[],
+): Promise<(alert: AlertRecord) => AlertView["told"]> {
+  const times = new Set(
+    alerts.flatMap((alert) => Object.values(parseLatestMessages(alert)).map(({ at }) => at)),
+  );
+  const sent =
+    times.size === 0 ? [] : await store.listDeliveriesByTimes([...times].map((time) => new Date(time)));
+  const ofCause = groupBy(alerts, ({ key }) => toCauseKey(key));
+  const collectLatestMessages = ({ key }: AlertRecord) =>
+    new Map(
+      ofCause
+        .get(toCauseKey(key))
+        ?.flatMap((relatedAlert) => Object.entries(parseLatestMessages(relatedAlert))),
+    );
+  return (alert) =>
+    [...collectLatestMessages(alert)].flatMap(([channelId, { at: time }]) => {
+      const delivery = sent.find(
+        (candidate) => candidate.channelId === channelId && candidate.at.toISOString() === time,
+      );
+      if (delivery === undefined) return [];
+      return [{ channelName: delivery.channelName, at: time, state: delivery.state }];
+    });
 }

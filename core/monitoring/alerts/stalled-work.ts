@@ -2,7 +2,6 @@ import { stalledAfterMinutes, type WorkerState } from "#core/kernel/supervisor.t
 import type { WorkerName } from "#core/kernel/worker-names.ts";
 import type { AlertWords, OutcomeRule, Said } from "./condition.ts";
 import { createLinkAction } from "./condition-words.ts";
-import { releasedTasks } from "./released-tasks.ts";
 
 /** Each completes "Snapkeep can't …". The most urgent one comes first, because it becomes the title. */
 const tasks: Record<WorkerName, string> = {
@@ -85,4 +84,33 @@ export const judgeStallOutcome: OutcomeRule = (alert, { ask }) => {
   return {
     stays: describeStalledWorkers(unproven, "The alert ends when Snapkeep has seen this work succeed again."),
   };
+};
+
+/** Up to 1.4, stored alerts and messages named their workers only by these words. Never change them. */
+const releasedTasks: Partial<Record<WorkerName, string>> = {
+  schedules: "take scheduled snapshots",
+  alerts: "keep its alerts up to date",
+  health: "check the health of datacenters",
+  "live checks": "check datacenters for missing records",
+  summaries: "search new snapshots for losses",
+  outages: "find the writes that an outage has lost",
+  "second looks": "confirm losses with a second snapshot",
+  copies: "copy snapshots to destinations",
+  "database backups": "back up its own database",
+  retention: "apply retention rules",
+  "archive checks": "check stored archives for damage",
+  drills: "start scheduled restore drills",
+  "open repairs": "check whether restores still need a repair",
+  "restore requests": "close expired requests for a restore",
+  "audit feed": "send audit entries to your SIEM",
+  "audit chain": "verify and archive the audit log",
+  "audit anchors": "anchor the audit log",
+  "refusal summaries": "write repeated denials to the audit log",
+  "unused links": "write unused links to the audit log",
+  "disk reserve": "reserve disk space for its database",
+  "running time": "save the time by which snapshots age",
+  "snapshot cleanup": "finish interrupted snapshots and deletions",
+  "plan cleanup": "delete the saved values of old partial restores",
+  "comparison cleanup": "delete the files of old comparisons",
+  watchdog: "notify you if its alerts stop",
 };

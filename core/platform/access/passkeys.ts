@@ -11,7 +11,6 @@ import {
 import type { Tx } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
-import { createChallenges } from "./challenges.ts";
 import type { PasskeySupport, PasskeyView } from "./contract.ts";
 import type { AccessStore } from "./store.ts";
 
@@ -171,4 +170,35 @@ function parseTransports(text: string | null): { transports?: string[] } {
 
 function createNotAcceptedError(code: "invalid_input" | "unauthenticated" = "invalid_input"): AppError {
   return new AppError({ code, userMessage: "This passkey was not accepted. Try again." });
+}
+
+const lifeMs = 5 * 60_000;
+/** A limit, because requests for challenges need no sign-in. */
+const challengesMax = 10_000;
+
+/**
+ * The single-use challenges that passkeys sign. They stay in memory, where a flood of requests only displaces the
+ * oldest. After a restart, users repeat the sign-in.
+ */
+function createChallenges(clock: Clock) {
+  const waiting = new Map<string, { userId: string | null; untilMs: number }>();
+
+  return {
+    add(challenge: string, userId: string | null): void {
+      const nowMs = clock.nowMs();
+      for (const [key, entry] of waiting) {
+        if (entry.untilMs > nowMs && waiting.size < challengesMax) break;
+        waiting.delete(key);
+      }
+      waiting.set(challenge, { userId, untilMs: nowMs + lifeMs });
+    },
+
+    /** @returns whether the challenge is known, belongs to this user, is recent and unused. */
+    take(challenge: string, userId: string | null): boolean {
+      const entry = waiting.get(challenge);
+      if (entry === undefined || entry.userId !== userId) return false;
+      waiting.delete(challenge);
+      return entry.untilMs > clock.nowMs();
+    },
+  };
 }

@@ -2,7 +2,7 @@ import type { z } from "zod";
 import type { ActContext, Tx } from "#core/engine/db/index.ts";
 import { assertTimetable, assertUnambiguousZone, describeCron, findNextRunTime } from "#core/kernel/cron.ts";
 import { createConflictError, createNotFoundError, toAppError } from "#core/kernel/errors.ts";
-import { newDrillId } from "#core/kernel/ids.ts";
+import { newDrillId, newDrillScheduleId } from "#core/kernel/ids.ts";
 import type { Cause } from "#core/kernel/operation.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
@@ -24,8 +24,7 @@ import type {
 } from "./contract.ts";
 import { toDrillRow } from "./rows.ts";
 import { type DrillDeps, type DrillProgress, endInterruptedDrills, runDrill, stoppedText } from "./run.ts";
-import { loadDrillSchedule, toScheduleRecord } from "./schedule-record.ts";
-import { type DrillRecord, formatDrillSlotName, type ScheduleRecord } from "./store.ts";
+import { type DrillRecord, type DrillStore, formatDrillSlotName, type ScheduleRecord } from "./store.ts";
 
 export type DrillService = ReturnType<typeof createDrillService>;
 type Slot = Extract<Cause, { kind: "slot" }>;
@@ -190,4 +189,34 @@ export function createDrillService(deps: DrillDeps) {
     /** Ends the running drill and waits until its files are removed. */
     stop: () => jobs.stop(),
   };
+}
+
+/** Builds the datacenter's new or changed schedule. It first runs at the next scheduled time after now. */
+async function toScheduleRecord(
+  store: DrillStore,
+  input: Pick<ScheduleRecord, "clusterId" | "datacenter" | "cron" | "timeZone" | "enabled">,
+  { byName, nowMs, tx }: { byName: string; nowMs: number; tx: Tx },
+): Promise<{ before: ScheduleRecord | null; after: ScheduleRecord }> {
+  const before = await store.findScheduleByDatacenter(input.clusterId, input.datacenter, tx);
+  const now = new Date(nowMs);
+  const after: ScheduleRecord = {
+    id: before?.id ?? newDrillScheduleId(),
+    clusterId: input.clusterId,
+    datacenter: input.datacenter,
+    cron: input.cron,
+    timeZone: input.timeZone,
+    enabled: input.enabled,
+    byName,
+    createdAt: before?.createdAt ?? now,
+    updatedAt: now,
+    lastSlotAt: null,
+    lastSeenAt: null,
+  };
+  return { before, after };
+}
+
+async function loadDrillSchedule(store: DrillStore, id: string): Promise<ScheduleRecord> {
+  const schedule = await store.findSchedule(id);
+  if (schedule === null) throw createNotFoundError("drill schedule");
+  return schedule;
 }

@@ -6,6 +6,8 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { createNotFoundError, toAppError } from "#core/kernel/errors.ts";
 import { newPreflightId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import { pluralize } from "#core/kernel/words.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
@@ -18,7 +20,16 @@ import {
 } from "#core/platform/jobs/index.ts";
 import { redactHiddenOrigin, redactHiddenSourceWarnings, storedLabelOf } from "#core/restore/origin/index.ts";
 import { isCopy } from "#core/restore/origin/names.ts";
-import { type Preflight, preflightLine, type startPreflightInput, type TokenCheck } from "./contract.ts";
+import {
+  type Impact,
+  impact as impactSchema,
+  type Preflight,
+  type PreflightLine,
+  preflightLine,
+  preflightValidMs,
+  type startPreflightInput,
+  type TokenCheck,
+} from "./contract.ts";
 import { describeCopyWarning, foldForCopy } from "./copy/lines.ts";
 import { type CopyRole, resolveCopyRole } from "./copy/role.ts";
 import type { PreflightFindings } from "./preflight/deps.ts";
@@ -27,7 +38,6 @@ import { findOriginInChecks } from "./preflight/origin-line.ts";
 import type { createPreflightChecks } from "./preflight/preflight.ts";
 import { createTargetFacts } from "./preflight/target-facts.ts";
 import { createPreflightBinding } from "./preflight-binding.ts";
-import { computePreflightExpiry, formatPreflightSummary, parsePreflightImpact } from "./preflight-row.ts";
 import type { PreflightRecord, RestoreStore } from "./store.ts";
 import { createRestoreSubject } from "./system-subject.ts";
 
@@ -235,4 +245,20 @@ export function createPreflights(deps: PreflightsDeps) {
 
     stop: () => jobs.stop(),
   };
+}
+
+const storedImpact = defineStoredJson("the impact of a restore", impactSchema);
+
+function parsePreflightImpact(row: PreflightRecord): Impact | null {
+  return row.impactJson === null ? null : storedImpact.read(row.impactJson);
+}
+
+function computePreflightExpiry(finishedAt: Date): string {
+  return new Date(finishedAt.getTime() + preflightValidMs).toISOString();
+}
+
+function formatPreflightSummary(lines: readonly PreflightLine[]): string {
+  const countByResult = (result: PreflightLine["result"]) =>
+    lines.filter((line) => line.result === result).length;
+  return `${countByResult("pass")} passed, ${pluralize(countByResult("warning"), "warning")}, ${pluralize(countByResult("block"), "blocker")}`;
 }

@@ -1,4 +1,5 @@
 import type { z } from "zod";
+import { getIndexFacts } from "#core/engine/archive/changes/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import {
   createConflictError,
@@ -27,9 +28,9 @@ import { resumeInterruptedRestores } from "./interrupted.ts";
 import { createRestoreJobs } from "./jobs.ts";
 import { createNewRows, type NewRowDeps, toRestoreSecrets } from "./new-row.ts";
 import { isOtherConsul } from "./other-consul.ts";
+import type { PreflightDeps } from "./preflight/deps.ts";
 import { createPreparations } from "./preparations.ts";
 import { createRepairs } from "./repairs/service.ts";
-import { hasRestoredVault } from "./restored-vault.ts";
 import { toDetail, toRow } from "./rows.ts";
 import type { RunDeps } from "./run/deps.ts";
 import type { RestoreRecord } from "./store.ts";
@@ -191,4 +192,18 @@ export function createRestoreService(deps: RestoreServiceDeps) {
       await repairs.stop();
     },
   };
+}
+
+/**
+ * Whether a rollback has restored Vault's storage. It has no preflight, and that of the restore that it undoes was about
+ * other data. null: this is no rollback that may have replaced data, or the snapshot's index doesn't tell.
+ */
+async function hasRestoredVault(
+  { contents }: Pick<PreflightDeps, "contents">,
+  { returnOf, state, snapshotId }: RestoreRecord,
+): Promise<boolean | null> {
+  if (returnOf === null || (state !== "succeeded" && state !== "unknown")) return null;
+  // The restore's page must still open if the snapshot is deleted, or its disk fails.
+  const index = await contents.openWhole(snapshotId, null).catch(() => null);
+  return index === null ? null : (getIndexFacts(index).hasVault ?? null);
 }

@@ -1,5 +1,5 @@
 "use client";
-import { useInfiniteQuery } from "@tanstack/react-query";
+import { useInfiniteQuery, useQueries } from "@tanstack/react-query";
 import { lazy, type ReactNode, useEffect, useRef, useState } from "react";
 import { PatternField } from "#app/_ui/controls/pattern-field.tsx";
 import { LazyContent, LazyControl } from "#app/_ui/layout/lazy.tsx";
@@ -11,14 +11,13 @@ import { parsePrefixPattern } from "#app/(console)/recoveries/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { KeyEntry } from "#core/inspect/contents/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import { keySearchQuery } from "../queries.ts";
+import { keyChildrenQuery, keySearchQuery, keysPerPage } from "../queries.ts";
 import { IndexingNote } from "./indexing-note.tsx";
 import { listAncestorIds, listFoldersToOpen } from "./key-path.ts";
 import { KeyTree } from "./key-tree.tsx";
 import css from "./keys.module.css";
-import { toFolderRowId, toKeyRowId } from "./tree-rows.ts";
+import { type PageState, type TreeRow, toFolderRowId, toKeyRowId, toTreeRows } from "./tree-rows.ts";
 import type { ContentsUrl } from "./use-contents-url.ts";
-import { useTree } from "./use-tree.ts";
 
 // Loaded on demand.
 const KeySearch = lazy(() => import("./key-search.tsx").then((module) => ({ default: module.KeySearch })));
@@ -151,4 +150,57 @@ function TreeArea({ tree, children }: AreaProps) {
     );
   }
   return children;
+}
+
+type Cursor = string | null;
+const firstPage: readonly Cursor[] = [null];
+
+/** The tree of keys: which folders are open, and as many pages of each as were scrolled into view. */
+function useTree(id: string, openAtFirst: readonly string[]) {
+  const [open, setOpen] = useState<ReadonlySet<string>>(() => new Set(openAtFirst));
+  const [cursors, setCursors] = useState<ReadonlyMap<string, readonly Cursor[]>>(new Map());
+
+  const wanted = ["", ...open].flatMap((prefix) =>
+    (cursors.get(prefix) ?? firstPage).map((cursor) => ({ prefix, cursor })),
+  );
+  const answers = useQueries({
+    queries: wanted.map(({ prefix, cursor }) =>
+      keyChildrenQuery({ id, prefix, limit: keysPerPage, ...(cursor === null ? {} : { cursor }) }),
+    ),
+  });
+  const pages = new Map<string, PageState[]>();
+  for (const [at, { prefix }] of wanted.entries()) {
+    const answer = answers[at];
+    if (answer === undefined) continue;
+    const { data, error, refetch } = answer;
+    const folderPages = pages.get(prefix) ?? [];
+    folderPages.push({ data, error, retry: () => void refetch() });
+    pages.set(prefix, folderPages);
+  }
+  const rows: TreeRow[] = toTreeRows((prefix) => pages.get(prefix) ?? [], open);
+
+  const top = pages.get("")?.[0];
+  return {
+    rows,
+    /** For the whole snapshot. Undefined while loading. */
+    totals: top?.data?.totals,
+    error: top?.error ?? null,
+    retry: top?.retry,
+    isOpen: (prefix: string) => open.has(prefix),
+    setOpen: (prefix: string, isOpen: boolean) =>
+      setOpen((before) => {
+        const after = new Set(before);
+        if (isOpen) after.add(prefix);
+        else after.delete(prefix);
+        return after;
+      }),
+    openAll: (prefixes: readonly string[]) => setOpen((before) => new Set([...before, ...prefixes])),
+    loadMore: (prefix: string, cursor: string) =>
+      setCursors((before) => {
+        const folderCursors = before.get(prefix) ?? firstPage;
+        return folderCursors.includes(cursor)
+          ? before
+          : new Map(before).set(prefix, [...folderCursors, cursor]);
+      }),
+  };
 }

@@ -1,17 +1,23 @@
 "use client";
 
 import { Button } from "@mantine/core";
-import { IconRefresh } from "@tabler/icons-react";
+import { IconFileCertificate, IconRefresh } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
+import { lazy } from "react";
 import { useAction } from "#app/_client/use-action.ts";
+import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
+import { useTimes } from "#app/_ui/text/time.tsx";
+import { resolveReportPeriod } from "#core/monitoring/evidence/names.ts";
+import { toReportDayRange } from "../_lib/filtered-days.ts";
+import { parseTime } from "../_lib/time-range.ts";
 import { verifyChain } from "../actions.ts";
-import { chainQuery } from "../queries.ts";
+import { auditFacetsQuery, chainQuery } from "../queries.ts";
 import css from "./audit-head.module.css";
 import { BrokenNote, ChainBadge, ChainFacts } from "./chain-badge.tsx";
-import { EvidenceButton } from "./evidence-button.tsx";
 import { ExportMenu } from "./export-menu.tsx";
 import type { AuditUrl } from "./use-audit-url.ts";
 
@@ -67,4 +73,27 @@ export function AuditHead({ url }: { url: AuditUrl }) {
 
 function useVerify() {
   return useAction(() => verifyChain({}));
+}
+
+const EvidenceDialog = lazy(() =>
+  import("./evidence-dialog.tsx").then((module) => ({ default: module.EvidenceDialog })),
+);
+
+/** Asks for a period and saves the evidence report as a file. */
+function EvidenceButton({ url }: { url: AuditUrl }) {
+  const dialog = useDialog<null>();
+  const installedAt = useQuery(auditFacetsQuery).data?.beginsAt ?? null;
+  const days = toReportDayRange(parseTime(url.filters.time, url.nowMs), installedAt, useTimes());
+  return (
+    <>
+      <Button leftSection={<IconFileCertificate size={16} aria-hidden />} onClick={() => dialog.open(null)}>
+        Evidence report…
+      </Button>
+      <DialogSlot dialog={dialog}>
+        {(common) => (
+          <EvidenceDialog period={resolveReportPeriod(days, installedAt, url.nowMs)} {...common} />
+        )}
+      </DialogSlot>
+    </>
+  );
 }

@@ -1,17 +1,17 @@
 "use client";
 
 import { Button } from "@mantine/core";
-import { useRef } from "react";
+import { type RefObject, useEffect, useRef } from "react";
+import { isTyping } from "#app/_client/is-typing.ts";
 import { pageFill } from "#app/_ui/layout/page-fill.ts";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { Empty } from "#app/_ui/status/empty.tsx";
+import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { AuditPage, AuditRow } from "#core/platform/audit/contract.ts";
 import css from "./entries.module.css";
 import { EntriesTable } from "./entries-table.tsx";
-import { EntriesWaiting } from "./entries-waiting.tsx";
 import { Pager } from "./pager.tsx";
 import type { AuditUrl } from "./use-audit-url.ts";
-import { useEntryKeys } from "./use-entry-keys.ts";
 
 type Props = {
   page: AuditPage | undefined;
@@ -65,4 +65,46 @@ function NoRows({ url, onClear }: { url: AuditUrl; onClear: () => void }) {
       </Empty>
     </Panel>
   );
+}
+
+/** Placeholder rows of the final height. */
+function EntriesWaiting() {
+  return (
+    <Panel className={pageFill} aria-busy="true">
+      <span className="sr-only" role="status">
+        Loading entries
+      </span>
+      <SkeletonList rows={16} height={28} />
+    </Panel>
+  );
+}
+
+/** `j` and `k` move the focus between rows, and Enter opens one. Rows have `data-row-id`. */
+function useEntryKeys(area: RefObject<HTMLElement | null>, onOpen: (entry: number) => void): void {
+  useEffect(() => {
+    function onKey(event: KeyboardEvent) {
+      if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || isTyping(event)) return;
+      const active = document.activeElement;
+      const current = active?.closest<HTMLElement>("[data-row-id]") ?? null;
+      if (event.key === "j" || event.key === "k") {
+        event.preventDefault();
+        move(area.current, current, event.key === "j" ? 1 : -1);
+      }
+      // A link in the row has its own Enter.
+      if (event.key === "Enter" && current !== null && active === current) {
+        event.preventDefault();
+        onOpen(Number(current.dataset.rowId));
+      }
+    }
+    window.addEventListener("keydown", onKey);
+    return () => window.removeEventListener("keydown", onKey);
+  }, [area, onOpen]);
+}
+
+function move(area: HTMLElement | null, from: HTMLElement | null, step: 1 | -1): void {
+  const rowElements = [...(area?.querySelectorAll<HTMLElement>("[data-row-id]") ?? [])];
+  const at = from === null ? -1 : rowElements.indexOf(from);
+  const next = rowElements[at === -1 ? (step === 1 ? 0 : rowElements.length - 1) : at + step];
+  next?.focus();
+  next?.scrollIntoView({ block: "nearest" });
 }

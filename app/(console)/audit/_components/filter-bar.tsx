@@ -4,6 +4,7 @@ import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { type ChipOption, FilterChip, ToggleChip } from "#app/_ui/controls/chip.tsx";
 import bar from "#app/_ui/controls/filter-bar.module.css";
+import { RangeChip } from "#app/_ui/controls/range-chip.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { states } from "#app/_ui/status/states.ts";
 import { formatActor } from "#app/_ui/text/actor-name.ts";
@@ -12,11 +13,11 @@ import { compareNames } from "#core/kernel/compare-names.ts";
 import type { AuditPage } from "#core/platform/audit/contract.ts";
 import { restoreActions, secretActions } from "#core/platform/audit/names.ts";
 import { filterOutcomes, noFilters } from "../_lib/filters.ts";
+import { parseTime, timePresets } from "../_lib/time-range.ts";
 import { auditFacetsQuery } from "../queries.ts";
 import css from "./filters.module.css";
 import { MoreFilters } from "./more-filters.tsx";
 import { SearchField } from "./search-field.tsx";
-import { TimeChip } from "./time-chip.tsx";
 import type { AuditUrl } from "./use-audit-url.ts";
 
 const outcomeOptions = filterOutcomes.map((outcome) => ({
@@ -105,3 +106,24 @@ function useOptions(page: AuditPage | undefined): Record<"clusters" | "actors" |
 
 const toOption = (value: string): ChipOption => ({ value, label: formatActor(value) });
 const sortUniqueNames = (names: readonly string[]): string[] => [...new Set(names)].sort(compareNames);
+
+type Props = { value: string | null; nowMs: number; onChange: (value: string | null) => void };
+
+const presets = timePresets.map(({ value, label }) => ({
+  value,
+  label: label.charAt(0).toUpperCase() + label.slice(1),
+}));
+
+/** A period until now, or between two times. */
+function TimeChip({ value, nowMs, onChange }: Props) {
+  return (
+    <RangeChip
+      label="Time"
+      title="Time range"
+      value={value}
+      range={parseTime(value, nowMs)}
+      presets={presets}
+      onChange={onChange}
+    />
+  );
+}

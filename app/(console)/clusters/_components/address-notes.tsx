@@ -1,15 +1,20 @@
 "use client";
+import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
+import { lazy } from "react";
 import { alertsQuery } from "#app/_client/alert-queries.ts";
 import { clustersQuery, datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { sayFailed } from "#app/_ui/status/say-failed.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
+import type { AddressSide, ClusterView } from "#core/platform/clusters/contract.ts";
 import { dismissMove } from "../actions.ts";
 import css from "./address-notes.module.css";
-import { AddressSides } from "./address-sides.tsx";
+import { useWhyAddressesFixed } from "./use-why-addresses-fixed.ts";
 
 /** The alerts about addresses that lead to other servers, which link here. */
 export function AddressNotes() {
@@ -57,5 +62,29 @@ function DismissButton({ dc }: { dc: Datacenter }) {
     >
       Dismiss
     </GuardedButton>
+  );
+}
+
+const ChooseSideDialog = lazy(() =>
+  import("./choose-side-dialog.tsx").then((module) => ({ default: module.ChooseSideDialog })),
+);
+
+/** A button for each group of addresses. They look alike, because Snapkeep can't tell which is right. */
+function AddressSides({ cluster }: { cluster: ClusterView }) {
+  const dialog = useDialog<AddressSide>();
+  const whyFixed = useWhyAddressesFixed(cluster);
+  if (whyFixed !== null) return <p className={css.sides}>{whyFixed}</p>;
+  return (
+    <div className={css.sides}>
+      {cluster.sides?.map((side) => (
+        <Button key={side.addresses.join()} size="xs" onClick={() => dialog.open(side)}>
+          Use only {side.addresses[0]}
+          {side.addresses.length > 1 && ` and ${side.addresses.length - 1} more`}…
+        </Button>
+      ))}
+      <DialogSlot dialog={dialog}>
+        {(common, side) => <ChooseSideDialog cluster={cluster} side={side} {...common} />}
+      </DialogSlot>
+    </div>
   );
 }

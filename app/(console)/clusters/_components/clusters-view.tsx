@@ -2,8 +2,10 @@
 import { Button } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { lazy, Suspense, useState } from "react";
+import { lazy, Suspense, useEffect, useState } from "react";
 import { clustersQuery } from "#app/_client/cluster-queries.ts";
+import { textParam } from "#app/_client/url-params.ts";
+import { useUrlState } from "#app/_client/use-url-state.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
@@ -18,7 +20,6 @@ import { PendingApprovals } from "../../schedules/index.ts";
 import { AddressNotes } from "./address-notes.tsx";
 import type { ClusterAct } from "./cluster-menu.tsx";
 import { ClusterTable } from "./cluster-table.tsx";
-import { useEditLink } from "./use-edit-link.ts";
 import { WatchedFolderNotes } from "./watched-folder-notes.tsx";
 
 // Each has its own boundary, because next/dynamic would otherwise hide the whole page while loading.
@@ -125,4 +126,20 @@ function OpenDialog({ shown: { open, opened }, onClose }: { shown: Shown; onClos
     default:
       return open satisfies never;
   }
+}
+
+const params = { edit: textParam };
+
+/** Opens the form of the cluster in `?edit=`, and removes the parameter, so that reloading doesn't open it again. */
+function useEditLink<Cluster extends { id: string }>(
+  clusters: readonly Cluster[] | undefined,
+  onEdit: (cluster: Cluster) => void,
+): void {
+  const [{ edit }, setUrl] = useUrlState(params);
+  useEffect(() => {
+    const cluster = clusters?.find(({ id }) => id === edit);
+    if (cluster === undefined) return;
+    setUrl({ edit: null });
+    onEdit(cluster);
+  });
 }

@@ -3,12 +3,20 @@ import { useState } from "react";
 import type { ActionResult } from "#app/_client/action-result.ts";
 import { ApiError } from "#app/_client/api.ts";
 import { useAction } from "#app/_client/use-action.ts";
+import { useConflictCheck } from "#app/_client/use-conflict-check.ts";
 import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
 import type { ClusterView, ConnectionReport } from "#core/platform/clusters/contract.ts";
 import { createCluster, updateCluster } from "../actions.ts";
-import { type ClusterDraft, newDraft, toClusterDraft, toInput, toTestInput } from "./cluster-draft.ts";
+import {
+  type ClusterDraft,
+  newDraft,
+  type SecretDraft,
+  toClusterDraft,
+  toInput,
+  toTestInput,
+} from "./cluster-draft.ts";
 import type { FieldErrors } from "./cluster-fields.tsx";
-import { useClusterConflictCheck } from "./use-cluster-conflict-check.ts";
+import { fetchCluster } from "./fetch-cluster.ts";
 import { serializeTestInput, useConnectionTest } from "./use-connection-test.ts";
 
 /** The state of the form, its test and its save, for the dialog and for the first run. */
@@ -69,4 +77,43 @@ function getErrorField(error: unknown): string | null {
 function toFieldErrors(error: unknown): FieldErrors {
   const field = getErrorField(error);
   return field === null || !(error instanceof Error) ? {} : { [field]: error.message };
+}
+
+function classifySecret(secret: SecretDraft): "saved" | "new" | "none" {
+  if (secret.act === "keep") return "saved";
+  return secret.act === "replace" && secret.value !== "" ? "new" : "none";
+}
+
+const toComparableValues = (draft: ClusterDraft) => ({
+  ...draft,
+  addresses: toInput(draft).addresses,
+  watchedFolders: toInput(draft).watchedFolders ?? [],
+  token: classifySecret(draft.token),
+  httpAuth: classifySecret(draft.httpAuth),
+  clientKeyPem: classifySecret(draft.clientKeyPem),
+});
+
+/** Compares addresses and folders line by line, and secrets by whether there is one. */
+function useClusterConflictCheck(
+  opened: ClusterView | null,
+  draft: ClusterDraft,
+  setDraft: (draft: ClusterDraft) => void,
+) {
+  return useConflictCheck(opened, {
+    fetchCurrent: fetchCluster,
+    toFormValues: (cluster) => toComparableValues(toClusterDraft(cluster)),
+    typed: toComparableValues(draft),
+    onMerged(merged, current) {
+      const chooseSecret = (name: "token" | "httpAuth" | "clientKeyPem"): SecretDraft =>
+        merged[name] === classifySecret(draft[name]) ? draft[name] : toClusterDraft(current)[name];
+      setDraft({
+        ...merged,
+        addresses: merged.addresses.join("\n"),
+        watchedFolders: merged.watchedFolders.join("\n"),
+        token: chooseSecret("token"),
+        httpAuth: chooseSecret("httpAuth"),
+        clientKeyPem: chooseSecret("clientKeyPem"),
+      });
+    },
+  });
 }

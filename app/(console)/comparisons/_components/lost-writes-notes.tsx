@@ -1,11 +1,12 @@
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import strip from "#app/_ui/layout/cli-strip.module.css";
 import { Panel } from "#app/_ui/layout/panel.tsx";
+import { getRecordKindLabels } from "#core/engine/archive/names.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import type { DifferenceList } from "#core/restore/differences/contract.ts";
+import type { DifferenceList, ReturnedRecords } from "#core/restore/differences/contract.ts";
 import { describeLeftOutWrites } from "../_lib/left-out-writes.ts";
 import css from "./compare.module.css";
-import { RecordsToCheck } from "./records-to-check.tsx";
 
 function describePreselection({ groups }: DifferenceList): string {
   if (groups.length === 0) return "There are no lost writes that this list can restore.";
@@ -72,5 +73,33 @@ export function LostWritesNotes({ list, onShowAll }: { list: DifferenceList; onS
         </div>
       )}
     </Panel>
+  );
+}
+
+/** It has no commands, because applications need these records if the accident deleted them. */
+function RecordsToCheck({ tokens, others, unnamedCount }: ReturnedRecords) {
+  if (tokens.length + others.length === 0) return null;
+  return (
+    <div className={css.remark}>
+      <p className="med">Check these records, which exist now but aren't in the snapshot</p>
+      <p className="t2">
+        Snapkeep can't tell a revocation from the accident, and applications may need them. Only delete those
+        that you had deleted on purpose. The next list or a new loss can then offer them, so don't restore
+        them there.
+      </p>
+      {tokens.map(({ label, accessorId }) => (
+        <p key={accessorId}>
+          ACL token {label}, AccessorID <code>{accessorId}</code>
+        </p>
+      ))}
+      {[...groupBy(others, ({ kind }) => getRecordKindLabels(kind, "").title)].map(([title, records]) => (
+        <p key={title}>
+          {title}: {records.map(({ label }) => label).join(", ")}
+        </p>
+      ))}
+      {unnamedCount > 0 && (
+        <p className="t2">The list below shows {pluralize(unnamedCount, "more record")}.</p>
+      )}
+    </div>
   );
 }

@@ -1,10 +1,20 @@
 "use client";
 
+import { Button } from "@mantine/core";
+import { IconCamera, IconGitCompare } from "@tabler/icons-react";
 import type { ReactNode } from "react";
+import { Link } from "#app/_ui/controls/link.tsx";
+import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
+import { type Phase, Phases } from "#app/_ui/status/phases.tsx";
+import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
+import { RemoteArchiveNote } from "#app/_ui/status/remote-archive-note.tsx";
+import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
+import { Ago, useTimes } from "#app/_ui/text/time.tsx";
+import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import { type CompareParams, live } from "../_lib/params.ts";
-import { FailedPanel } from "./failed-panel.tsx";
-import { RunningPanel } from "./running-panel.tsx";
+import { describeSnapshot } from "../_lib/side-words.ts";
+import classes from "./compare.module.css";
 import type { ComparisonState } from "./use-comparison.ts";
 
 type NotReadyProps = {
@@ -47,4 +57,79 @@ export function NotReady({ params, state, onAgain, children }: NotReadyProps) {
     );
   }
   return children;
+}
+
+type Props = { comparison: Comparison; isLive: boolean; onAgain: () => void };
+
+function FailedPanel({ comparison, isLive, onAgain }: Props) {
+  const times = useTimes();
+  const broken = [comparison.a, comparison.b].find(
+    ({ state, snapshotId }) => state === "corrupt" && snapshotId !== null,
+  );
+  return (
+    <ErrorPanel
+      title="Could not compare the snapshots"
+      error={new Error(comparison.failureText ?? "Unknown error.")}
+      onRetry={onAgain}
+      actions={
+        broken !== undefined && (
+          <Button size="xs" component={Link} href={`/snapshots/${broken.snapshotId}`}>
+            Open snapshot
+          </Button>
+        )
+      }
+    >
+      {broken === undefined
+        ? `No data was changed. ${isLive ? "Try again with the current state of the cluster, or choose a stored snapshot instead." : "Choose another snapshot above, or try again."}`
+        : `${describeSnapshot(broken, times)} is damaged or missing, so its contents can't be compared. Choose another snapshot above.`}
+    </ErrorPanel>
+  );
+}
+
+/** The current step and its progress. The comparison continues if the user leaves the page. */
+function RunningPanel({ comparison }: { comparison: Comparison }) {
+  return (
+    <Panel>
+      <PanelHeader title="Comparing" sub={<Ago at={comparison.startedAt} units={2} suffix=" so far" />} />
+      <div className={classes.running}>
+        <RemoteArchiveNote snapshotId={comparison.a.snapshotId} />
+        <RemoteArchiveNote snapshotId={comparison.b.snapshotId} />
+        <Phases phases={listPhases(comparison)} />
+        <p className="t3 fs12">Both archives are read in full. You can leave this page.</p>
+        <span className="sr-only" role="status">
+          {comparison.phase === "taking" ? "Taking a snapshot of the live cluster" : "Comparing"}
+        </span>
+      </div>
+    </Panel>
+  );
+}
+
+function listPhases(comparison: Comparison): Phase[] {
+  const taking = comparison.phase === "taking";
+  const phases: Phase[] = [];
+  if (comparison.b.snapshotId === null) {
+    phases.push({
+      key: "taking",
+      what: `Taking a snapshot of ${formatSnapshotDatacenter(comparison.b)}`,
+      state: taking ? "run" : "done",
+      icon: IconCamera,
+      ...(taking ? describeProgress(comparison, "Taking") : {}),
+    });
+  }
+  phases.push({
+    key: "comparing",
+    what: "Comparing records",
+    state: taking ? "wait" : "run",
+    icon: IconGitCompare,
+    ...(taking ? {} : describeProgress(comparison, "Comparing")),
+  });
+  return phases;
+}
+
+function describeProgress(comparison: Comparison, label: string): Pick<Phase, "when" | "more"> {
+  const percent = comparison.progress === null ? null : Math.floor(comparison.progress * 100);
+  return {
+    ...(percent === null ? {} : { when: <span className="tn">{percent}%</span> }),
+    more: <ProgressBar percent={percent} label={label} />,
+  };
 }

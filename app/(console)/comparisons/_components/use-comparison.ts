@@ -1,19 +1,21 @@
 "use client";
 
-import { type UseQueryResult, useQuery, useQueryClient } from "@tanstack/react-query";
-import { useEffect } from "react";
+import { type UseQueryResult, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useEffect, useRef } from "react";
+import { unwrapAsync } from "#app/_client/action-result.ts";
 import { ApiError } from "#app/_client/api.ts";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { pickPanelError } from "#app/_client/staleness.ts";
+import { useFollowed } from "#app/_client/use-followed.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Comparison, StartInput } from "#core/inspect/comparisons/contract.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { chooseLiveDatacenter, getDefaultRestoreTarget } from "../_lib/live-datacenter.ts";
 import { type CompareParams, live } from "../_lib/params.ts";
 import { type Side, toSide } from "../_lib/side-words.ts";
+import { startComparison } from "../actions.ts";
 import { comparisonQuery } from "../queries.ts";
-import { useStart } from "./use-start.ts";
 
 export type SideState = {
   side: Side | null;
@@ -128,5 +130,38 @@ function unreadSide(dc: Pick<Side, "clusterId" | "clusterName" | "datacenter"> |
     byName: "",
     note: "",
     source: "live",
+  };
+}
+
+type ComparisonRequest = { pair: string; input: StartInput };
+
+/**
+ * Starts a comparison once per pair, as soon as there is an input. Every start is logged, and a live side needs a
+ * snapshot.
+ */
+function useStart(pair: string, input: StartInput | null) {
+  const { follow, followedId } = useFollowed();
+  const { mutate, reset, variables, data, error } = useMutation({
+    mutationFn: (startRequest: ComparisonRequest) => unwrapAsync(startComparison(startRequest.input)),
+    onSuccess: (started) => void follow(started),
+  });
+  const begun = useRef<string | null>(null);
+
+  useEffect(() => {
+    if (begun.current === (input === null ? null : pair)) return;
+    begun.current = input === null ? null : pair;
+    if (input === null) reset();
+    else mutate({ pair, input });
+  });
+
+  const isCurrent = input !== null && variables?.pair === pair;
+  return {
+    id: isCurrent ? data?.id : undefined,
+    followedId,
+    error: isCurrent ? error : null,
+    again: () => {
+      begun.current = null;
+      reset();
+    },
   };
 }

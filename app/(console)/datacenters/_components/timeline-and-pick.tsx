@@ -1,5 +1,6 @@
 "use client";
 
+import { IconSearch } from "@tabler/icons-react";
 import { useInfiniteQuery } from "@tanstack/react-query";
 import { lazy, useRef, useState } from "react";
 import { buildTimelineHref, datacenterParams } from "#app/_client/datacenter-url.ts";
@@ -7,13 +8,13 @@ import { useUrlState } from "#app/_client/use-url-state.ts";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { WrittenAt } from "#app/_ui/text/local-times.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
+import input from "#app/_ui/theme/input.module.css";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
 import { isIncident } from "../_lib/incident.ts";
 import { chooseDifferenceFocus } from "../_lib/picked-focus.ts";
 import { chooseShownSnapshotId } from "../_lib/picked-id.ts";
 import { timelineQuery } from "../queries.ts";
-import { FindKey } from "./find-key.tsx";
 import { Picked } from "./picked.tsx";
 import css from "./split.module.css";
 import { Timeline } from "./timeline.tsx";
@@ -121,5 +122,45 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
         </div>
       </div>
     </div>
+  );
+}
+
+type Props = { name: string; size: "xs" | "sm"; takesFocus: boolean; onFind: (name: string) => void };
+
+/** Narrows the timeline to the history of a key. As a plain form, it works before the page's scripts have loaded. */
+function FindKey({ name, size, takesFocus, onFind }: Props) {
+  const [draft, setDraft] = useState({ of: name, text: name });
+  const text = draft.of === name ? draft.text : name;
+  return (
+    <form
+      className={`${input.wrapper} ${css.find}`}
+      data-size={size}
+      data-with-left-section
+      onSubmit={(event) => {
+        event.preventDefault();
+        setDraft({ of: text.trim(), text: text.trim() });
+        onFind(text.trim());
+      }}
+    >
+      <IconSearch size={14} aria-hidden />
+      <input
+        type="search"
+        name="key"
+        className={input.input}
+        aria-label="Find a key or folder"
+        placeholder="Find a key or folder"
+        autoComplete="off"
+        autoCapitalize="none"
+        spellCheck={false}
+        // biome-ignore lint/a11y/noAutofocus: it replaces the field in which the user was typing
+        autoFocus={takesFocus}
+        data-filter-input
+        value={text}
+        onChange={({ currentTarget: { value } }) => {
+          setDraft({ of: name, text: value });
+          if (value === "" && name !== "") onFind("");
+        }}
+      />
+    </form>
   );
 }

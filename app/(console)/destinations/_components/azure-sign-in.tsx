@@ -1,6 +1,7 @@
 import { Switch } from "@mantine/core";
-import { azureRole } from "#core/engine/storage/names.ts";
-import { AzureRights } from "./azure-rights.tsx";
+import { azureRights, azureRole } from "#core/engine/storage/names.ts";
+import { formatAndList } from "#core/kernel/words.ts";
+import { NeededRights } from "./key-policy.tsx";
 
 type Props = { typed: Record<string, string>; onChange: (typed: Record<string, string>) => void };
 
@@ -17,5 +18,28 @@ export function AzureSignIn({ typed, onChange }: Props) {
       />
       {!usesIdentity && <AzureRights typed={typed} />}
     </>
+  );
+}
+
+const yearMs = 365 * 86_400_000;
+
+/** Recommends a SAS for one container, because an account key opens the whole account. */
+function AzureRights({ typed }: { typed: { account?: string; container?: string } }) {
+  const { account = "", container = "" } = typed;
+  const words = azureRights.map(({ word }) => word);
+  const letters = azureRights.map(({ letter }) => letter).join("");
+  const end = new Date(Date.now() + yearMs).toISOString().slice(0, 10);
+  const command = [
+    "az storage container generate-sas",
+    `--account-name ${account || "ACCOUNT"} --name ${container || "CONTAINER"}`,
+    `--permissions ${letters} --https-only --expiry ${end} --output tsv`,
+  ].join(" \\\n  ");
+  return (
+    <NeededRights text={command} copy="Copy command">
+      <p className="t3">
+        Use a SAS for the container with permission to {formatAndList(words)}. An account key gives full
+        access to the whole storage account.
+      </p>
+    </NeededRights>
   );
 }

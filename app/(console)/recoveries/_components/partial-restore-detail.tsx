@@ -8,31 +8,42 @@ import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
+import { type Fact, Facts } from "#app/_ui/layout/facts.tsx";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import { LazyContent, LazyControl } from "#app/_ui/layout/lazy.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
+import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import type { ApprovalRole } from "#app/_ui/restores/approval-rail.tsx";
-import { withDataFrom } from "#app/_ui/restores/foreign-source.ts";
+import { describeForeignSource, withDataFrom } from "#app/_ui/restores/foreign-source.ts";
+import { IdLink, toCorrelationIdFact } from "#app/_ui/restores/id-facts.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
 import { formatRestorePoint } from "#app/_ui/restores/restore-words.ts";
 import { Announcement } from "#app/_ui/status/announcement.tsx";
 import { LoadError } from "#app/_ui/status/load-error.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
-import { useTimes } from "#app/_ui/text/time.tsx";
-import type { PartialRestoreState, PartialRestoreDetail as Row } from "#core/restore/partial/contract.ts";
+import { unknownText } from "#app/_ui/text/format.ts";
+import { Time, useTimes } from "#app/_ui/text/time.tsx";
+import { formatKeyName } from "#app/_ui/values/key-name.tsx";
+import type {
+  PartialRestore,
+  PartialRestoreState,
+  PartialRestoreDetail as Row,
+} from "#core/restore/partial/contract.ts";
 import { LateTryIt } from "../../datacenters/index.ts";
 import {
+  decodeKeyName,
   explainPartialRestore,
   formatPartialRestoreTitle,
+  formatSelectionLabel,
   isMoving,
   toPartialRestoreBadge,
 } from "../_lib/partial-restore-words.ts";
 import { partialRestoreItemsQuery, partialRestoreQuery } from "../queries.ts";
 import { ItemList } from "./items-panel.tsx";
-import { PartialRestoreFacts } from "./partial-restore-facts.tsx";
 import { PartialRestoreRail } from "./partial-restore-rail.tsx";
 import { PartialRestoreVerdict } from "./partial-restore-verdict.tsx";
+import classes from "./partial-restores.module.css";
 
 const PlanApproval = lazy(() =>
   import("./plan-approval.tsx").then((module) => ({ default: module.PlanApproval })),
@@ -161,4 +172,52 @@ function useItemsAfter(id: string, state: PartialRestoreState): void {
     before.current = state;
     void client.invalidateQueries({ queryKey: partialRestoreItemsQuery(id, "").queryKey.slice(0, 2) });
   }, [client, id, state]);
+}
+
+const chipsMax = 12;
+
+/** Includes the ID that the audit log uses. */
+function PartialRestoreFacts({ row }: { row: PartialRestore }) {
+  const facts: Fact[] = [
+    {
+      label: "Snapshot",
+      value: <IdLink href={`/snapshots/${row.snapshotId}`} id={row.snapshotId} />,
+    },
+    { label: "Taken", value: <Time at={row.snapshotTakenAt} /> },
+    {
+      label: "Source datacenter",
+      value: describeForeignSource(row.origin) ?? row.snapshotDatacenter ?? unknownText,
+    },
+    { label: "Target", value: formatDatacenterLabel(row) },
+    { label: "Planned", value: <Time at={row.plannedAt} /> },
+    ...(row.appliedAt === null ? [{ label: "Planned by", value: row.byName }] : []),
+    ...(row.undoneAt === null ? [] : [{ label: "Undone", value: <Time at={row.undoneAt} /> }]),
+    toCorrelationIdFact(row.correlationId),
+  ];
+  return (
+    <Panel>
+      <PanelHeader title="Snapshot and selection" />
+      <Facts className={layout.facts} facts={facts} />
+      <div className={classes.message}>
+        <Selections row={row} />
+      </div>
+    </Panel>
+  );
+}
+
+function Selections({ row }: { row: PartialRestore }) {
+  return (
+    <ul className={classes.chips} aria-label="Selected keys and records">
+      {row.selections.slice(0, chipsMax).map((selection) => (
+        <li key={JSON.stringify(selection)} className={classes.chip}>
+          <bdi className="mono trunc">
+            {formatKeyName(formatSelectionLabel(selection, decodeKeyName), 60)}
+          </bdi>
+        </li>
+      ))}
+      {row.selections.length > chipsMax && (
+        <li className={classes.chip}>{row.selections.length - chipsMax} more</li>
+      )}
+    </ul>
+  );
 }

@@ -1,15 +1,23 @@
 "use client";
 
+import { IconArrowForwardUp, IconCamera } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import { lazy } from "react";
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { buildDifferencesHref } from "#app/_client/restore-url.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
+import { Panel } from "#app/_ui/layout/panel.tsx";
 import { NextSteps } from "#app/_ui/restores/next-steps.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
-import { TakeHost } from "#app/(console)/snapshots/index.ts";
+import { Note } from "#app/_ui/status/note.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
+import { openTake, TakeHost } from "#app/(console)/snapshots/index.ts";
+import type { Datacenter } from "#core/kernel/scope.ts";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { isInEffect } from "../_lib/partial-restore-words.ts";
-import { OutdatedSnapshot } from "./outdated-snapshot.tsx";
-import { Undo } from "./undo.tsx";
+import { latestSnapshotQuery } from "../queries.ts";
 
 /** What to check and do after a partial restore, and its undo. */
 export function ResultRail({ row }: { row: PartialRestore }) {
@@ -50,6 +58,66 @@ function ResultSteps({ row, clusterId }: { row: PartialRestore; clusterId: strin
         <OutdatedSnapshot id={row.id} dc={dc} />
       </NextSteps>
       <TakeHost />
+    </>
+  );
+}
+
+/** Only offers a snapshot. An automatic one would change `latest` under a script, and retention could delete the intact one. */
+function OutdatedSnapshot({ id, dc }: { id: string; dc: Datacenter }) {
+  const outdated = useQuery(latestSnapshotQuery(id)).data?.outdated ?? null;
+  if (outdated === null) return null;
+  return (
+    <li>
+      <div className="med">Back up the restored data</div>
+      <p className="t2">
+        The latest snapshot (<Time at={outdated.takenAt} />){" "}
+        {outdated.hasReplacedValues
+          ? "still has values that this restore replaced."
+          : "lacks keys that this restore brought back."}
+      </p>
+      <div>
+        <GuardedButton
+          permission="snapshot.take"
+          scopes={[dc]}
+          size="xs"
+          leftSection={<IconCamera size={14} aria-hidden />}
+          onClick={() => openTake(dc)}
+        >
+          Take snapshot…
+        </GuardedButton>
+      </div>
+    </li>
+  );
+}
+
+const UndoDialog = lazy(() => import("./undo-dialog.tsx").then((module) => ({ default: module.UndoDialog })));
+
+/** Offers to undo the restore. Explains the reason if that isn't possible. */
+function Undo({ row }: { row: PartialRestore }) {
+  const dialog = useDialog<string>();
+  return (
+    <>
+      {row.canUndo && (
+        <Panel aria-label="Undo" className={layout.confirm}>
+          <GuardedButton
+            permission="restore.run"
+            scopes={[row]}
+            leftSection={<IconArrowForwardUp aria-hidden />}
+            onClick={() => dialog.open(row.id)}
+          >
+            Undo…
+          </GuardedButton>
+          <span className="fs12 t3">
+            You can undo this restore until <Time at={row.valuesKeptUntil} as="day" />.
+          </span>
+        </Panel>
+      )}
+      {!row.canUndo && row.withoutUndoText !== null && (
+        <Note tone="warn" title="This restore can't be undone.">
+          {row.withoutUndoText}
+        </Note>
+      )}
+      <DialogSlot dialog={dialog}>{(common) => <UndoDialog row={row} {...common} />}</DialogSlot>
     </>
   );
 }

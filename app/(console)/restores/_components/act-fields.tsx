@@ -3,6 +3,7 @@
 import { useDebouncedCallback } from "@mantine/hooks";
 import { IconCheck } from "@tabler/icons-react";
 import { lazy, type Ref } from "react";
+import { CollapsedFields } from "#app/_ui/controls/collapsed-fields.tsx";
 import { PlainField, PlainTextarea } from "#app/_ui/controls/plain-field.tsx";
 import { LazyControl } from "#app/_ui/layout/lazy.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
@@ -10,8 +11,8 @@ import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import type { WithoutSafety } from "#core/restore/full/contract.ts";
 import { reasonCharsMax } from "#core/restore/full/names.ts";
 import type { ActDraft } from "../_lib/confirm-draft.ts";
-import { OwnTokens } from "./own-tokens.tsx";
 import classes from "./restores.module.css";
+import type { Tokens } from "./token-fields.tsx";
 
 const SafetySwitch = lazy(() =>
   import("./safety-switch.tsx").then((module) => ({ default: module.SafetySwitch })),
@@ -164,5 +165,20 @@ function TypedName({ name, value, blocked, onChange }: TypedProps) {
         {matches ? <IconCheck className="c-good" role="img" aria-label="Matches" /> : null}
       </PlainField>
     </div>
+  );
+}
+
+const TokenFields = lazy(() =>
+  import("./token-fields.tsx").then((module) => ({ default: module.TokenFields })),
+);
+
+type Props = Tokens & { isNeeded: boolean; onChange: (tokens: Tokens) => void };
+
+function OwnTokens({ isNeeded, ...fields }: Props) {
+  return (
+    <CollapsedFields words="Use different ACL tokens for this restore" heightPx={150} mustOpen={isNeeded}>
+      {/* A check can open the fields while the user types somewhere else. */}
+      <TokenFields {...fields} takesFocus={!isNeeded} />
+    </CollapsedFields>
   );
 }

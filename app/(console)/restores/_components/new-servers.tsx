@@ -1,9 +1,10 @@
 "use client";
 
 import { Button, InputBase } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
+import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { type FormEvent, useEffect, useEffectEvent, useRef, useState } from "react";
-import { clustersQuery } from "#app/_client/cluster-queries.ts";
+import { unwrapAsync } from "#app/_client/action-result.ts";
+import { clustersQuery, datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { SecretInput } from "#app/_ui/controls/secret-input.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
@@ -11,12 +12,19 @@ import layout from "#app/_ui/restores/restore-page.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatSentence } from "#app/_ui/text/format.ts";
-import { toClusterDraft, toInput, useWhyAddressesFixed } from "#app/(console)/clusters/index.ts";
-import type { ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
+import {
+  fetchCluster,
+  testConnection,
+  toClusterDraft,
+  toInput,
+  updateCluster,
+  useWhyAddressesFixed,
+} from "#app/(console)/clusters/index.ts";
+import type { ClusterInput, ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { toMove } from "../_lib/move.ts";
+import { findMoveObstacle, type MoveObstacle } from "../_lib/move-obstacle.ts";
 import classes from "./restores.module.css";
 import { type ServerTls, ServerTlsFields } from "./server-tls.tsx";
-import { useMoveCluster } from "./use-move-cluster.ts";
 
 type Props = {
   health: DatacenterHealth;
@@ -130,4 +138,32 @@ function Fields({
       </div>
     </form>
   );
+}
+
+const approval: MoveObstacle = {
+  title: "Someone else must approve the new addresses",
+  detail: "Check the servers again once they are approved.",
+};
+
+/** Saves new addresses, but only if they work: saving also replaces the cluster's token. Its data is the obstacle, if any. */
+function useMoveCluster(cluster: ClusterView, datacenter: string, onMoved: () => void) {
+  const client = useQueryClient();
+  return useMutation({
+    // The input contains a token.
+    gcTime: 0,
+    async mutationFn(changes: Partial<ClusterInput>): Promise<MoveObstacle | null> {
+      const input = { ...toInput(toClusterDraft(await fetchCluster(cluster))), ...changes, id: cluster.id };
+      const { checks, datacenters } = await unwrapAsync(testConnection(input));
+      const blocker = checks.find(({ result }) => result === "block");
+      if (blocker !== undefined) return blocker;
+      const saved = await client.fetchQuery({ ...datacentersQuery, networkMode: "always" });
+      const obstacle = findMoveObstacle({ clusterId: input.id, datacenter }, datacenters, saved.datacenters);
+      if (obstacle !== null) return obstacle;
+      return (await unwrapAsync(updateCluster(input))).waiting ? approval : null;
+    },
+    onSuccess(obstacle) {
+      if (obstacle === null) onMoved();
+      return client.invalidateQueries();
+    },
+  });
 }

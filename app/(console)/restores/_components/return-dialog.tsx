@@ -1,6 +1,7 @@
 "use client";
 
 import { Button } from "@mantine/core";
+import { useTimeout } from "@mantine/hooks";
 import { useRouter } from "next/navigation";
 import { useState } from "react";
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
@@ -12,7 +13,7 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { formatSentence } from "#app/_ui/text/format.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { formatAndList, pluralize } from "#core/kernel/words.ts";
-import type { RestoreDetail } from "#core/restore/full/contract.ts";
+import type { Preflight, RestoreDetail } from "#core/restore/full/contract.ts";
 import { newRestoreHref } from "#core/restore/full/names.ts";
 import {
   type ActDraft,
@@ -25,7 +26,7 @@ import { returnToSafety } from "../actions.ts";
 import { ActFields, SafetyField } from "./act-fields.tsx";
 import { ImpactPanel } from "./impact-panel.tsx";
 import { RejectedTokenNote } from "./rejected-token-note.tsx";
-import { type RollbackCheck, useRollbackCheck } from "./use-rollback-check.ts";
+import { useReview } from "./use-review.ts";
 import { useTokenCluster } from "./use-token-cluster.ts";
 
 type Props = {
@@ -182,4 +183,39 @@ function Impact({ preflight, problem, name }: RollbackCheck & { name: string }) 
       />
     </>
   );
+}
+
+type RollbackCheck = {
+  preflight: Preflight | undefined;
+  /** Why the impact is unknown. null: it is known, or still being checked. */
+  problem: string | null;
+  isRunning: boolean;
+  /** The preflight has been running for longer than a rollback should wait. */
+  isOverdue: boolean;
+  run: (token: string) => void;
+};
+
+const waitMs = 30_000;
+
+/** Runs a preflight of the safety snapshot. */
+function useRollbackCheck(snapshotId: string): RollbackCheck {
+  const [preflightId, setPreflightId] = useState<string | null>(null);
+  const [isOverdue, setOverdue] = useState(false);
+  const timer = useTimeout(() => setOverdue(true), waitMs, { autoInvoke: true });
+  const review = useReview({ snapshotId, preflightId, onPreflight: (_, id) => setPreflightId(id) });
+  // The result of the previous run may be for another token.
+  const preflight = review.starting || review.startError !== null ? undefined : review.preflight;
+  const hasEnded = preflight !== undefined && preflight.state !== "running";
+  const failure =
+    hasEnded && preflight.impact === null
+      ? (preflight.failureText ?? preflight.lines.find(({ name }) => name === "impact")?.detail ?? "")
+      : (review.error ?? review.startError)?.message;
+  const problem = failure ?? (review.can.allowed ? null : "");
+  function run(token: string): void {
+    setOverdue(false);
+    timer.clear();
+    timer.start();
+    review.run(undefined, token);
+  }
+  return { preflight, problem, isRunning: problem === null && !hasEnded, isOverdue, run };
 }

@@ -1,5 +1,7 @@
 "use client";
 
+import { Button } from "@mantine/core";
+import { IconFlask2 } from "@tabler/icons-react";
 import { useRouter } from "next/navigation";
 import { lazy, Suspense, useEffect, useRef, useState } from "react";
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
@@ -11,20 +13,20 @@ import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
 import { restoreStages } from "#app/_ui/restores/restore-words.ts";
-import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
+import { ErrorNote, ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { Stepper } from "#app/_ui/status/stepper.tsx";
-import { useProof } from "#app/(console)/drills/index.ts";
+import { DrillProgress, type Proof, useProof } from "#app/(console)/drills/index.ts";
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { findRestoreObstacle } from "#core/platform/clusters/names.ts";
 import { emptyDraft } from "../_lib/confirm-draft.ts";
 import { hasBlocker, isTargetEmpty } from "../_lib/preflight-words.ts";
 import { ConfirmRail } from "./confirm-rail.tsx";
-import { DrillOffer } from "./drill-offer.tsx";
 import { FromTo } from "./from-to.tsx";
 import { ImpactPanel } from "./impact-panel.tsx";
 import { Obstacles } from "./obstacles.tsx";
 import { PreflightPanel } from "./preflight-panel.tsx";
+import classes from "./restores.module.css";
 import { type ReviewParams, type ReviewState, useReview } from "./use-review.ts";
 import { WhichSnapshot } from "./which-snapshot.tsx";
 
@@ -175,6 +177,33 @@ function Body({ review, facts, name }: BodyProps) {
         </DialogSlot>
       </div>
       <ConfirmRail review={review} facts={facts} reasonRef={reason} draft={draft} onChange={setDraft} />
+    </div>
+  );
+}
+
+/** The end of a preflight whose snapshot was never restored or drilled. */
+function DrillOffer({ proof }: { proof: Proof }) {
+  if (proof.running === null && !proof.isOffered) return null;
+  return (
+    <div className={classes.drill}>
+      {proof.running === null ? (
+        <div className="row between">
+          <p className="fs12 t2">This snapshot hasn't been tested in a restore drill.</p>
+          <Button
+            size="xs"
+            variant="ghost"
+            flex="none"
+            leftSection={<IconFlask2 size={14} aria-hidden />}
+            loading={proof.isStarting}
+            onClick={proof.start}
+          >
+            Run drill
+          </Button>
+        </div>
+      ) : (
+        <DrillProgress row={proof.running} />
+      )}
+      {proof.error !== null && <ErrorNote title="Could not start the drill." error={proof.error} />}
     </div>
   );
 }

@@ -1,7 +1,13 @@
 "use client";
 
 import { Button } from "@mantine/core";
+import { IconGitCompare } from "@tabler/icons-react";
+import { lazy } from "react";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
+import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { ResultPanel } from "#app/_ui/restores/result-panel.tsx";
 import { Announcement } from "#app/_ui/status/announcement.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
@@ -9,7 +15,7 @@ import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { relabelOutcomeDatacenter } from "../_lib/stored-text.ts";
 import { useOutageAlert } from "../_lib/use-outage-alert.ts";
 import { describeRestoreResult } from "../_lib/verdict-words.ts";
-import { CheckAgain } from "./check-again.tsx";
+import { checkAgain } from "../actions.ts";
 import { NextAction } from "./next-action.tsx";
 import { Rollback } from "./rollback.tsx";
 
@@ -59,6 +65,46 @@ function Actions({ row }: { row: RestoreDetail }) {
       <CheckAgain row={row} />
       <NextAction row={row} />
       <Rollback row={row} />
+    </>
+  );
+}
+
+const TokenActionDialog = lazy(() =>
+  import("./token-action-dialog.tsx").then((module) => ({ default: module.TokenActionDialog })),
+);
+
+/** Checks an unknown outcome again. The datacenter only has to respond once. */
+function CheckAgain({ row, isSuggested = true }: { row: RestoreDetail; isSuggested?: boolean }) {
+  const dialog = useDialog<string>();
+  if (!row.canCheckAgain) return null;
+  return (
+    <>
+      <GuardedButton
+        permission="restore.run"
+        scopes={[row]}
+        {...(isSuggested && { variant: "primary" })}
+        leftSection={<IconGitCompare aria-hidden />}
+        onClick={() => dialog.open(row.id)}
+      >
+        Compare again…
+      </GuardedButton>
+      <DialogSlot dialog={dialog}>
+        {(common, id) => (
+          <TokenActionDialog
+            id={id}
+            act={checkAgain}
+            savesFor={row.clusterId}
+            title={`Compare current data in ${formatDatacenterLabel(row)}`}
+            verb="Compare"
+            failed="Could not compare the data."
+            {...common}
+          >
+            Snapkeep takes a new snapshot of {formatDatacenterLabel(row)} and compares it with the restored
+            snapshot
+            {row.safetySnapshot === null ? "" : " and the safety snapshot"}. This doesn't change any data.
+          </TokenActionDialog>
+        )}
+      </DialogSlot>
     </>
   );
 }

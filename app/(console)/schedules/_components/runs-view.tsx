@@ -5,12 +5,22 @@ import { useUrlState } from "#app/_client/use-url-state.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
+import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { createStateColumn, datacenterColumn } from "#app/_ui/lists/job-columns.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { NothingYet } from "#app/_ui/lists/nothing-yet.tsx";
+import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
+import type { Column } from "#app/_ui/table/column.ts";
+import { formatBytes } from "#app/_ui/text/format.ts";
+import { Ago, Time } from "#app/_ui/text/time.tsx";
+import type { RetentionList } from "#core/backup/retention/contract.ts";
+import type { ScheduleRun, ScheduleRunPage } from "#core/backup/schedules/contract.ts";
+import { toScopeKey } from "#core/kernel/scope.ts";
+import { pluralize } from "#core/kernel/words.ts";
+import { runState } from "../_lib/run-words.ts";
 import { runsParams, toRunsInput } from "../_lib/runs-params.ts";
-import { scheduleRunsQuery } from "../queries.ts";
-import { LastRetentionPanel } from "./last-retention-panel.tsx";
-import { RunsPanel } from "./runs-panel.tsx";
+import { retentionsQuery, scheduleRunsQuery } from "../queries.ts";
+import css from "./retention.module.css";
 
 export function RunsView() {
   const [params, setParams] = useUrlState(runsParams);
@@ -55,6 +65,87 @@ export function RunsView() {
         }
       </ListFrame>
       <LastRetentionPanel />
+    </>
+  );
+}
+
+type Props = { page: ScheduleRunPage; cursor: string | null; onCursor: (cursor: string | null) => void };
+
+/** All scheduled runs, with or without a snapshot. */
+function RunsPanel(props: Props) {
+  return <PagedTable label="Run history" {...props} columns={columns} />;
+}
+
+/** Details of a run besides its state. */
+function describeRunDetails({ attempts, times, text }: ScheduleRun): string {
+  const tried = attempts === 0 ? "" : `${pluralize(attempts + 1, "attempt")}.`;
+  const missed = times === 1 ? "" : `${times} times in a row.`;
+  return [tried, missed, text ?? ""].filter((part) => part !== "").join(" ");
+}
+
+const columns: readonly Column<ScheduleRun>[] = [
+  createStateColumn(({ state }) => runState(state)),
+  {
+    head: "Due",
+    sorted: "descending",
+    className: "tn",
+    phone: "side",
+    cell: ({ dueAt }) => (
+      <>
+        <Time at={dueAt} as="short" /> <Ago at={dueAt} className="t3" />
+      </>
+    ),
+  },
+  datacenterColumn,
+  {
+    head: "Snapshot",
+    className: "mono",
+    cell: ({ snapshotId }) =>
+      snapshotId && (
+        <Link href={`/snapshots/${snapshotId}`} prefetch={false} data-opens>
+          {snapshotId}
+        </Link>
+      ),
+  },
+  { head: "Details", className: "t2", wraps: true, phone: "line", cell: describeRunDetails },
+];
+
+type Run = NonNullable<RetentionList["places"][number]["lastRun"]>;
+
+/** The last retention run of each datacenter: what it deleted and kept, and why. */
+function LastRetentionPanel() {
+  const { data } = useQuery(retentionsQuery);
+  const datacenters =
+    data?.places.filter(({ retentionId, lastRun }) => retentionId !== null || lastRun !== null) ?? [];
+  if (datacenters.length === 0) return null;
+  return (
+    <Panel>
+      <PanelHeader title="Last retention run" />
+      <ul className={`lines ${css.runs}`} aria-label="Deleted by retention">
+        {datacenters.map(({ clusterId, clusterName, datacenter, lastRun }) => (
+          <li key={toScopeKey({ clusterId, datacenter })}>
+            <b className="med">{formatDatacenterLabel({ clusterId, clusterName, datacenter })}</b>
+            {lastRun === null ? <span className="t3">no runs yet</span> : <Last run={lastRun} />}
+          </li>
+        ))}
+      </ul>
+    </Panel>
+  );
+}
+
+function Last({ run: { at, deleted, freedBytes, kept, text } }: { run: Run }) {
+  return (
+    <>
+      <span className="tn">
+        <Time at={at} as="short" />
+      </span>
+      <span>
+        {deleted === 0
+          ? "Nothing was deleted."
+          : `Deleted ${pluralize(deleted, "snapshot")} (${formatBytes(freedBytes)}).`}
+      </span>
+      <span className="t3">Kept {pluralize(kept, "snapshot")}.</span>
+      {text !== null && <span className="t2">{text}</span>}
     </>
   );
 }

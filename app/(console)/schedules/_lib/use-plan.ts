@@ -1,11 +1,19 @@
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
+import { unwrapAsync } from "#app/_client/action-result.ts";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
+import { schedulesQuery } from "#app/_client/schedule-queries.ts";
 import type { SettingsPart } from "#app/_client/settings-url.ts";
+import { followSchedule } from "#app/(console)/clusters/index.ts";
+import { drillAbilityQuery, drillSchedulesQuery } from "#app/(console)/drills/index.ts";
+import { takeSnapshot } from "#app/(console)/snapshots/index.ts";
+import { usualRules } from "#core/backup/retention/names.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
-import { applyPlan } from "./apply-plan.ts";
-import { usePlanOffers } from "./use-plan-offers.ts";
+import { keepsQuery, retentionsQuery } from "../queries.ts";
+import { buildPlanOffers, findChosenRpoMinutes } from "./plan-offers.ts";
+import { saveSettings } from "./save-settings.ts";
+import { usualPlan } from "./usual-timetables.ts";
 
 export type Plan = ReturnType<typeof usePlan>;
 
@@ -25,4 +33,49 @@ export function usePlan(cluster: ClusterView, onApplied: (first: Datacenter | un
   const choose = (part: SettingsPart, isOn: boolean) => setSwitched({ ...switched, [part]: isOn });
   const isReady = offers !== null && !health.isPending;
   return { cluster, datacenters, offers, error, isReady, isChosen, choose, finish };
+}
+
+/** Saves the chosen parts, and starts the first snapshot of each datacenter. It can be repeated after an error. */
+async function applyPlan(
+  cluster: ClusterView,
+  datacenters: readonly string[],
+  isChosen: (part: SettingsPart) => boolean,
+): Promise<void> {
+  const clusterId = cluster.id;
+  if (isChosen("schedule") && !cluster.objectiveFollows && findChosenRpoMinutes(cluster) === null)
+    await unwrapAsync(followSchedule(cluster));
+  const parts = {
+    ...(isChosen("schedule") && { schedule: usualPlan.schedule }),
+    ...(isChosen("retention") && { retention: usualPlan.retention }),
+    ...(isChosen("drill") && { drill: usualPlan.drill }),
+  };
+  await saveSettings({ clusterId, datacenter: null }, parts, datacenters);
+  for (const datacenter of datacenters) await unwrapAsync(takeSnapshot({ clusterId, datacenter }));
+}
+
+/** The minimum age would hide what the rules delete tomorrow, such as most snapshots that were imported today. */
+const previewedRules = { ...usualRules, leastDays: 0, timeZone: "UTC" };
+
+/** Loads what the plan depends on. `offers` is null until all of it is known. */
+function usePlanOffers(cluster: ClusterView, datacenters: readonly string[]) {
+  const schedules = useQuery(schedulesQuery);
+  const rules = useQuery(retentionsQuery);
+  const drills = useQuery(drillSchedulesQuery);
+  const ability = useQuery(drillAbilityQuery);
+  const preview = useQuery(keepsQuery({ clusterId: cluster.id, datacenter: null }, previewedRules));
+  const error = schedules.error ?? rules.error ?? drills.error ?? ability.error ?? preview.error;
+  if (!(schedules.data && rules.data && drills.data && ability.data && preview.data))
+    return { offers: null, error };
+  const isOwn = ({ clusterId }: { clusterId: string }) => clusterId === cluster.id;
+  const offers = buildPlanOffers({
+    isSaved: {
+      schedule: schedules.data.schedules.some(isOwn),
+      retention: rules.data.retentions.some(isOwn),
+      drill: drills.data.schedules.some(isOwn),
+    },
+    effect: preview.data.now,
+    drillProblem: datacenters.length === 0 ? "Drills need a datacenter." : ability.data.problem,
+    objectiveMinutes: findChosenRpoMinutes(cluster),
+  });
+  return { offers, error };
 }

@@ -1,6 +1,7 @@
 import type { z } from "zod";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { createNotFoundError } from "#core/kernel/errors.ts";
+import { parseRestoreNote } from "#core/kernel/restore-note.ts";
 import { type Datacenter, type Scope, toScopeKey } from "#core/kernel/scope.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type {
@@ -8,13 +9,13 @@ import type {
   listInput,
   SnapshotDetail,
   SnapshotPage,
+  SnapshotRow,
   SnapshotStatus,
   SnapshotSummary,
   trendsInput,
 } from "../contract.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 import type { createDiskSpace } from "../storing/disk-space.ts";
-import { readNotedRestores } from "./noted-restores.ts";
 import { toSnapshotRow } from "./rows.ts";
 import { loadSnapshotCharts, readLatest, summarize, withSlack } from "./summary.ts";
 import { loadSnapshotTrends } from "./trends.ts";
@@ -113,5 +114,21 @@ export function createHistory(deps: {
     },
 
     countRunning: (clusterId: string, datacenter: string) => store.countRunning(clusterId, datacenter),
+  };
+}
+
+/** @returns a function that adds `noteRestoredTo` to each of these rows. */
+async function readNotedRestores(
+  store: Pick<SnapshotStore, "restoresAmong">,
+  rows: readonly Pick<SnapshotRow, "note">[],
+) {
+  const ids = rows.flatMap(({ note }) => parseRestoreNote(note)?.id ?? []);
+  const restores = ids.length === 0 ? [] : await store.restoresAmong(ids);
+  return <Row extends SnapshotRow>(row: Row): Row => {
+    const restore = restores.find(({ id }) => id === parseRestoreNote(row.note)?.id);
+    // Users can write any note, and their roles may not cover another datacenter.
+    return restore?.snapshotTakenAt && toScopeKey(restore) === toScopeKey(row)
+      ? { ...row, noteRestoredTo: restore.snapshotTakenAt.toISOString() }
+      : row;
   };
 }

@@ -1,10 +1,9 @@
 import type { RecordKind } from "../records/visitor.ts";
-import type { IndexSource } from "./blocks.ts";
+import { type IndexSource, readExactly } from "./blocks.ts";
 import type { ContentsFacts, KindCount } from "./contract.ts";
 import { ContentsIndexError } from "./errors.ts";
 import { createKvReader, type KvReader } from "./kv-reader.ts";
 import { readTail } from "./layout.ts";
-import { createReadAhead } from "./read-ahead.ts";
 import { createRecordsReader, type RecordsReader, readLines } from "./records-reader.ts";
 import { decodeTail, type IndexDirectory } from "./tail-reader.ts";
 
@@ -62,4 +61,31 @@ function toKinds(directory: IndexDirectory): readonly KindCount[] {
   const others = directory.kinds.map(({ kind, count, bytes }) => ({ kind, count, bytes }));
   const keys: KindCount = { kind: "kv", count: directory.keys, bytes: directory.keyRecordBytes };
   return [...others, ...(directory.keys > 0 ? [keys] : [])].sort((a, b) => b.bytes - a.bytes);
+}
+
+/** The minimum size of a read: about sixteen blocks, for hardly more time than one. */
+const windowBytes = 64 * 1024;
+/** Two queries at a time, or a few runs, must not displace each other. */
+const windowsMax = 4;
+
+/**
+ * The same source with fewer reads. Paging through folders and searching move forward, so the next block is usually
+ * already there.
+ */
+function createReadAhead(source: IndexSource): IndexSource {
+  const windows: { readonly start: number; readonly bytes: Uint8Array }[] = [];
+  return {
+    bytes: source.bytes,
+    read: async (offset, length) => {
+      const cachedWindow = windows.find(
+        ({ start, bytes }) => offset >= start && offset + length <= start + bytes.length,
+      );
+      if (cachedWindow !== undefined)
+        return cachedWindow.bytes.subarray(offset - cachedWindow.start, offset - cachedWindow.start + length);
+      const wanted = Math.max(length, Math.min(windowBytes, source.bytes - offset));
+      const bytes = await readExactly(source, offset, wanted);
+      if (wanted <= windowBytes && windows.unshift({ start: offset, bytes }) > windowsMax) windows.pop();
+      return bytes.subarray(0, length);
+    },
+  };
 }

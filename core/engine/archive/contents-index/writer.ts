@@ -1,15 +1,15 @@
+import { deflateRawSync } from "node:zlib";
 import type { KvRecord, OtherRecord, RecordKind, RecordVisitor } from "../records/visitor.ts";
 import type { Fingerprinter } from "../redaction/redacted-value.ts";
-import { createBlockSink } from "./blocks.ts";
+import { type BlockSink, createBlockSink } from "./blocks.ts";
 import { ByteWriter } from "./byte-writer.ts";
 import type { ContentsFacts } from "./contract.ts";
+import { ContentsIndexError } from "./errors.ts";
 import { createKvRunWriter } from "./kv-run-writer.ts";
-import { createLateKeys } from "./late-keys.ts";
-import { indexMagic } from "./layout.ts";
-import { lateBytesFull } from "./limits.ts";
+import { encodeFooter, indexMagic } from "./layout.ts";
+import { lateBytesFull, tailRawBytesMax } from "./limits.ts";
 import { createKindWriter, type KindWriter } from "./record-writer.ts";
 import { isLongKey, shortenLongKey } from "./short-key.ts";
-import { writeTail } from "./tail-writer.ts";
 
 export type ContentsIndexWriterOptions = {
   /** Gets the index piece by piece, in order. The callee owns each piece. */
@@ -87,4 +87,83 @@ export function createContentsIndexWriter(options: ContentsIndexWriterOptions): 
     return { indexBytes: sink.position(), keys: count.keys, lateKeys: count.lateKeys };
   };
   return { kv, other, finish };
+}
+
+/** The finished parts of the directory. */
+type Directory = {
+  readonly runs: number;
+  readonly runRows: Uint8Array;
+  readonly keys: number;
+  readonly keyRecordBytes: number;
+  readonly kinds: number;
+  readonly kindRows: Uint8Array;
+};
+
+/** Writes the facts, totals of keys, runs of keys and kinds of other records, and then the footer. */
+function writeTail(sink: BlockSink, facts: ContentsFacts, directory: Directory): void {
+  if (!/^[0-9a-f]{64}$/.test(facts.stateSha256)) {
+    throw new RangeError("stateSha256 must be a SHA-256 in lower-case hex");
+  }
+  const tail = new ByteWriter();
+  tail.text(JSON.stringify(facts));
+  tail.varint(directory.keys);
+  tail.varint(directory.keyRecordBytes);
+  tail.varint(directory.runs);
+  tail.raw(directory.runRows);
+  tail.varint(directory.kinds);
+  tail.raw(directory.kindRows);
+  if (tail.length > tailRawBytesMax) {
+    throw new ContentsIndexError("TOO_LARGE", "Facts and directory are too large for a contents index.");
+  }
+  const stored = deflateRawSync(tail.view(), { level: 6 });
+  const position = sink.position();
+  sink.raw(stored);
+  sink.raw(encodeFooter(position, stored, tail.length));
+}
+
+type LateKeys = {
+  readonly add: (record: KvRecord) => void;
+  /** Writes the remaining keys. Afterwards, `runs` and `directory` are complete. */
+  readonly finish: () => void;
+  readonly runs: () => number;
+};
+
+/** The memory of an entry besides its key's bytes: two objects, a view and its numbers. */
+const entryBytes = 320;
+
+/**
+ * Collects keys that came too late for the main run. A Consul server never writes such keys, but a manually created
+ * archive can. They are sorted and written as separate runs, which readers merge. Any order of any number of keys
+ * therefore gives exact results with constant memory, but reading takes longer.
+ */
+function createLateKeys(sink: BlockSink, directory: ByteWriter, bytesFull: number): LateKeys {
+  let records: KvRecord[] = [];
+  let bytes = 0;
+  let runs = 0;
+  const flush = () => {
+    if (records.length === 0) return;
+    records.sort((a, b) => Buffer.compare(a.key, b.key) || a.offset - b.offset);
+    const run = createKvRunWriter(sink);
+    for (const record of records) run.add(record);
+    run.finish(directory);
+    runs += 1;
+    records = [];
+    bytes = 0;
+  };
+  return {
+    add: (record) => {
+      records.push({ ...record, key: Uint8Array.from(record.key), value: toNilOrEmpty(record) });
+      bytes += record.key.length + entryBytes;
+      if (bytes >= bytesFull) flush();
+    },
+    finish: flush,
+    runs: () => runs,
+  };
+}
+
+const empty = new Uint8Array();
+
+/** Keeps nil distinct from an empty value after the value itself is dropped. */
+function toNilOrEmpty(record: KvRecord): Uint8Array | null {
+  return record.value === null ? null : empty;
 }

@@ -1,7 +1,7 @@
 import { getMapField, getTextField } from "../records/identity.ts";
-import type { OtherRecord, RecordFields } from "../records/visitor.ts";
+import { isFields } from "../records/msgpack-reader.ts";
+import type { FieldValue, OtherRecord, RecordFields } from "../records/visitor.ts";
 import type { FaultList } from "./fault-list.ts";
-import { isServiceMetaTaken } from "./service-meta.ts";
 
 /** How many node names are remembered, in about 15 MB. Duplicate names aren't detected beyond that. */
 const nodesMax = 100_000;
@@ -116,4 +116,31 @@ function isSameName(first: string, other: string): boolean {
 function isOfOtherPeer(registration: RecordFields, part: RecordFields): boolean {
   const peer = getTextField(part, "PeerName");
   return peer !== "" && !isSameName(peer, getTextField(registration, "PeerName"));
+}
+
+const pairsMax = 64;
+const keyBytesMax = 128;
+const valueBytesMax = 512;
+/** The only reserved key that users can set, and only on mesh gateways. */
+const federationKey = "consul-wan-federation";
+
+/** Whether Consul accepts a service with this metadata. Each restore checks it again. */
+function isServiceMetaTaken(serviceKind: string, meta: FieldValue | undefined): boolean {
+  if (!isFields(meta)) {
+    return true;
+  }
+  const pairs = Object.entries(meta);
+  return pairs.length <= pairsMax && pairs.every(([key, value]) => isPairTaken(serviceKind, key, value));
+}
+
+function isPairTaken(serviceKind: string, key: string, value: FieldValue): boolean {
+  if (key.length > keyBytesMax || !/^[a-zA-Z0-9_-]+$/.test(key)) {
+    return false;
+  }
+  if (key.startsWith("consul-") && !(key === federationKey && serviceKind === "mesh-gateway")) {
+    return false;
+  }
+  return typeof value === "string"
+    ? Buffer.byteLength(value) <= valueBytesMax
+    : !(value instanceof Uint8Array) || value.length <= valueBytesMax;
 }

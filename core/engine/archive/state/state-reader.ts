@@ -5,7 +5,6 @@ import {
   type RecordWalker,
   type WalkerLimits,
 } from "./record-walker.ts";
-import { parseStateHeader, type StateHeader, stateHeaderBytesMax } from "./state-header.ts";
 
 export type StateReader = {
   /** @throws ArchiveFormatError RECORD_*; the reader must then be left alone */
@@ -42,4 +41,49 @@ export function createStateReader(stateBytes: number, sink: RecordSink, limits?:
     },
     header: () => header,
   };
+}
+
+/** A map with one entry: the key, and a number of at most nine bytes. */
+const stateHeaderBytesMax = 20;
+
+const start = Buffer.from("\x81\xa9LastIndex", "latin1");
+
+type StateHeader = { readonly lastIndex: number; readonly bytes: number };
+
+/**
+ * Reads the msgpack map `{"LastIndex": uint}` that state.bin begins with, or null when more bytes are needed.
+ *
+ * @throws ArchiveFormatError RECORD_INVALID
+ */
+function parseStateHeader(bytes: Buffer): StateHeader | null {
+  const comparedLength = Math.min(bytes.length, start.length);
+  if (!bytes.subarray(0, comparedLength).equals(start.subarray(0, comparedLength))) {
+    throw createInvalidHeaderError("state.bin does not begin with the map of its last index.");
+  }
+  const lead = bytes[start.length];
+  if (lead === undefined) {
+    return null;
+  }
+  if (lead < 0x80) {
+    return { lastIndex: lead, bytes: start.length + 1 };
+  }
+  // uint8, uint16, uint32 and uint64 are 0xcc to 0xcf.
+  if (lead < 0xcc || lead > 0xcf) {
+    throw createInvalidHeaderError("The last index at the beginning of state.bin is no unsigned integer.");
+  }
+  const end = start.length + 1 + 2 ** (lead - 0xcc);
+  if (bytes.length < end) {
+    return null;
+  }
+  const lastIndex = Number.parseInt(bytes.toString("hex", start.length + 1, end), 16);
+  if (!Number.isSafeInteger(lastIndex)) {
+    throw createInvalidHeaderError(
+      "The last index at the beginning of state.bin is larger than any raft index.",
+    );
+  }
+  return { lastIndex, bytes: end };
+}
+
+function createInvalidHeaderError(text: string): ArchiveFormatError {
+  return new ArchiveFormatError("RECORD_INVALID", text, { member: "state.bin", offset: 0 });
 }

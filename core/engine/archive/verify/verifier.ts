@@ -11,7 +11,6 @@ import {
 import { ArchiveFormatError } from "../format-error.ts";
 import type { RecordDecoderOptions } from "../records/record-decoder.ts";
 import { unwrapVisitorError } from "../records/visitor-error.ts";
-import { toConsulStyleError } from "./consul-words.ts";
 import { toFindings } from "./findings.ts";
 import { createLineEndWatch, recognizeContents, recognizeStart } from "./recognize.ts";
 import { createTarContents, type TarContents } from "./tar-contents.ts";
@@ -173,4 +172,44 @@ const codesThatHideTheRest: ReadonlySet<ArchiveFindingCode> = new Set([
 /** Whether a part of the tar is missing, so that its missing end isn't a new finding. */
 function isTruncatingFault(code: ArchiveFindingCode): boolean {
   return codesThatHideTheRest.has(code);
+}
+
+/** Consul's text before the error, which depends on what it was reading. */
+function describeReadFailure(position: string): string {
+  switch (position) {
+    case "header":
+      return "failed reading snapshot: ";
+    case "meta.json":
+      return "failed to read snapshot metadata: ";
+    case "state.bin":
+      return "failed to read or write snapshot data: ";
+    case "SHA256SUMS":
+      return "failed to read snapshot hashes: ";
+    default:
+      // After the tar, the error stands alone.
+      return "";
+  }
+}
+
+/**
+ * Words a fault of the outer layers as Consul would at this position of the tar (`position` comes from a tar walker).
+ * Faults with their own text stay unchanged.
+ */
+function toConsulStyleError(fault: ArchiveFormatError, position: string): ArchiveFormatError {
+  const text = describeLikeConsul(fault, position);
+  return text === null ? fault : new ArchiveFormatError(fault.code, text, fault);
+}
+
+function describeLikeConsul(fault: ArchiveFormatError, position: string): string | null {
+  switch (fault.code) {
+    case "GZIP_TRUNCATED":
+    case "TAR_TRUNCATED":
+      return fault.message === "unexpected EOF"
+        ? `${describeReadFailure(position)}unexpected EOF. It breaks off at byte ${fault.offset}.`
+        : null;
+    case "GZIP_DATA":
+      return `${describeReadFailure(position)}flate: corrupt input (${fault.message}).`;
+    default:
+      return null;
+  }
 }

@@ -9,7 +9,6 @@ import {
   type S3Client,
   UploadPartCommand,
 } from "@aws-sdk/client-s3";
-import { createFiller } from "./filler.ts";
 
 type Options = { partBytes: number; signal: AbortSignal };
 
@@ -93,4 +92,27 @@ async function sendAll({ first, fill, sendPart, source, signal }: Sending): Prom
   await other;
   failed.signal.throwIfAborted();
   return parts;
+}
+
+/**
+ * Fills one buffer after another from a stream. The result is only shorter at the end of the stream, and empty after
+ * it.
+ */
+function createFiller(source: Readable): (buffer: Buffer) => Promise<Buffer> {
+  const chunks: AsyncIterator<Buffer> = source[Symbol.asyncIterator]();
+  let rest: Buffer = Buffer.alloc(0);
+  return async (buffer) => {
+    let filled = 0;
+    while (filled < buffer.length) {
+      if (rest.length === 0) {
+        const next = await chunks.next();
+        if (next.done) break;
+        rest = next.value;
+      }
+      const copied = rest.copy(buffer, filled);
+      filled += copied;
+      rest = rest.subarray(copied);
+    }
+    return buffer.subarray(0, filled);
+  };
 }

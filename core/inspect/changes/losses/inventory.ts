@@ -1,5 +1,6 @@
 // The live check and a snapshot are two ways to see a datacenter. The judge gets both in the same form.
 
+import { createHash } from "node:crypto";
 import {
   countKeyGrowth,
   type NameSet,
@@ -9,7 +10,7 @@ import {
 } from "#core/engine/archive/changes/index.ts";
 import type { Primary } from "#core/engine/archive/compare/index.ts";
 import type { ContentsIndex, IndexedRecord } from "#core/engine/archive/contents-index/index.ts";
-import { findRecordOwner } from "#core/engine/archive/index.ts";
+import { findRecordOwner, getListField, getTextField, isFields } from "#core/engine/archive/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { LossKind } from "../names.ts";
@@ -17,7 +18,6 @@ import { memoize } from "../remembered.ts";
 import { toCountName } from "./lost-counts.ts";
 import { countForeign, isForeign } from "./owners.ts";
 import { readLinkedAclIds, readNamedRecords, readRecordNameSet } from "./record-names.ts";
-import { readTokenPermissions, type TokenPermissions } from "./token-permissions.ts";
 
 export type IndexDeps = { contents: Pick<ContentsService, "openWhole"> };
 
@@ -118,4 +118,36 @@ export async function estimateLiveCounts(
     counts[name] = count;
   }
   return counts;
+}
+
+/** A digest for each manually created token that permits anything, by its identity, and all these digests. */
+type TokenPermissions = { byToken: ReadonlyMap<string, string>; all: ReadonlySet<string> };
+
+/** Policies and roles count by their names, because a tool that replaces a token often replaces them, too. */
+async function readTokenPermissions(index: ContentsIndex): Promise<TokenPermissions> {
+  const linkNames = new Map<string, string>();
+  for (const kind of ["acl-policy", "acl-role"] as const)
+    for await (const { fields } of readNamedRecords(index, kind))
+      linkNames.set(getTextField(fields, "ID"), `${kind} ${getTextField(fields, "Name")}`);
+
+  const byToken = new Map<string, string>();
+  for await (const token of readNamedRecords(index, "acl-token")) {
+    if (findRecordOwner(token) !== null) continue;
+    const getListItems = (...lists: string[]) =>
+      lists.flatMap((list) => getListField(token.fields, list)).filter(isFields);
+    const permissions = [
+      ...getListItems("Policies", "Roles").map((link) => linkNames.get(getTextField(link, "ID")) ?? ""),
+      ...getListItems("ServiceIdentities", "NodeIdentities", "TemplatedPolicies").map((item) =>
+        JSON.stringify(item),
+      ),
+      // A token from before Consul 1.4 has its own rules.
+      getTextField(token.fields, "Rules"),
+    ].filter((permission) => permission !== "");
+    if (permissions.length > 0)
+      byToken.set(
+        token.identity,
+        createHash("sha256").update(permissions.sort().join("\n")).digest("base64url"),
+      );
+  }
+  return { byToken, all: new Set(byToken.values()) };
 }

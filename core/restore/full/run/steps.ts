@@ -2,7 +2,6 @@ import type { Clock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { RestoreStep } from "../contract.ts";
 import type { RestoreStore } from "../store.ts";
-import { createEventWriter } from "./events.ts";
 
 export type Steps = ReturnType<typeof createSteps>;
 type EndState = "done" | "failed" | "skipped";
@@ -87,5 +86,40 @@ export function createSteps(deps: { store: RestoreStore; clock: Clock; log: Logg
         throw error;
       }
     },
+  };
+}
+
+/** Writes an event now or later. Never throws. */
+type WriteEvent = (work: () => Promise<void>) => Promise<void>;
+
+/** How many unwritten events are kept while the database fails. The latest events are the most useful. */
+const keptMax = 200;
+
+/**
+ * Steps and log lines are only informative, so a failed write must not change the outcome of a restore. Failed writes
+ * are repeated before the next one, in order.
+ */
+function createEventWriter(log: Logger): WriteEvent {
+  const waiting: (() => Promise<void>)[] = [];
+  let tail: Promise<void> = Promise.resolve();
+
+  async function flushPendingEvents(): Promise<void> {
+    for (let next = waiting[0]; next !== undefined; next = waiting[0]) {
+      try {
+        await next();
+      } catch (error) {
+        log.warn({ err: error, waiting: waiting.length }, "an event of a restore could not be written yet");
+        return;
+      }
+      waiting.shift();
+    }
+  }
+
+  return (work) => {
+    waiting.push(work);
+    // Drops the second oldest event, because the oldest may be being written.
+    if (waiting.length > keptMax) waiting.splice(1, 1);
+    tail = tail.then(flushPendingEvents);
+    return tail;
   };
 }

@@ -7,15 +7,15 @@ import type { Reading } from "../keys/read-keys.ts";
 import type { NewItem } from "../plan-files/plan-item.ts";
 import type { Wanted, WantedRecord } from "../planning/plan-archive.ts";
 import { type Compared, isWritten, type LeftOut, toLeftOut } from "../planning/plan-record.ts";
+import { getAclLinkNames, linkFields, toLinks } from "../records/acl.ts";
 import { parseTokenExpiryMs } from "../records/acl-token.ts";
 import type { PlainFields } from "../records/kind.ts";
 import { describeMissingLocalAgent, findLocalAgent } from "../records/local-agent.ts";
 import { type Choice, toKindAndIdentity } from "../selection/selection.ts";
-import { getAclName } from "./acl-set.ts";
+import { type AclSet, getAclName } from "./acl-set.ts";
 import { withoutIntended } from "./intended.ts";
 import { describeUnlinkedHolders, findHoldersLosingLinks, planLinks } from "./links.ts";
 import type { LiveAcls } from "./live-acls.ts";
-import { findRenames } from "./renames.ts";
 import { describeTokenPermissions, findTokenSkipReason, isManagement } from "./tokens.ts";
 
 export type AclSources = { reading: Reading; nowMs: number; readLiveAcls: () => Promise<LiveAcls> };
@@ -169,4 +169,40 @@ async function fetchOtherDatacenterNotes({ client, datacenter }: Reading): Promi
   return [
     `Local tokens of ${formatShortList(others)} don't get their links back. Afterwards, restore the same policies and roles with each of these datacenters as the target.`,
   ];
+}
+
+const linkedKinds = { Policies: "acl-policy", Roles: "acl-role" } as const;
+
+/**
+ * Finds the name that each policy and role has once the plan has written it. Links are written by name, and a renamed
+ * policy or role only gets its old name back if it is selected. Tokens and roles are written after their policies and
+ * undone before them, so their links need these names in both directions.
+ */
+function findRenames(snapshot: AclSet, live: AclSet | null, choice: Choice) {
+  const names = new Map(snapshot.names);
+  const liveNames = new Map(live?.names);
+  for (const record of Object.values(linkedKinds).flatMap(snapshot.of)) {
+    const { kind, identity } = record;
+    const liveName = liveNames.get(identity);
+    if (liveName === undefined) continue;
+    const isNameFree = live?.named(kind, getAclName(record)) === undefined;
+    if (isNameFree && choice.mayChangeRecord(kind, identity)) liveNames.set(identity, getAclName(record));
+    else names.set(identity, liveName);
+  }
+  return {
+    /** The names for the links in the snapshot, and for the live ones, by ID. */
+    names,
+    liveNames,
+    /** Gives a live token or role these names. */
+    renameLinks(body: PlainFields): PlainFields {
+      const renamed = { ...body };
+      for (const field of linkFields.filter((name) => name in body)) {
+        const findLiveId = (name: string) => live?.named(linkedKinds[field], name)?.identity ?? "";
+        renamed[field] = toLinks(
+          getAclLinkNames(body, field).map((name) => liveNames.get(findLiveId(name)) ?? name),
+        );
+      }
+      return renamed;
+    },
+  };
 }

@@ -1,22 +1,39 @@
 import { once } from "node:events";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { findCredentialRule } from "#core/engine/archive/redaction/index.ts";
+import { diffFields } from "#core/engine/archive/compare/index.ts";
+import {
+  type Fingerprinter,
+  findCredentialRule,
+  isRedactedValue,
+  redactFields,
+  redactTextsWithSecrets,
+  redactValue,
+} from "#core/engine/archive/redaction/index.ts";
 import { createFingerprinter } from "#core/engine/archive/thread/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
-import { type Disclosure, toKeyValue } from "#core/inspect/contents/index.ts";
+import { type Disclosure, toFieldDifference, toKeyValue } from "#core/inspect/contents/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, createConflictError, isAppError, nullIfNotFound } from "#core/kernel/errors.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
-import { canShowItemValues, type ItemValues, type LiveItem, type PlannedValues } from "../contract.ts";
+import {
+  canShowItemValues,
+  type ItemValues,
+  type LiveItem,
+  type PlannedValues,
+  type RestorableKind,
+} from "../contract.ts";
 import type { createGuard } from "../guard.ts";
+import { type Settled, settle, toApplyChange } from "../keys/key-changes.ts";
+import { type Reading, readKeys } from "../keys/read-keys.ts";
 import type { PartialRestoreFiles, ValueReader } from "../plan-files/files.ts";
 import { findItem } from "../plan-files/items.ts";
 import type { PlanItem, StoredValue } from "../plan-files/plan-item.ts";
+import { findDifferingFields, toComparable } from "../records/differences.ts";
+import { type Json, type PlainFields, withoutNulls } from "../records/kind.ts";
 import { computeValuesExpiryMs } from "../rows.ts";
 import type { PartialRestoreRecord } from "../store.ts";
 import { createPlanClient } from "../writing/planned-servers.ts";
-import { buildChangedFields } from "./changed-fields.ts";
-import { readLiveItem } from "./live-item.ts";
+import { readRecordState } from "../writing/put-record.ts";
 
 type Deps = {
   db: Database;
@@ -126,4 +143,50 @@ export function createPlanValues(deps: Deps) {
         return readKey(item, values, "revealed");
       }),
   };
+}
+
+const keyStates: Record<Settled["kind"], LiveItem> = {
+  untouched: { state: "unchanged", text: "" },
+  moved: { state: "changed", text: "" },
+  done: { state: "matched", text: "" },
+  hidden: { state: "unknown", text: "The cluster's saved token can't read this key." },
+};
+
+/** Asks Consul what applying the plan would find now. @throws AppError if there was no useful response. */
+async function readLiveItem(reading: Reading, item: PlanItem, values: ValueReader): Promise<LiveItem> {
+  if (item.kind !== "kv") return { state: await readRecordState(reading, item, values), text: "" };
+  const change = await toApplyChange(item, values);
+  if (change === null) throw new Error("Not a key to write.");
+  const [live = "hidden"] = await readKeys(reading, [change.key]);
+  return keyStates[settle(change, live).kind];
+}
+
+/** The fields that a plan changes. It stores records with their secrets, so they are redacted here, as in an index. */
+function buildChangedFields(
+  kind: RestorableKind,
+  bodies: [before: PlainFields, after: PlainFields],
+  fingerprintOf: Fingerprinter,
+  disclosure: Disclosure,
+): NonNullable<ItemValues["fields"]> {
+  const names = findDifferingFields(...bodies);
+  const [before, after] = toComparable(...bodies);
+  // The rules for comparing know a config entry by the wrapper that it has in a snapshot.
+  const redact = (Entry: PlainFields) => {
+    const fields = redactFields(kind, { Entry }, fingerprintOf);
+    return disclosure === "masked" ? redactTextsWithSecrets(fields, fingerprintOf) : fields;
+  };
+  // An address with a password is secret, and the same address with a typo must not give it away.
+  const show = (value: Json, otherSide: Json | undefined): Json =>
+    isRedactedValue(otherSide) && !isRedactedValue(value)
+      ? redactValue(value, fingerprintOf)
+      : withoutNulls(value);
+  return diffFields(redact(before), redact(after))
+    .filter(({ path }) => names.includes(String(path[1])))
+    .map((field) => toFieldDifference({ ...field, path: field.path.slice(1) }))
+    .map((field) => ({
+      path: field.path,
+      ...(field.before !== undefined && { before: show(field.before, field.after) }),
+      ...(field.after !== undefined && { after: show(field.after, field.before) }),
+      churn: false,
+    }));
 }

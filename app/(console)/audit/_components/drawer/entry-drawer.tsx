@@ -2,18 +2,18 @@
 
 import { ActionIcon, Drawer } from "@mantine/core";
 import { IconChevronLeft, IconChevronRight } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
+import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useEffect } from "react";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import type { AuditEntryDetail, AuditPage } from "#core/platform/audit/contract.ts";
-import { auditEntryQuery } from "../../queries.ts";
+import { type EntryStep, findAdjacentEntry } from "../../_lib/pages.ts";
+import { auditEntryQuery, auditListQuery } from "../../queries.ts";
 import type { AuditUrl } from "../use-audit-url.ts";
 import { DrawerFooter } from "./drawer-footer.tsx";
 import { EntryBody } from "./entry-body.tsx";
 import css from "./entry-drawer.module.css";
-import { useSteps } from "./use-steps.ts";
 
 type Props = {
   entry: number;
@@ -124,4 +124,41 @@ function giveFocusBack(entry: number): void {
     row?.focus();
     row?.scrollIntoView({ block: "nearest" });
   });
+}
+
+type Input = {
+  page: AuditPage | undefined;
+  entry: number;
+  neighbours: AuditEntryDetail["neighbours"] | undefined;
+  url: AuditUrl;
+};
+type Go = (() => void) | null;
+
+/** The functions to open the neighboring entries, also across pages. null at the end. */
+function useSteps({ page, entry, neighbours, url }: Input): { goNewer: Go; goOlder: Go } {
+  const client = useQueryClient();
+
+  async function openEntryOnAdjacentPage({
+    cursor,
+    take,
+  }: Extract<EntryStep, { take: string }>): Promise<void> {
+    const { before: _before, newer: _newer, ...input } = url.input;
+    const next = await client.fetchQuery(auditListQuery({ ...input, ...cursor }));
+    const row = take === "first" ? next.rows[0] : next.rows.at(-1);
+    if (row !== undefined) url.open(row.entry, cursor);
+  }
+
+  function go(step: EntryStep): Go {
+    if (step === null) return null;
+    return () => {
+      if ("entry" in step) url.open(step.entry);
+      // If the page can't be loaded, the list shows the error.
+      else openEntryOnAdjacentPage(step).catch(() => undefined);
+    };
+  }
+
+  return {
+    goNewer: go(findAdjacentEntry(page, entry, -1, neighbours)),
+    goOlder: go(findAdjacentEntry(page, entry, 1, neighbours)),
+  };
 }

@@ -1,21 +1,28 @@
 "use client";
 
 import { IconChevronRight } from "@tabler/icons-react";
+import type { ReactNode } from "react";
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
+import { OutcomeStrip } from "#app/_ui/status/outcome-strip.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
+import { StateIcon } from "#app/_ui/status/state-text.tsx";
+import { unknownText } from "#app/_ui/text/format.ts";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
-import type { DatacenterCard, FleetRow } from "#core/monitoring/datacenters/contract.ts";
+import { Ago, useTimes } from "#app/_ui/text/time.tsx";
+import { weekdays } from "#app/_ui/text/times.ts";
+import { renderSnapshotLeader, renderSnapshotStaleness } from "#app/(console)/snapshots/index.ts";
+import type { DatacenterCard, FleetRow, Week } from "#core/monitoring/datacenters/contract.ts";
+import { daysPerWeek } from "#core/monitoring/datacenters/names.ts";
+import { factLabels } from "#core/monitoring/protection/names.ts";
 import { AlertLine } from "../fleet/alert-line.tsx";
 import { isInStatus, type Line } from "../fleet/alert-lines.ts";
 import { PhraseText } from "../phrase-text.tsx";
 import { StatusActions } from "../status-actions.tsx";
 import { VerdictGlyph } from "../verdict-head.tsx";
 import css from "./cards.module.css";
-import { LatestFacts } from "./latest-facts.tsx";
-import { Safeguards } from "./safeguards.tsx";
-import { WeekStrip } from "./week-strip.tsx";
+import { describeWeek, describeWeekBlock, findWorstOutcome } from "./week-words.ts";
 
 type Props = {
   /** Has the headline while `card` is loading. */
@@ -82,5 +89,85 @@ export function Card({ row, card, href, lines }: Props) {
       </div>
       <Safeguards facts={facts} />
     </Panel>
+  );
+}
+
+/** The age of the latest snapshot, with the staleness and the leader that were recorded with it. */
+function LatestFacts({ snapshot }: { snapshot: Week["latest"] }) {
+  return (
+    <dl className={css.latest}>
+      <dt>Latest snapshot{snapshot?.state === "stale" && " (stale)"}</dt>
+      <dd>
+        {snapshot === null ? (
+          "None"
+        ) : (
+          <Link href={`/snapshots/${snapshot.id}`} prefetch={false}>
+            <Ago at={snapshot.takenAt} suffix=" ago" />
+          </Link>
+        )}
+      </dd>
+      <dt>Staleness</dt>
+      <dd>{(snapshot && renderSnapshotStaleness(snapshot)) ?? unknownText}</dd>
+      <dt>Leader at the time</dt>
+      <dd>{(snapshot && renderSnapshotLeader(snapshot)) ?? unknownText}</dd>
+    </dl>
+  );
+}
+
+/** The five safeguards in a few words each. The datacenter's page has their buttons. */
+function Safeguards({ facts }: Pick<FleetRow, "facts">) {
+  return (
+    <ul className={css.safeguards} aria-label="Safeguards">
+      {facts.map((fact) => (
+        <li key={fact.name} data-state={fact.state}>
+          {fact.state === "gap" && <StateIcon state="warning" size={12} />}
+          <span>{renderSafeguardText(fact)}</span>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function renderSafeguardText({ name, state, title, short, at }: FleetRow["facts"][number]): ReactNode {
+  if (state === "not_needed") return `${factLabels[name]} not needed`;
+  if (state === "ok" && name === "schedule") return `Schedule: ${short.toLowerCase()}`;
+  if (state === "ok" && name === "drill")
+    return (
+      <>
+        Restore tested <Ago at={at} suffix=" ago" />
+      </>
+    );
+  return title;
+}
+
+/** How the snapshots of the last seven days went. */
+function WeekStrip({ week: { blocks, blocksPerDay }, label }: { week: Week; label: string }) {
+  const times = useTimes();
+  const cells = blocks.map((block) => ({
+    key: block.from,
+    at: block.from,
+    outcome: findWorstOutcome(block),
+    text: `to ${times.minute(block.until).replace("00:00", "24:00")}: ${describeWeekBlock(block)}`,
+  }));
+  const formatDayName = (at: string) =>
+    times.dayKey(at) === times.dayKey(times.now) ? "Today" : weekdays[new Date(times.dayKey(at)).getUTCDay()];
+  return (
+    <div className={css.week}>
+      <p>
+        Last {daysPerWeek} days <span className="t2">{describeWeek(blocks)}</span>
+      </p>
+      <OutcomeStrip
+        cells={cells}
+        columns={daysPerWeek * blocksPerDay}
+        label={`${label}, last ${daysPerWeek} days`}
+      />
+      <div className={css.days} aria-hidden>
+        {blocks
+          .filter((_, index) => index % blocksPerDay === 0)
+          .map(({ from }) => (
+            <span key={from}>{formatDayName(from)}</span>
+          ))}
+      </div>
+    </div>
   );
 }

@@ -1,16 +1,18 @@
 "use client";
 
 import { IconX } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
 import { lazy, type ReactNode } from "react";
 import { LazyControl } from "#app/_ui/layout/lazy.tsx";
 import { pageFill } from "#app/_ui/layout/page-fill.ts";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import panes from "#app/_ui/layout/two-panes.module.css";
+import { getErrorMessage } from "#app/_ui/status/error-panel.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { markUtc } from "#app/_ui/text/server-times.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
-import type { KeyVersions as Versions } from "#core/monitoring/datacenters/contract.ts";
-import { useLiveKey } from "./use-live-key.ts";
+import type { LiveKey, KeyVersions as Versions } from "#core/monitoring/datacenters/contract.ts";
+import { liveKeyQuery } from "../../queries.ts";
 import { VersionList } from "./version-list.tsx";
 import { toVersionRows } from "./version-rows.ts";
 import css from "./versions.module.css";
@@ -85,4 +87,17 @@ export function KeyVersions({
       </div>
     </Panel>
   );
+}
+
+type Options = {
+  isEnabled: boolean;
+  /** What the deletion check last saw, which the page knows before Consul has responded. null: unknown. */
+  existsNow: boolean | null;
+};
+
+/** What Consul has now, or null until that is known. After an error, the previous answer no longer counts. */
+function useLiveKey(dc: Datacenter, name: string, { isEnabled, existsNow }: Options): LiveKey | null {
+  const { data, error } = useQuery({ ...liveKeyQuery(dc, name), enabled: isEnabled, gcTime: 0 });
+  if (error !== null) return { state: "unknown", versionId: null, text: getErrorMessage(error) };
+  return data ?? (existsNow === false ? { state: "missing", versionId: null, text: "" } : null);
 }

@@ -1,12 +1,16 @@
 "use client";
 import { Switch } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { clustersQuery } from "#app/_client/cluster-queries.ts";
+import { type Timetable, useTimetable } from "#app/_client/use-timetable.ts";
 import { WholeNumber } from "#app/_ui/controls/whole-number.tsx";
 import { Fold } from "#app/_ui/layout/fold.tsx";
+import { formatObjective } from "#app/_ui/text/format.ts";
 import { NextTimes } from "#app/_ui/timetable/next-times.tsx";
 import { TimetableFields } from "#app/_ui/timetable/timetable-fields.tsx";
-import { spreadSecondsMax } from "#core/backup/schedules/names.ts";
+import { describeUnmetRpo, ObjectiveNote } from "#app/(console)/clusters/index.ts";
+import { runAllowanceMinutes, spreadSecondsMax } from "#core/backup/schedules/names.ts";
 import type { ScheduleDraft, Target } from "../../_lib/settings-draft.ts";
-import { DraftObjective } from "./draft-objective.tsx";
 
 type Props = { value: ScheduleDraft; target: Target; onChange: (value: ScheduleDraft) => void };
 
@@ -61,4 +65,22 @@ export function ScheduleFields({ value, target, onChange }: Props) {
       )}
     </>
   );
+}
+
+/** What a schedule that isn't saved yet means for the RPO. */
+function DraftObjective({ target, table }: { target: Target; table: Timetable }) {
+  const cluster = useQuery(clustersQuery).data?.clusters.find(({ id }) => id === target.clusterId);
+  const scheduleGapMinutes = useTimetable(table)?.gapMinutes;
+  if (cluster === undefined || scheduleGapMinutes === undefined) return null;
+  if (cluster.objectiveFollows) {
+    const objective = formatObjective(scheduleGapMinutes + runAllowanceMinutes);
+    return <p className="t3 fs12">RPO: {objective}, based on this schedule</p>;
+  }
+  // A schedule for the whole cluster goes by the name of the cluster.
+  const labelScope =
+    target.datacenter === null
+      ? { clusterId: null, datacenter: cluster.name }
+      : { clusterId: cluster.id, datacenter: target.datacenter };
+  const unmet = describeUnmetRpo([{ ...labelScope, scheduleGapMinutes }], cluster.objectiveMinutes);
+  return unmet && <ObjectiveNote id={cluster.id} name={cluster.name} unmet={unmet} />;
 }

@@ -1,11 +1,20 @@
 "use client";
 
+import { Button } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { datacentersQuery } from "#app/_client/cluster-queries.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
+import { useAction } from "#app/_client/use-action.ts";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { Link } from "#app/_ui/controls/link.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
 import { RemoteArchiveNote } from "#app/_ui/status/remote-archive-note.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
+import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
+import { fetchArchive } from "../../actions.ts";
 import { NearLimit } from "../near-limit.tsx";
-import { FetchButton } from "./fetch-button.tsx";
-import { RemovalNote } from "./removal-note.tsx";
 
 /** Notes that few snapshots have. Loaded on demand. */
 export function RareNotes({ row }: { row: SnapshotDetail }) {
@@ -15,5 +24,55 @@ export function RareNotes({ row }: { row: SnapshotDetail }) {
       <RemovalNote row={row} />
       <NearLimit row={row} />
     </>
+  );
+}
+
+/** Downloads an archive from its destination before it is needed. */
+function FetchButton({ row }: { row: SnapshotDetail }) {
+  const fetching = useAction(() => fetchArchive({ id: row.id }));
+  return (
+    <GuardedButton
+      permission="snapshot.read"
+      scopes={[row]}
+      size="xs"
+      loading={fetching.isPending}
+      onClick={() => fetching.mutate()}
+    >
+      Download to Snapkeep
+    </GuardedButton>
+  );
+}
+
+/**
+ * Says whether a snapshot has the records that are missing in its datacenter. Empty if none are missing, or if they
+ * were removed much later.
+ */
+function RemovalNote({ row }: { row: SnapshotDetail }) {
+  const { data } = useQuery(datacentersQuery);
+  const dc = data?.datacenters.find(
+    (candidate) => candidate.clusterId === row.clusterId && candidate.datacenter === row.datacenter,
+  );
+  const removal = dc?.removal ?? null;
+  const isFull = removal?.lastFull?.id === row.id;
+  if (dc === undefined || removal === null || (!isFull && row.takenAt < removal.before)) return null;
+  return (
+    <Note
+      tone="bad"
+      title={`${formatDatacenterLabel(dc)} has lost ${removal.lost}.`}
+      action={
+        <Button size="xs" component={Link} href={buildDatacenterHref(dc)}>
+          Restore or mark as intended
+        </Button>
+      }
+    >
+      {isFull
+        ? "This is the last snapshot that contains those records."
+        : "This snapshot doesn't contain those records. "}
+      {!isFull && removal.lastFull !== null && (
+        <Link className="link" href={`/snapshots/${removal.lastFull.id}`}>
+          They were last seen in the <Time at={removal.lastFull.takenAt} as="short" /> snapshot.
+        </Link>
+      )}
+    </Note>
   );
 }

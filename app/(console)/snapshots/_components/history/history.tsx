@@ -1,19 +1,25 @@
 "use client";
 
+import { IconCircleX } from "@tabler/icons-react";
 import { type UseQueryResult, useQuery } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { lazy, useCallback, useMemo, useState } from "react";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { snapshotListQuery } from "#app/_client/snapshot-queries.ts";
 import { useStored } from "#app/_client/use-stored.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
 import { useWide } from "#app/_client/use-wide.ts";
+import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
+import { Link } from "#app/_ui/controls/link.tsx";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { LazyContent, LazyControl } from "#app/_ui/layout/lazy.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
+import { LocalTimes, WrittenAt } from "#app/_ui/text/local-times.tsx";
 import { useNow } from "#app/_ui/text/time.tsx";
 import type { SnapshotPage, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { defaultSort } from "#core/backup/snapshots/names.ts";
 import { hourMs } from "#core/kernel/durations.ts";
+import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import { filterParams, type HistoryFilters, isFiltered, noFilters, toListInput } from "../../_lib/filters.ts";
 import { parseRange } from "../../_lib/range.ts";
 import { useDownload, usePin } from "../../_lib/use-snapshot-acts.tsx";
@@ -24,10 +30,10 @@ import { DropArea } from "../upload/drop-area.tsx";
 import { readChoices } from "./columns.ts";
 import { FilterBar } from "./filter-bar.tsx";
 import { HistoryHead, TakeBar } from "./history-head.tsx";
+import classes from "./history-panel.module.css";
 import { HistoryPanel } from "./history-panel.tsx";
 import type { RowActs } from "./row-menu.tsx";
 import { RowsWaiting } from "./rows-waiting.tsx";
-import { TroubleBar } from "./trouble-bar.tsx";
 import { useSelection } from "./use-selection.ts";
 
 const EmptyHistory = lazy(() =>
@@ -146,5 +152,33 @@ function useRowActs(remove: (rows: readonly SnapshotRow[]) => void): RowActs {
   return useMemo(
     () => ({ download, pin: (row, pinned) => pin({ row, pinned }), remove }),
     [download, pin, remove],
+  );
+}
+
+/** A datacenter that is down adds no rows, so the latest snapshots can all be green during an outage. */
+function TroubleBar() {
+  const { data, dataUpdatedAt } = useQuery(worstVerdictsQuery);
+  if (data?.summary.tone !== "bad") return null;
+  const troubled = data.datacenters.filter(({ verdict }) => verdict.isInTrouble);
+  const only = troubled.length === 1 && data.unreached.length === 0 ? troubled[0] : undefined;
+  return (
+    <section className={classes.trouble} aria-label="Trouble">
+      <IconCircleX aria-hidden />
+      <span className="grow trunc">
+        <b className="med">
+          <WrittenAt value={dataUpdatedAt}>
+            <LocalTimes text={only?.verdict.headlineParts ?? data.summary.headline} />
+          </WrittenAt>
+        </b>{" "}
+        {only === undefined && (
+          <span className="t2 from-768">
+            {troubled.map((dc) => `${formatDatacenterLabel(dc)}: ${dc.verdict.label}`).join(" · ")}
+          </span>
+        )}
+      </span>
+      <Link className="link" href={only === undefined ? "/" : buildDatacenterHref(only)}>
+        Open
+      </Link>
+    </section>
   );
 }

@@ -4,21 +4,25 @@ import { Button, Checkbox, Radio, Select, TextInput } from "@mantine/core";
 import { IconCamera } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
-import { datacentersQuery } from "#app/_client/cluster-queries.ts";
+import { clustersQuery, datacentersQuery } from "#app/_client/cluster-queries.ts";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { useCan, useScopePermissionCheck } from "#app/_client/viewer.tsx";
 import { type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import { Optional } from "#app/_ui/controls/optional.tsx";
 import { OwnToken } from "#app/_ui/controls/own-token.tsx";
 import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
+import { CliTabs } from "#app/_ui/layout/cli-tabs.tsx";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
+import { Ago } from "#app/_ui/text/time.tsx";
 import { maxStaleMsDefault, noteCharsMax } from "#core/backup/snapshots/names.ts";
+import { buildConsulSaveCommand, buildCurlSaveCommand } from "../../_lib/commands.ts";
 import { closeTake, showTakeProgress, type TakeSeed } from "../../_lib/take-store.ts";
 import { takeSnapshot } from "../../actions.ts";
-import { LastOne } from "./last-one.tsx";
 import classes from "./take.module.css";
-import { TakeCommands } from "./take-commands.tsx";
+import { useLastGood } from "./use-last-good.ts";
 
 type Mode = "consistent" | "stale";
 
@@ -186,4 +190,35 @@ function useTarget(seed: TakeSeed): [DatacenterChoice | null, (next: DatacenterC
     matchingDatacenters[0];
   if (first) setTarget({ clusterId: first.clusterId, datacenter: first.datacenter });
   return [target, setTarget];
+}
+
+/** `Latest snapshot: 212.4 MB in 7 s, 42 min ago`, as an estimate for the next. */
+function LastOne({ target }: { target: DatacenterChoice | null }) {
+  const last = useLastGood(target);
+  if (last === undefined || target === null) return null;
+  if (last === null) return <>No good snapshot of {formatDatacenterLabel(target)} yet</>;
+  const took = last.durationMs === null ? "" : ` in ${formatDuration(last.durationMs)}`;
+  return (
+    <>
+      Latest snapshot: {formatBytes(last.archiveBytes)}
+      {took}, <Ago at={last.takenAt} suffix=" ago" />
+    </>
+  );
+}
+
+/** Commands that take the same snapshot with Consul's own tools, from the first address that Snapkeep would use. */
+function TakeCommands({ target, stale }: { target: DatacenterChoice; stale: boolean }) {
+  const { data } = useQuery(clustersQuery);
+  const cluster = data?.clusters.find((candidate) => candidate.id === target.clusterId);
+  const input = {
+    address: cluster?.addresses[0] ?? null,
+    datacenter: target.datacenter,
+    stale,
+    ownCa: cluster !== undefined && cluster.caPem !== "",
+  };
+  const commands = [
+    { name: "consul", command: buildConsulSaveCommand(input) },
+    { name: "curl", command: buildCurlSaveCommand(input) },
+  ];
+  return <CliTabs commands={commands} />;
 }

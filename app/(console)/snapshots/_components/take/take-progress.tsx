@@ -8,22 +8,23 @@ import { useEffect } from "react";
 import { isInProgress } from "#app/_client/snapshot-facts.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
+import { Facts } from "#app/_ui/layout/facts.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { Phases } from "#app/_ui/status/phases.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
-import { formatAge, formatBytes, formatNumber, formatSentence } from "#app/_ui/text/format.ts";
+import { formatAge, formatBytes, formatNumber, formatSentence, unknownText } from "#app/_ui/text/format.ts";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useTicking } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { formatConsulHeader } from "../../_lib/headers.ts";
 import { describeSnapshotPhase } from "../../_lib/snapshot-words.ts";
 import { takePhases } from "../../_lib/take-phases.tsx";
 import { closeTake, openTakeAgain } from "../../_lib/take-store.ts";
 import { cancelTake } from "../../actions.ts";
 import { FailureLines } from "../failure-lines.tsx";
 import { NearLimit } from "../near-limit.tsx";
-import { LiveHeaders } from "./live-headers.tsx";
 import classes from "./take.module.css";
 
 type Row = SnapshotDetail | undefined;
@@ -174,4 +175,29 @@ function describeOutcome(row: SnapshotDetail): string {
   if (row.state === "stale") return `${of} stored and marked Stale.`;
   if (row.state === "cancelled") return `${of} cancelled. Nothing was stored.`;
   return `${of} failed. ${formatSentence(row.failureText ?? "")} Nothing was stored.`;
+}
+
+const shownHeaders = ["X-Consul-Index", "X-Consul-KnownLeader", "X-Consul-LastContact"];
+
+/** Consul's response headers, shown as soon as they arrive. */
+function LiveHeaders({ row }: { row: SnapshotDetail }) {
+  if (row.responseHeaders.length === 0) return null;
+  const facts = shownHeaders.map((name) => {
+    const header = row.responseHeaders.find(([candidate]) => candidate.toLowerCase() === name.toLowerCase());
+    return {
+      key: name,
+      label: <span className="mono">{header?.[0] ?? name}</span>,
+      value: <span className="tn">{header ? formatConsulHeader(header[0], header[1]) : unknownText}</span>,
+    };
+  });
+  const leader = {
+    key: "Leader",
+    label: "Leader",
+    value: <span className="mono nowrap">{row.leaderName ?? row.leader ?? unknownText}</span>,
+  };
+  return (
+    <div className={classes.headers}>
+      <Facts columns={2} facts={[...facts, leader]} />
+    </div>
+  );
 }

@@ -3,6 +3,7 @@
 import { ActionIcon, Button } from "@mantine/core";
 import { IconX } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
+import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
@@ -10,10 +11,11 @@ import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatBytes, formatRate } from "#app/_ui/text/format.ts";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
+import { describeOriginSource } from "#core/restore/origin/names.ts";
 import { describeTransferTimeLeft } from "../../_lib/snapshot-words.ts";
 import { dropUpload } from "../../_lib/upload-runner.ts";
 import { closeUpload, isReady, type UploadItem } from "../../_lib/upload-store.ts";
-import { LabelCheck } from "./label-check.tsx";
+import { originQuery } from "../../queries.ts";
 import classes from "./upload.module.css";
 
 /** The progress and result of one file. */
@@ -155,5 +157,25 @@ function Below({ item }: { item: UploadItem }) {
         &nbsp;
       </div>
     </>
+  );
+}
+
+/** Warns if a stored archive contradicts what the user has chosen as *Taken from*. */
+function LabelCheck({ id }: { id: string }) {
+  const snapshot = useQuery(snapshotDetailQuery(id)).data;
+  const isLabelled = snapshot !== undefined && snapshot.clusterId !== null;
+  const { data: origin, error } = useQuery({ ...originQuery(id), enabled: isLabelled });
+  if (!isLabelled) return null;
+  const label = formatSnapshotDatacenter(snapshot);
+  const warning =
+    origin?.kind === "other"
+      ? `This archive is from ${describeOriginSource(origin, formatDatacenterLabel)}, but you chose ${label}. It is stored under ${label}. To correct that, delete it and upload it again.`
+      : error && `Could not check whether this archive is from ${label}. ${error.message}`;
+  return (
+    warning && (
+      <p className="c-warn fs12" role="alert">
+        {warning}
+      </p>
+    )
   );
 }
