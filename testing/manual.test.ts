@@ -146,9 +146,9 @@ it("lists every metric, and no other", async () => {
 });
 
 it("lists every check of the preflight, and every warning of a partial restore", () => {
-  const [full, partial] = ["restores.md", "partial-restores.md"].map((page) =>
-    [...readPage(page).matchAll(/^\| `(\w+)` \|/gm)].map(([, name]) => name).toSorted(),
-  );
+  const [full, partial] = readPage("checks.md")
+    .split("## Warnings of a plan")
+    .map((section) => [...section.matchAll(/^\| `(\w+)` \|/gm)].map(([, name]) => name).toSorted());
   expect(full).toEqual(preflightNames.toSorted());
   expect(partial).toEqual(partialRestore.shape.warnings.element.shape.name.options.toSorted());
 });

@@ -18,4 +18,4 @@ export const isExplained = (code: string): code is ExplainedCode =>
 
 /** The row of a check in the manual's table. */
 export const checkHref = (table: "preflight" | "warnings-of-a-plan", name: string): string =>
-  `/manual/${table === "preflight" ? "restores" : "partial-restores"}#${table}-${name}`;
+  `/manual/checks#${table}-${name}`;

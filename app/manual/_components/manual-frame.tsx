@@ -41,14 +41,9 @@ export function ManualFrame({ href, page, chapters, search }: Props) {
         <main className={css.contents}>
           <header>
             <h1>Docs</h1>
-            <p>These guides cover everything you need to run Snapkeep.</p>
+            <p>If you are new to Snapkeep, begin with Start. If you have lost data, go to Emergencies.</p>
           </header>
-          <Chapters chapters={chapters.slice(0, 1)} href={href} />
-          <header>
-            <h2>Reference</h2>
-            <p>These pages describe every setting, threshold and special case.</p>
-          </header>
-          <Chapters chapters={chapters.slice(1)} href={href} />
+          <Chapters chapters={chapters} href={href} />
         </main>
       ) : (
         <div className={css.columns}>

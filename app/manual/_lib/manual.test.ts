@@ -8,7 +8,7 @@ import { conditions } from "#core/monitoring/alerts/conditions.ts";
 import { preflightNames } from "#core/restore/full/names.ts";
 import { partialRestore } from "#core/restore/partial/contract.ts";
 import { formerAnchors, formerPages } from "./former-anchors.ts";
-import { guides, openManual } from "./manual.ts";
+import { openManual } from "./manual.ts";
 import { render, toManualHref } from "./render.ts";
 import { topics } from "./topics.ts";
 
@@ -56,7 +56,7 @@ it("every address of the manual in the code has its heading", () => {
         (file) => readFileSync(path.join(root, folder, file), "utf8").match(/(?<=")\/manual\/[^"]+/g) ?? [],
       ),
   );
-  expect(links).toContain("/manual/disaster-recovery#no-leader");
+  expect(links).toContain("/manual/no-leader");
   expect(links.filter(isBroken)).toEqual([]);
 });
 
@@ -76,8 +76,8 @@ it("the chapters list every page of docs/ once", () => {
   expect(listed.toSorted()).toEqual(files.toSorted());
 });
 
-it("begins with the guides", () => {
-  expect(manual.chapters()[0]?.pages.map(({ href }) => path.basename(href))).toEqual(guides);
+it("begins with Getting started", () => {
+  expect(manual.chapters()[0]?.pages[0]?.href).toBe("/manual/getting-started");
 });
 
 it("shows no file outside the manual, and HTML only as text", () => {

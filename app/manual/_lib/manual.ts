@@ -7,39 +7,56 @@ import { type Section, splitIntoSections } from "./sections.ts";
 export type PageName = { href: string; title: string };
 export type Chapter = { title: string; pages: PageName[] };
 
-/** Guides say what to do, in the order in which a new user reads them. All other pages are reference. */
-export const guides = [
-  "getting-started",
-  "snapshots",
-  "after-an-accident",
-  "disaster-recovery",
-  "production",
-  "audit-review",
-];
-
-const reference = {
-  "Alerts and restores": [
-    "troubleshooting",
-    "datacenters",
-    "alerts",
-    "changes",
-    "restores",
-    "another-cluster",
-    "partial-restores",
+/** The table of contents. Tests check that it has every page of docs/, and that the README has the same one. */
+const pageNamesByChapter = {
+  Start: ["getting-started", "install", "consul-token", "production"],
+  Everyday: [
+    "snapshots",
+    "schedules",
+    "destinations",
+    "clouds",
     "drills",
+    "alerts",
+    "audit-review",
+    "another-cluster",
   ],
-  "Snapshots and copies": ["schedules", "destinations", "clouds", "scripts"],
-  Installation: [
-    "install",
-    "upgrade",
-    "own-backups",
-    "consul-token",
+  Emergencies: [
+    "after-an-accident",
+    "lost-writes",
+    "disaster-recovery",
+    "no-leader",
+    "rebuild",
+    "dead-server",
+    "after-a-restore",
+    "integrations",
+    "troubleshooting",
+    "troubleshooting-snapkeep",
+  ],
+  Administration: [
+    "access",
     "connections",
+    "scripts",
+    "upgrade",
+    "consul-versions",
+    "own-backups",
     "postgresql",
     "two-hosts",
+    "audit-log",
+    "security",
   ],
-  Security: ["access", "audit-log", "security"],
-  Interfaces: ["cli", "api", "settings"],
+  Reference: [
+    "datacenters",
+    "changes",
+    "restores",
+    "partial-restores",
+    "checks",
+    "cli",
+    "api",
+    "settings",
+    "archive-format",
+    "benchmarks",
+    "terms",
+  ],
 };
 
 const extractTitle = (markdown: string): string => /^# (.+)$/m.exec(markdown)?.[1]?.replaceAll("`", "") ?? "";
@@ -83,13 +100,9 @@ export function openManual(root: string) {
         .filter((file) => /^docs\/[^/]+\.md$/.test(file))
         .flatMap((file) => splitIntoSections(file, read(file))),
 
-    /** The guides come first. Pages that no chapter names are in the last one. */
     chapters(): Chapter[] {
       const names = files.flatMap((file) => /^docs\/([^/]+)\.md$/.exec(file)?.[1] ?? []);
-      const chapters = { Guides: guides, ...reference };
-      const assignedNames = Object.values(chapters).flat();
-      const allChapters = { ...chapters, Background: names.filter((name) => !assignedNames.includes(name)) };
-      return Object.entries(allChapters).map(([title, pageNames]) => ({
+      return Object.entries(pageNamesByChapter).map(([title, pageNames]) => ({
         title,
         pages: pageNames
           .filter((name) => names.includes(name))

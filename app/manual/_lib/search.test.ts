@@ -18,19 +18,16 @@ function isAt(href: string, answer: string): boolean {
 // Each query has the sections or pages that answer it. One of them has to be among the four that Ctrl K shows, so
 // that rewriting a section doesn't fail this test unless the answer gets lost.
 it.each([
-  ["peers.json", "disaster-recovery#no-leader datacenters#no-leader"],
-  ["Vault", "restores#next-steps restores#preflight partial-restores#warnings-of-a-plan"],
+  ["peers.json", "no-leader datacenters#no-leader"],
+  ["Vault", "integrations"],
   ["Slack", "alerts#notification-channels"],
   ["OIDC", "access#an-identity-provider-openid-connect"],
   ["rollback", "restores#roll-back after-an-accident#undo-a-restore"],
   ["stale mode", "snapshots#take-a-snapshot snapshots#staleness"],
-  ["no leader", "disaster-recovery#no-leader"],
-  ["lost quorum", "disaster-recovery#no-leader datacenters#no-leader"],
+  ["no leader", "no-leader"],
+  ["lost quorum", "no-leader datacenters#no-leader"],
   ["how do I restore a key", "after-an-accident getting-started#restore-a-key"],
-  [
-    "consul kv import",
-    "after-an-accident#restore-a-prefix-from-the-command-line cli#browse snapshots#download-a-folder",
-  ],
+  ["consul kv import", "cli#restore-a-prefix-from-the-command-line cli#browse snapshots#download-a-folder"],
   ["forgot password", "access#locked-out"],
   ["2FA", "access#the-sign-in-policy"],
   ["SSO", "access#an-identity-provider-openid-connect"],
@@ -43,7 +40,7 @@ it.each([
   ["nginx", "install#behind-a-proxy"],
   ["kubernetes", "install#helm"],
   ["ACL token permissions", "consul-token"],
-  ["gossip key", "disaster-recovery#new-servers"],
+  ["gossip key", "rebuild#new-servers"],
   ["high availability", "two-hosts"],
   ["LDAP", "access#an-identity-provider-openid-connect"],
   ["keyboard shortcuts", "datacenters#keyboard-shortcuts"],

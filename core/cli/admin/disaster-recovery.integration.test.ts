@@ -19,7 +19,7 @@ import { type Block, readCommands } from "#testing/manual.ts";
 import { startRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
-// Runs the commands in docs/disaster-recovery.md in a shell, one block after the other. Only the block that defines
+// Runs the commands in docs/rebuild.md in a shell, one block after the other. Only the block that defines
 // locations gets values from this test.
 
 /** What remains of the old cluster and its Snapkeep. */
@@ -155,7 +155,7 @@ function withOwnValues(block: Block, values: Readonly<Record<string, string>>): 
     .join("\n");
 }
 
-describe.each(["2. Restore", "With Consul alone"])("docs/disaster-recovery.md, %s", (way) => {
+describe.each(["2. Restore", "With Consul alone"])("docs/rebuild.md, %s", (way) => {
   let fresh: ConsulCluster;
   let folder: string;
   let bootstrapToken = "";
@@ -217,7 +217,7 @@ describe.each(["2. Restore", "With Consul alone"])("docs/disaster-recovery.md, %
       "3. Join the clients",
       "Snapkeep from archives",
     ];
-    const all = ["disaster-recovery.md", "own-backups.md"].flatMap(readCommands);
+    const all = ["rebuild.md", "own-backups.md"].flatMap(readCommands);
     const blocks = sections.flatMap((name) => all.filter(({ section }) => section === name));
     expect(blocks.map(({ section }) => section)).toEqual(sections);
     for (const block of blocks) {

@@ -12,9 +12,7 @@ import { openCommandFixture } from "#testing/fixtures/command-fixture.ts";
 import { readCommands } from "#testing/manual.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
-const [, startOnCopy = "", pack = ""] = readCommands("disaster-recovery.md")
-  .filter(({ section }) => section === "An archive from a dead server")
-  .map(({ code }) => code);
+const [, startOnCopy = "", pack = ""] = readCommands("dead-server.md").map(({ code }) => code);
 
 let rebuilt: SingleServer;
 beforeAll(async () => {

@@ -318,7 +318,7 @@ export const conditions = {
       if (unreadable.length > 0) {
         const title = "Snapkeep can't read some of its stored data.";
         const detail = `It can't read ${formatAndList([...unreadable])}. Save that setting again, or restore the database from a backup.`;
-        const action = createLinkAction("What to do", "/manual/troubleshooting#unreadable-values");
+        const action = createLinkAction("What to do", "/manual/troubleshooting-snapkeep#unreadable-values");
         findings.push({ key: "unreadable", said: { severity: "warning", title, detail, action } });
       }
       const old = await ask.oldDatabase.view();

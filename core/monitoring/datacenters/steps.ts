@@ -60,7 +60,7 @@ const copyFolders: OutageStep = {
   action: {
     kind: "link",
     label: "An archive from a dead server",
-    href: "/manual/disaster-recovery#an-archive-from-a-dead-server",
+    href: "/manual/dead-server",
   },
 };
 

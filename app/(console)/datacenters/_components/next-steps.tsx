@@ -9,13 +9,13 @@ import css from "./picked.module.css";
 import split from "./split.module.css";
 
 const sections: Record<OutageStep["name"], string> = {
-  certificate: "/manual/disaster-recovery#an-expired-certificate",
-  copy: "/manual/disaster-recovery#no-leader",
-  stale: "/manual/disaster-recovery#no-leader",
-  start: "/manual/disaster-recovery#no-leader",
+  certificate: "/manual/no-leader#an-expired-certificate",
+  copy: "/manual/no-leader",
+  stale: "/manual/no-leader",
+  start: "/manual/no-leader",
   wait: "/manual/troubleshooting#unhealthy-servers",
-  peers: "/manual/disaster-recovery#no-leader",
-  new_servers: "/manual/disaster-recovery#a-new-cluster-with-snapkeep",
+  peers: "/manual/no-leader",
+  new_servers: "/manual/rebuild#a-new-cluster-with-snapkeep",
 };
 
 /** What to do without a leader, from the least harmful step to the last resort. */

@@ -2,4 +2,4 @@ import { checkHref } from "#core/kernel/manual.ts";
 
 /** The section of the manual about a plan's warning. */
 export const findWarningDocs = (warning: string): string =>
-  warning === "vault" ? "/manual/partial-restores#secrets-engines" : checkHref("warnings-of-a-plan", warning);
+  warning === "vault" ? "/manual/integrations#secrets-engines" : checkHref("warnings-of-a-plan", warning);

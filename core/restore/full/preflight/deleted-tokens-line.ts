@@ -67,5 +67,5 @@ export const buildDeletedTokenSteps = (lines: readonly CheckResult[]): Explained
       title: "If a token was revoked on purpose, delete it again",
       text: detail,
       command: "consul acl token delete -id <start of its AccessorID>",
-      manual: "/manual/restores#next-steps",
+      manual: "/manual/after-a-restore#after-a-full-restore",
     }));

@@ -3,7 +3,7 @@ import type { ExplainedStep } from "#core/restore/verdict/contract.ts";
 import { type CheckResult, createPreflightWarning } from "./line.ts";
 import type { WorkloadImpact } from "./workloads.ts";
 
-const manual = "/manual/restores#workloads";
+const manual = "/manual/integrations#workloads";
 const namesInWarning = 10;
 const namesInStep = 100;
 

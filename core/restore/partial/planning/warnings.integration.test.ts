@@ -168,7 +168,7 @@ describe("Vault's storage", () => {
       const { id, warnings } = await fixture.plan([selection]);
       expect(warnings).toMatchObject([{ name: "vault", detail: expect.stringMatching(words) }]);
       const { nextSteps } = await fixture.apply(id);
-      expect(nextSteps).toMatchObject([{ manual: "/manual/partial-restores#secrets-engines" }]);
+      expect(nextSteps).toMatchObject([{ manual: "/manual/integrations#secrets-engines" }]);
       expect(await readKey(fixture.target, "safe/core/mounts")).toBe(after);
     },
   );
