@@ -53,18 +53,23 @@ export async function buildRuntime(options: RuntimeOptions) {
 
 async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   const base = await openBase(options, opened);
-  const { access, audit, baseUrl, box, clusters, dataFolder, db, env, events, log } = base;
+  const { audit, box, clock, dataFolder, db, env, events, log } = base;
+  const { access, baseUrl, clusters, deletion, images, isRestored, managed, tokens, version } = base;
   const services = createServices(base, options);
-  const { proxy, stores } = services;
+  const { comparisons, contents, drivers, health, oldDatabase, proxy } = services;
+  const { readSettings, snapshots, supervisor, tickets } = services;
+  const { alertStore, approvalStore, copyStore, lossStore } = services;
   const approvals = createApprovalService({
-    ...base,
-    store: stores.approvals,
+    clusters,
+    box,
+    clock,
+    store: approvalStore,
     findPlan: services.partialRestores.findRequestedPlan,
     users: () => access.users.list(null),
     getRequiredPermission: (name) => operations[name as keyof Operations]?.permission ?? "cluster.manage",
     perform: (name, caller, input, request) => execute(name as keyof Operations, caller, input, request),
   });
-  const guard = createApprovalGuard({ ...services, approvals });
+  const guard = createApprovalGuard({ readSettings, clusters, clock, approvals });
   const unguarded = createOperations({
     ...services,
     approvals,
@@ -74,25 +79,37 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   const endpoints = buildApiEndpoints(operations);
   const logFailure = createFailureLog(log);
   const limits = createLimits();
-  const repeats = createRepeatedRefusals(base);
+  const repeats = createRepeatedRefusals({ audit, clock, log });
   const executing = { db, audit, log, logFailure, limits, repeats };
   const run = createExecute(executing);
   const execute: ExecuteByName = (name, caller, input, request) =>
     run(operations[name], caller, input, request);
 
-  const reserve = createDiskReserve(base, options.reserveBytesMax);
-  const openIntents = createOpenIntents(services);
-  const chainWatch = createChainWatch({ ...base, keepDays: env.SNAPKEEP_AUDIT_KEEP_DAYS ?? null });
-  const databaseOrigin = await checkDatabaseOrigin(services);
+  const reserve = createDiskReserve({ dataFolder, log }, options.reserveBytesMax);
+  const openIntents = createOpenIntents({ audit, tickets, log });
+  const chainWatch = createChainWatch({ audit, log, keepDays: env.SNAPKEEP_AUDIT_KEEP_DAYS ?? null });
+  const databaseOrigin = await checkDatabaseOrigin({
+    env,
+    db,
+    log,
+    images,
+    isRestored,
+    dataFolder,
+    oldDatabase,
+  });
   await clusters.syncEnvironment(env);
-  if (base.mayBeNew) await findUnrecordedCopies({ ...services, store: stores.copies });
-  await upgradeLosses({ ...base, store: services.stores.lossRows });
+  if (base.mayBeNew) await findUnrecordedCopies({ drivers, snapshots, log, clock, store: copyStore });
+  await upgradeLosses({ clusters, clock, store: lossStore });
   await endInterruptedWork(services, openIntents);
-  if (options.lease !== undefined) await removeDeletedElsewhere(base);
+  if (options.lease !== undefined) await removeDeletedElsewhere({ deletion, env, log });
   const scheduler = createScheduler(services, execute, options);
   await applySettingsFile(env.SNAPKEEP_SETTINGS ?? null, {
-    ...base,
-    savedConfigs: () => readSavedConfigs(services),
+    clusters,
+    managed,
+    box,
+    db,
+    log,
+    savedConfigs: () => readSavedConfigs({ drivers, copyStore, alertStore, box }),
     together: (work) =>
       executeAllOrNone(executing, (run) =>
         work((name, input) =>
@@ -100,17 +117,17 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
         ),
       ),
   });
-  await noteProviderChange(base, execute);
+  await noteProviderChange({ access, db, env, log }, execute);
   await scheduler.cleanUpAfterCrash();
   const workers = createWorkers({ ...services, scheduler, reserve, openIntents, chainWatch, repeats });
   workers.start();
 
-  const sessions = createSessions(base);
+  const sessions = createSessions({ access, audit, clock });
   const commands = createCommandCaller();
   let isStopping = false;
 
   return {
-    version: base.version,
+    version,
     baseUrl,
     dataFolder,
     /** The commands to try in the demo, one per line; null: there are none. */
@@ -118,7 +135,11 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     isRehearsal: env.isRehearsal,
     pageWaitMs: env.SNAPKEEP_PAGE_WAIT_MS,
     readiness: createReadiness({
-      ...services,
+      db,
+      snapshots,
+      supervisor,
+      log,
+      clock,
       lastCheckMs: scheduler.scheduleClock.lastCheckMs,
       isStopping: () => isStopping,
     }),
@@ -139,16 +160,16 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     logFailure,
     operations,
     sessions,
-    callerOf: createCallerIdentifier({ ...base, sessions, commands }),
+    callerOf: createCallerIdentifier({ tokens, audit, clock, sessions, commands }),
     /** For commands on this host. */
     commandToken: commands.token,
     events,
     limits,
     endpoints,
     matchEndpoint: createMatchEndpoint(endpoints),
-    openApi: createOpenApi({ ...base, operations, endpoints }),
-    streams: createStreams(services),
-    consulApi: createConsulApi({ ...services, execute }),
+    openApi: createOpenApi({ version, baseUrl, operations, endpoints }),
+    streams: createStreams({ tickets, snapshots, comparisons, audit, contents, clock }),
+    consulApi: createConsulApi({ clusters, health, snapshots, tokens, audit, baseUrl, execute }),
     /** The setup token to print if there are no users yet. */
     setupToken: await access.prepareSetup(),
 

@@ -59,54 +59,78 @@ type OperationDeps = Services & {
 };
 
 export function createOperations(deps: OperationDeps) {
+  const { alerts, approvals, clock, comparisons, datacenters, destinationService, losses } = deps;
+  const { changeStore, lossStore, oldDatabase, proxy, schedules, snapshots } = deps;
   const today = createFeatureOperations(deps);
   return assignOperationNames({
     ...today,
-    ...createReleasedChangeOperations(today, deps),
-    ...createReleasedLossOperations(today, deps),
-    ...createReleasedPickOperations(today, deps),
+    ...createReleasedChangeOperations(today, { losses, changeStore, clock }),
+    ...createReleasedLossOperations(today, { losses }),
+    ...createReleasedPickOperations(today, { datacenters }),
     ...createReleasedValueOperations(today),
-    ...createReleasedRetentionOperations(today, deps),
-    ...createRemovalOperations(deps),
-    ...createDifferencePageOperations(deps),
-    ...createChartsOperations(deps),
-    ...createSummaryOperations(deps),
-    ...createSchedulesAnswerOperations(deps),
+    ...createReleasedRetentionOperations(today, { destinationService, oldDatabase }),
+    ...createRemovalOperations({ lossStore, losses, approvals, clock }),
+    ...createDifferencePageOperations({ comparisons }),
+    ...createChartsOperations({ snapshots }),
+    ...createSummaryOperations({ snapshots, proxy, losses }),
+    ...createSchedulesAnswerOperations({ alerts, schedules, clock }),
   });
 }
 
 function createFeatureOperations(deps: OperationDeps) {
+  const { access, alerts, approvals, audit, changes, clock, clusters, comparisons, contents } = deps;
+  const { datacenters, destinationService, differences, drills, events, health, losses, oldDatabase } = deps;
+  const { outages, outlook, partialRestores, preflights, protection, reschedule, restores } = deps;
+  const { retention, schedules, silences, snapshots, tickets } = deps;
+  const { copyStore, lossStore, restoreStore, retentionStore } = deps;
   return {
     ...createAuditOperations({
-      audit: deps.audit,
-      loadSnapshotTarget: (id) => loadSnapshotTarget(deps.snapshots, id),
-      rollbacks: deps.stores.restores,
-      issueTicket: deps.tickets.issue,
+      audit,
+      loadSnapshotTarget: (id) => loadSnapshotTarget(snapshots, id),
+      rollbacks: restoreStore,
+      issueTicket: tickets.issue,
     }),
-    ...createUserOperations(deps),
-    ...createAccountOperations(deps),
+    ...createUserOperations({ access }),
+    ...createAccountOperations({ access }),
     ...createEvidenceOperations(deps.evidence),
     ...createTokenOperations(deps.tokens),
-    ...createClusterOperations(deps),
-    ...createProtectionOperations({ ...deps, onMarked: () => deps.events.tell(["datacenters"]) }),
-    ...createDatacenterOperations(deps),
-    ...createSnapshotOperations(deps),
-    ...createApprovalOperations(deps),
-    ...createDestinationOperations(deps),
-    ...createScheduleOperations(deps),
-    ...createRetentionOperations(deps),
-    ...createOutlookOperations({ ...deps, onReleased: () => deps.events.tell(["snapshots"]) }),
-    ...createKeptOperations({ ...deps, onReleased: () => deps.events.tell(["snapshots", "copies"]) }),
-    ...createAlertOperations(deps),
-    ...createSilenceOperations({ ...deps, onChanged: () => deps.events.tell(["alerts", "datacenters"]) }),
-    ...createContentsOperations(deps),
-    ...createChangeOperations(deps),
-    ...createMarkOperations({ ...deps, store: deps.stores.lossRows }),
-    ...createLossOperations(deps),
-    ...createComparisonOperations(deps),
-    ...createPartialRestoreOperations({ ...deps, findLoss: deps.stores.lossRows.findLostRecords }),
-    ...createDifferenceOperations(deps),
-    ...createDrillOperations(deps),
-    ...createRestoreOperations(deps),
+    ...createClusterOperations({ clusters, health, clock }),
+    ...createProtectionOperations({ protection, clusters, onMarked: () => events.tell(["datacenters"]) }),
+    ...createDatacenterOperations({ datacenters, outages, clusters, health, alerts }),
+    ...createSnapshotOperations({ snapshots, clusters, tickets }),
+    ...createApprovalOperations({ approvals }),
+    ...createDestinationOperations({ destinationService }),
+    ...createScheduleOperations({ schedules, clusters, retention, reschedule }),
+    ...createRetentionOperations({ retention, clusters, snapshots }),
+    ...createOutlookOperations({ outlook, oldDatabase, onReleased: () => events.tell(["snapshots"]) }),
+    ...createKeptOperations({
+      retentionStore,
+      copyStore,
+      oldDatabase,
+      onReleased: () => events.tell(["snapshots", "copies"]),
+    }),
+    ...createAlertOperations({ alerts }),
+    ...createSilenceOperations({
+      silences,
+      approvals,
+      clusters,
+      onChanged: () => events.tell(["alerts", "datacenters"]),
+    }),
+    ...createContentsOperations({ contents, snapshots, tickets }),
+    ...createChangeOperations({ changes, snapshots }),
+    ...createMarkOperations({ approvals, clock, store: lossStore }),
+    ...createLossOperations({ losses }),
+    ...createComparisonOperations({ comparisons, snapshots, tickets, clusters }),
+    ...createPartialRestoreOperations({
+      partialRestores,
+      clusters,
+      snapshots,
+      approvals,
+      audit,
+      findLoss: lossStore.findLostRecords,
+    }),
+    ...createDifferenceOperations({ differences, comparisons, partialRestores, clusters, snapshots }),
+    ...createDrillOperations({ drills, snapshots, clusters }),
+    ...createRestoreOperations({ snapshots, contents, health, restores, preflights, clusters, audit }),
   };
 }

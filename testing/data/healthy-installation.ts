@@ -47,16 +47,16 @@ export function knownWith({ facts, health, own, ask, datacenters }: Change): Con
     own: { store: { state: "ok", freeBytes: 1e12 }, recordsFault: null, unlisted: 0, ...lists, ...own },
     ask: {
       ...nobodyAsked,
-      alerts: { ...nobodyAsked.alerts, findLastActor: gives("ada") },
+      alertStore: { ...nobodyAsked.alertStore, findLastActor: gives("ada") },
       clusters: { list: gives([{ id: "c-1" }]) },
-      copies: { destinations: gives([disk]) },
+      copyStore: { destinations: gives([disk]) },
       backups: gives([{ ...disk, ageMs: 0, lastAt: ago(0), fault: null }]),
       ...ask,
     },
   } as ConditionContext;
-  const { alerts } = known.ask;
-  const openAlerts = async () => [foreignAlert, ...(await alerts.openAlerts())];
-  return { ...known, ask: { ...known.ask, alerts: { ...alerts, openAlerts } } } as ConditionContext;
+  const { alertStore } = known.ask;
+  const openAlerts = async () => [foreignAlert, ...(await alertStore.openAlerts())];
+  return { ...known, ask: { ...known.ask, alertStore: { ...alertStore, openAlerts } } } as ConditionContext;
 }
 
 export const asked = (source: keyof ConditionContext["ask"], answers: object): Change => ({

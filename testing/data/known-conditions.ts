@@ -3,17 +3,17 @@ import type { ConditionContext } from "#core/monitoring/alerts/condition.ts";
 
 /** For tests that only need facts: all other sources are empty. */
 export const nobodyAsked: ConditionContext["ask"] = {
-  alerts: {
+  alertStore: {
     openAlerts: async () => [],
     findLastActor: async () => null,
     hasPendingCopies: async () => false,
   },
-  copies: { destinations: async () => [] },
+  copyStore: { destinations: async () => [] },
   listingTimes: { hasSucceeded: () => true },
-  approvals: { list: async () => [] },
+  approvalStore: { list: async () => [] },
   audit: { feeds: { failing: () => [], has: () => true } },
   clusters: { list: async () => [] },
-  drills: { isScheduled: async () => true, newestEnded: async () => null },
+  drillStore: { isScheduled: async () => true, newestEnded: async () => null },
   health: { hasCompared: () => true, getAddressSides: () => [] },
   growth: { of: async () => null, largestIn: async () => null },
   losses: {
@@ -39,7 +39,7 @@ export const nobodyAsked: ConditionContext["ask"] = {
     }),
   },
   ownWrites: { readRestoredItems: () => Readable.from([]) },
-  restores: {
+  restoreStore: {
     find: async () => null,
     busyDatacenters: async () => [],
     unsettled: async () => [],

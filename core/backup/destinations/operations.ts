@@ -28,12 +28,12 @@ import type { DestinationService } from "./service.ts";
 /** A destination receives all secrets of the copied clusters. */
 const destinationsTarget = { kind: "destination", id: null, label: "destinations", scopes: [everywhere] };
 
-export function createDestinationOperations(deps: { copies: DestinationService }) {
-  const { copies } = deps;
+export function createDestinationOperations(deps: { destinationService: DestinationService }) {
+  const { destinationService } = deps;
   const loadAuditTarget = async (id: string) => ({
     ...destinationsTarget,
     id,
-    label: (await copies.find(id)).name,
+    label: (await destinationService.find(id)).name,
   });
   const managing = { permission: "destination.manage", output: destinationRef } as const;
   return {
@@ -45,7 +45,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       audit: "none",
       auditAction: "destination.list",
       target: () => destinationsTarget,
-      run: () => copies.list(),
+      run: () => destinationService.list(),
     }),
     "copies.coverage": defineOperation({
       api: ["GET /copies/coverage", "Get what would be left if the Snapkeep host was lost"],
@@ -55,7 +55,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       audit: "none",
       auditAction: "copy.coverage",
       target: () => ({ kind: "copy", id: null, label: "copies" }),
-      run: ({ reach, caller }) => copies.coverage(reach, canReadForeignMessages(caller)),
+      run: ({ reach, caller }) => destinationService.coverage(reach, canReadForeignMessages(caller)),
     }),
     "copies.saveDestination": defineOperation({
       api: ["PUT /destinations", "Add or update a destination"],
@@ -69,10 +69,11 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       auditFields,
       target: (_, { id, name }) =>
         id === undefined ? { ...destinationsTarget, label: name } : loadAuditTarget(id),
-      before: (input, caller) => copies.checkLocation(input, { isSystem: caller?.kind === "system" }),
+      before: (input, caller) =>
+        destinationService.checkLocation(input, { isSystem: caller?.kind === "system" }),
       run: async (context, input) => {
-        const { before, after } = await copies.save(input, context.caller.name, context.tx);
-        context.changed(before && copies.toAudited(before), copies.toAudited(after));
+        const { before, after } = await destinationService.save(input, context.caller.name, context.tx);
+        context.changed(before && destinationService.toAudited(before), destinationService.toAudited(after));
         return { id: after.id };
       },
     }),
@@ -85,7 +86,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       audit: "none",
       auditAction: "destination.preview",
       target: () => destinationsTarget,
-      run: (_, input) => copies.preview(input),
+      run: (_, input) => destinationService.preview(input),
     }),
     "copies.removeDestination": defineOperation({
       api: ["DELETE /destinations/{id}", "Remove a destination; existing copies are kept"],
@@ -99,7 +100,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       auditFields,
       target: (_, { id }) => loadAuditTarget(id),
       run: async (context, { id }) => {
-        context.changed(copies.toAudited(await copies.remove(id, context.tx)), null);
+        context.changed(destinationService.toAudited(await destinationService.remove(id, context.tx)), null);
         return { id };
       },
     }),
@@ -114,7 +115,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       auditAction: "destination.copy_older",
       target: (_, { id }) => loadAuditTarget(id),
       run: async (context, { id, onlyLatest }) => {
-        await (onlyLatest ? copies.copyLatest(id) : copies.copyOlder(id, context.tx));
+        await (onlyLatest ? destinationService.copyLatest(id) : destinationService.copyOlder(id, context.tx));
         return { id };
       },
     }),
@@ -126,7 +127,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       auditAction: "destination.retry",
       target: (_, { id }) => loadAuditTarget(id),
       run: async (context, { id }) => {
-        await copies.retry(id, context.tx);
+        await destinationService.retry(id, context.tx);
         return { id };
       },
     }),
@@ -139,7 +140,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       auditAction: "destination.confirm",
       target: (_, { id }) => loadAuditTarget(id),
       run: async (context, { id }) => {
-        await copies.confirm(id, context.tx);
+        await destinationService.confirm(id, context.tx);
         return { id };
       },
     }),
@@ -158,7 +159,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       auditFields: ["databaseChoice"],
       target: (_, { id }) => loadAuditTarget(id),
       run: async (context, { id, getsDatabase }) => {
-        const { before, after } = await copies.chooseDatabase(id, getsDatabase, context.tx);
+        const { before, after } = await destinationService.chooseDatabase(id, getsDatabase, context.tx);
         context.changed(before, after);
         return { id };
       },
@@ -175,7 +176,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       signIn: "recent",
       auditAction: "destination.make_kit",
       target: (_, { id }) => loadAuditTarget(id),
-      run: async (context, { id }) => ({ recoveryKey: await copies.beginKeys(id, context.tx) }),
+      run: async (context, { id }) => ({ recoveryKey: await destinationService.beginKeys(id, context.tx) }),
     }),
     "copies.confirmKeys": defineOperation({
       api: ["POST /destinations/{id}/encrypt", "Turn on encryption, confirmed with the recovery key"],
@@ -190,7 +191,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       target: (_, { id }) => loadAuditTarget(id),
       run: async (context, { id, recoveryKey }) => {
         const isApproved = context.request.cause?.kind === "approval";
-        await copies.confirmKeys(id, isApproved ? null : recoveryKey, context.tx);
+        await destinationService.confirmKeys(id, isApproved ? null : recoveryKey, context.tx);
         return { id };
       },
     }),
@@ -206,7 +207,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       auditAction: "destination.test",
       target: (_, { id }) => loadAuditTarget(id),
       run: async (_, { id }) => {
-        await copies.test(id);
+        await destinationService.test(id);
         return { id };
       },
     }),
@@ -222,7 +223,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       target: (_, { name }) => ({ ...destinationsTarget, label: name }),
       detail: ({ config }) => formatDestinationLocation(config),
       run: async (_, { config }) => {
-        await copies.tryOut(config);
+        await destinationService.tryOut(config);
         return {};
       },
     }),
@@ -234,7 +235,8 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       audit: "none",
       auditAction: "copy.list",
       target: () => ({ kind: "copy", id: null, label: "copies" }),
-      run: (context, input) => copies.page(input, context.reach, canReadForeignMessages(context.caller)),
+      run: (context, input) =>
+        destinationService.page(input, context.reach, canReadForeignMessages(context.caller)),
     }),
     "copies.bringBack": defineOperation({
       api: ["POST /copies/{id}/bring-back", "Restore a deleted snapshot to the history from a copy"],
@@ -246,11 +248,11 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       auditAction: "copy.bring_back",
       seenWith: "snapshot.read",
       target: async (_, { id }) => {
-        const { clusterId, datacenter, snapshotId } = await copies.findCopy(id);
+        const { clusterId, datacenter, snapshotId } = await destinationService.findCopy(id);
         return { kind: "copy", id, label: snapshotId, scopes: [{ clusterId, datacenter }] };
       },
       run: async (context, { id }) => ({
-        snapshotId: await copies.bringBack(id, context.subject, toStartedBy(context)),
+        snapshotId: await destinationService.bringBack(id, context.subject, toStartedBy(context)),
       }),
     }),
   };

@@ -7,12 +7,10 @@ import type { OldDatabase } from "./old-database.ts";
 import type { RetentionStore } from "./store.ts";
 
 type Deps = {
-  stores: {
-    retention: Pick<RetentionStore, "destinationIds" | "kept">;
-    copies: {
-      accept: (destinationId: string, tx: Tx) => Promise<number>;
-      unaccepted: (destinationId: string) => Promise<number>;
-    };
+  retentionStore: Pick<RetentionStore, "destinationIds" | "kept">;
+  copyStore: {
+    accept: (destinationId: string, tx: Tx) => Promise<number>;
+    unaccepted: (destinationId: string) => Promise<number>;
   };
   oldDatabase: Pick<OldDatabase, "read" | "release">;
   /** Updates open pages and the alerts. */
@@ -23,12 +21,12 @@ const rowsMax = 200;
 const nothing: KeptList = { count: 0, bytes: 0, rows: [] };
 const target = { kind: "retention", id: null, label: "retention" };
 
-async function listKept({ stores: { retention, copies }, oldDatabase }: Deps): Promise<KeptList> {
+async function listKept({ retentionStore, copyStore, oldDatabase }: Deps): Promise<KeptList> {
   const old = await oldDatabase.read();
   // The list reads all snapshots and copies, and is usually empty.
-  const unknown = await Promise.all((await retention.destinationIds()).map(copies.unaccepted));
+  const unknown = await Promise.all((await retentionStore.destinationIds()).map(copyStore.unaccepted));
   if (old === null && unknown.every((count) => count === 0)) return nothing;
-  const rows = await retention.kept(new Date(old?.atMs ?? -1), new Date(old?.seenMs ?? -1), rowsMax);
+  const rows = await retentionStore.kept(new Date(old?.atMs ?? -1), new Date(old?.seenMs ?? -1), rowsMax);
   return {
     count: Number(rows[0]?.count ?? 0),
     bytes: Number(rows[0]?.allBytes ?? 0),
@@ -45,11 +43,11 @@ async function listKept({ stores: { retention, copies }, oldDatabase }: Deps): P
   };
 }
 
-async function releaseKept({ stores, oldDatabase }: Deps, tx: Tx): Promise<void> {
+async function releaseKept({ retentionStore, copyStore, oldDatabase }: Deps, tx: Tx): Promise<void> {
   const isOld = (await oldDatabase.read(tx)) !== null;
   if (isOld) await oldDatabase.release(tx);
   let accepted = 0;
-  for (const id of await stores.retention.destinationIds()) accepted += await stores.copies.accept(id, tx);
+  for (const id of await retentionStore.destinationIds()) accepted += await copyStore.accept(id, tx);
   if (!isOld && accepted === 0) throw createConflictError("No snapshots are waiting to be released.");
 }
 

@@ -41,7 +41,7 @@ export function createOutlook(deps: OutlookDeps) {
       waiting,
     ]);
     const holdDeps = {
-      ...deps,
+      clock: deps.clock,
       lossHolds: () => lossHolds,
       oldDatabase: { read: () => old },
       waitingForFirstCopy: () => waiting,

@@ -4,7 +4,7 @@ import { newRequestId } from "#core/kernel/ids.ts";
 import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
-import { endInterruptedRun, type RunDeps, runOnce } from "./run.ts";
+import { endInterruptedRun, runOnce, type ScheduleRunDeps } from "./run.ts";
 import type { Planned, ScheduleService } from "./service.ts";
 import {
   computeNextStart,
@@ -24,7 +24,7 @@ const jumpMs = 5_000;
 /** Results are kept for reports about a year. */
 const runsKeptMs = 400 * 24 * 3_600_000;
 
-export type ScheduleClockDeps = Omit<RunDeps, "stopping"> & {
+export type ScheduleClockDeps = Omit<ScheduleRunDeps, "stopping"> & {
   store: ScheduleStore;
   schedules: Pick<ScheduleService, "datacenters">;
   /** Datacenters with a running restore, by `toScopeKey`. A snapshot would contain a mixture of two states. */
@@ -56,7 +56,14 @@ function settle(appointment: Appointment, next: Date | null): void {
 export function createScheduleClock(deps: ScheduleClockDeps) {
   const { store, schedules, clock, log, everyMs = checkEveryMs } = deps;
   const stopping = new AbortController();
-  const running = { ...deps, stopping: stopping.signal };
+  const runDeps = {
+    store,
+    snapshots: deps.snapshots,
+    take: deps.take,
+    clock,
+    log,
+    stopping: stopping.signal,
+  };
   const underWay = new Set<Promise<void>>();
   let plan = new Map<string, Appointment>();
   let plannedAtMs = Number.NEGATIVE_INFINITY;
@@ -220,7 +227,7 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
   }
 
   function begin(run: RunRecord, schedule: ScheduleRecord): void {
-    const work = runOnce(running, run, schedule)
+    const work = runOnce(runDeps, run, schedule)
       .catch((error: unknown) =>
         log.info({ err: error, runId: run.id }, "run will continue after the next start"),
       )
@@ -250,7 +257,7 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
     /** Runs once at start, after the snapshots were handled: finishes runs of ended processes. */
     async cleanUpAfterCrash(): Promise<number> {
       const left = (await store.openRuns()).filter(({ state }) => state === "running");
-      for (const run of left) await endInterruptedRun(running, run);
+      for (const run of left) await endInterruptedRun(runDeps, run);
       return left.length;
     },
     start: rounds.start,

@@ -11,7 +11,7 @@ import type { RunRecord, ScheduleRecord, ScheduleStore } from "./store.ts";
 /** The pauses before each retry. The first covers a restart of Consul, and the last leaves time for a repair. */
 const waitsMs = [60_000, 5 * 60_000, 15 * 60_000];
 
-export type RunDeps = {
+export type ScheduleRunDeps = {
   store: ScheduleStore;
   snapshots: Pick<SnapshotService, "ended" | "findByRequest">;
   /** Runs the operation `snapshots.take` as Snapkeep itself, with its audit entries. */
@@ -26,7 +26,11 @@ type Ended = Pick<SnapshotDetail, "id" | "state" | "failureCode" | "failureText"
 type End = Partial<Pick<RunRecord, "state" | "attempts" | "nextTryAt" | "snapshotId" | "text">>;
 
 /** Takes the snapshot of a run and saves the result. Only rejects if Snapkeep stops. */
-export async function runOnce(deps: RunDeps, run: RunRecord, schedule: ScheduleRecord): Promise<void> {
+export async function runOnce(
+  deps: ScheduleRunDeps,
+  run: RunRecord,
+  schedule: ScheduleRecord,
+): Promise<void> {
   const request = {
     ...createSystemRequest(),
     ...(run.requestId === null ? {} : { requestId: run.requestId }),
@@ -45,7 +49,7 @@ export async function runOnce(deps: RunDeps, run: RunRecord, schedule: ScheduleR
 }
 
 async function attemptSnapshot(
-  { snapshots, take }: RunDeps,
+  { snapshots, take }: ScheduleRunDeps,
   { clusterId, datacenter }: RunRecord,
   { maxStaleMs }: ScheduleRecord,
   { mode, request }: { mode: "consistent" | "stale"; request: RequestContext },
@@ -60,14 +64,14 @@ async function attemptSnapshot(
 }
 
 /** After a restart, saves the result of a run that was in progress when Snapkeep stopped. */
-export async function endInterruptedRun(deps: RunDeps, run: RunRecord): Promise<void> {
+export async function endInterruptedRun(deps: ScheduleRunDeps, run: RunRecord): Promise<void> {
   const snapshot = run.requestId === null ? null : await deps.snapshots.findByRequest(run.requestId);
   const neverStarted = { id: "", state: "failed", failureCode: "stopping", failureText: null } as const;
   await saveResult(deps, run, snapshot ?? neverStarted);
 }
 
 async function saveResult(
-  { store, clock, log, stopping }: RunDeps,
+  { store, clock, log, stopping }: ScheduleRunDeps,
   run: RunRecord,
   ended: Ended,
 ): Promise<void> {

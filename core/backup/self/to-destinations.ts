@@ -36,7 +36,7 @@ type Deps = InDestinationDeps & {
  * the whole database, then changed blocks, and each archived audit file once.
  */
 export function createDestinationBackups(deps: Deps) {
-  const { store, drivers, backupStates: states, clock, log } = deps;
+  const { store, drivers, backupStates: states, clock, log, db, oldDatabase } = deps;
   const folder = path.join(deps.dataFolder, "backups");
   const lanes = createOneJobPerKey();
   const turns = createJobQueue(1);
@@ -71,7 +71,7 @@ export function createDestinationBackups(deps: Deps) {
 
   /** @returns whether the location could be used. */
   async function visit(destination: DestinationRecord): Promise<boolean> {
-    const owner = await runExclusively(() => readOwner({ ...deps, hasBackups }));
+    const owner = await runExclusively(() => readOwner({ store, oldDatabase, db, hasBackups }));
     const driver = await drivers.open(destination, rounds.signal);
     const gets = isDatabaseRecipient(destination);
     const work = gets ? inDestination.backUp : inDestination.clear;

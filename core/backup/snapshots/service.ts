@@ -64,27 +64,57 @@ export type SnapshotService = ReturnType<typeof createSnapshotService>;
 
 /** Takes, stores and returns snapshots. The database has the official state; running jobs only have newer progress. */
 export function createSnapshotService(deps: SnapshotServiceDeps) {
-  const { db, clock, log } = deps;
+  const { audit, clock, db, log } = deps;
+  const { bytesPerDay, checksEveryMs, deletion, fingerprintKey, isRestoring, recordsFault } = deps;
   const store = createSnapshotStore(db);
-  const remoteArchives = createRemoteArchives({ ...deps, store, isInTransaction: db.isInTransaction });
+  const remoteArchives = createRemoteArchives({
+    archives: deps.archives,
+    deletion,
+    clock,
+    store,
+    isInTransaction: db.isInTransaction,
+  });
   const { archives } = remoteArchives;
   const outcomes = createOutcomes({ store, clock });
   const jobs = createJobs<TransferProgress>({
-    ...deps,
+    audit,
+    db,
+    log,
     noun: "snapshot",
     stoppedText: "Snapkeep stopped before the snapshot was complete. Nothing was stored.",
   });
-  const mountCheck = createMountCheck({ ...deps, store, mayBeNew: deps.mayBeNew });
+  const mountCheck = createMountCheck({
+    archives: deps.archives,
+    clock,
+    log,
+    store,
+    mayBeNew: deps.mayBeNew,
+  });
   const diskSpace = createDiskSpace({ archives, mountCheck, latestSizes: store.latestSizes, log });
   const integrity = createIntegrity({
-    ...deps,
+    fingerprintKey,
+    bytesPerDay,
+    isRestoring,
+    checksEveryMs,
+    clock,
+    log,
     archives,
     store,
     mountCheck,
     saveEnd: jobs.saveEnd,
     isInTransaction: db.isInTransaction,
   });
-  const cleanup = createCleanup({ ...deps, store, archives, outcomes, mountCheck, saveEnd: jobs.saveEnd });
+  const cleanup = createCleanup({
+    deletion,
+    audit,
+    clock,
+    log,
+    store,
+    archives,
+    outcomes,
+    mountCheck,
+    saveEnd: jobs.saveEnd,
+  });
   const earlyCounts = createEarlyCounts();
   const newSnapshots = createNewSnapshots({
     ...deps,
@@ -124,10 +154,10 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
   }
 
   return {
-    ...createHistory({ ...deps, store, diskSpace, row, getLiveProgress, loadSnapshotDetail }),
+    ...createHistory({ recordsFault, clock, store, diskSpace, row, getLiveProgress, loadSnapshotDetail }),
     ...newSnapshots,
     ...opening,
-    ...createEdits({ ...deps, store, mountCheck, row, earlyCounts }),
+    ...createEdits({ deletion, clock, store, mountCheck, row, earlyCounts }),
     isIndexDue: store.isIndexDue,
     /** The record counts from a snapshot's outline. null: it has a summary, or this process made no outline of it. */
     earlyCountsOf: earlyCounts.get,
@@ -158,7 +188,14 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     },
 
     /** Adds an archive to the history without moving it. */
-    adopt: createAdopter({ ...deps, store, outcomes, saveEnd: jobs.saveEnd }),
+    adopt: createAdopter({
+      archives: deps.archives,
+      fingerprintKey,
+      clock,
+      store,
+      outcomes,
+      saveEnd: jobs.saveEnd,
+    }),
     setCopyReader: remoteArchives.setCopyReader,
     fetch,
     /** Like `fetch`, for a user's request: it writes the outcome to the audit log instead of throwing. */

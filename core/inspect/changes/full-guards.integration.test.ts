@@ -76,7 +76,7 @@ beforeAll(async () => {
   const unused = () => Promise.reject(new Error("Stored counts are enough."));
   const { latestFull } = createUsualCounts({
     store: createCountStore(fixture.db),
-    losses: createLossStore(fixture.db),
+    lossStore: createLossStore(fixture.db),
     contents: { openWhole: unused },
     snapshots: { earlyCountsOf: () => null },
     ownWrites: async ({ datacenter }) => ({

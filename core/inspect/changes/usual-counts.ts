@@ -40,7 +40,7 @@ export type UsualCounts = ReturnType<typeof createUsualCounts>;
 /** Reads how many records a datacenter usually has, and which snapshot still has them. */
 export function createUsualCounts(deps: {
   store: CountStore;
-  losses: Pick<LossStore, "largeSince" | "lowering">;
+  lossStore: Pick<LossStore, "largeSince" | "lowering">;
   contents: Pick<ContentsService, "openWhole">;
   snapshots: Pick<SnapshotService, "earlyCountsOf">;
   ownWrites: (dc: Datacenter, since: Date, until: Date) => Promise<OwnWrites>;
@@ -62,14 +62,14 @@ export function createUsualCounts(deps: {
     const span = { since, until: at, restoreId: restored?.id ?? "" };
     const recent = await store.history(dc, span);
     const older = await store.latestUntil(dc, since);
-    const over = (await deps.losses.largeSince(dc, since)).filter(
+    const over = (await deps.lossStore.largeSince(dc, since)).filter(
       (loss) => loss.endedAt !== null || !isLarge(loss),
     );
     // A summary that was written after its search doesn't name the loss that it shows.
     const history = [...recent, ...older].filter(
       ({ atMs }) => !over.some((loss) => wasLargeAtTime(loss, atMs)),
     );
-    const losses = await deps.losses.lowering(dc, since);
+    const losses = await deps.lossStore.lowering(dc, since);
     const explanations: Explanation[] = [
       ...undone.map(({ at, removed }) => ({ untilMs: at.getTime(), removed })),
       ...losses.map(toLossExplanation),

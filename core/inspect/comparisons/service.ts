@@ -28,8 +28,8 @@ export type ComparisonService = ReturnType<typeof createComparisonService>;
 
 /** Compares snapshots, and keeps the results while they are in use. */
 export function createComparisonService(deps: ComparisonDeps) {
-  const { snapshots, contents, clusters, log, live, results } = deps;
-  const jobs = createJobs<Entry>({ ...deps, noun: "comparison" });
+  const { snapshots, contents, clusters, log, live, results, db, audit } = deps;
+  const jobs = createJobs<Entry>({ audit, db, log, noun: "comparison" });
   const register = createRegister(deps, async ({ id, liveIds }) => {
     await results.remove(id);
     for (const liveId of liveIds) {

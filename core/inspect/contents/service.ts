@@ -56,11 +56,11 @@ export function createContentsService(deps: {
   clock: Clock;
   log: Logger;
 }) {
-  const { snapshots, fingerprintKey } = deps;
+  const { snapshots, fingerprintKey, clock, log } = deps;
   const redactTexts = (fields: RecordFields): RecordFields =>
     redactTextsWithSecrets(fields, createFingerprinter(fingerprintKey));
   const indexes = createOpenIndexes(openOrCreate);
-  const dueIndexes = createDueIndexes({ ...deps, create: openOrCreate });
+  const dueIndexes = createDueIndexes({ snapshots, clock, log, create: openOrCreate });
 
   function openOrCreate(archive: StoredArchive, signal?: AbortSignal): Promise<ContentsIndex> {
     return openContents(archive, fingerprintKey, signal && { signal }).catch(async (error: unknown) => {

@@ -51,7 +51,7 @@ export async function findAddressAlerts(context: ConditionContext): Promise<Aler
 export const judgeAddressOutcome: OutcomeRule = async (alert, context) => {
   const { clusterId, datacenter, since } = alert;
   if (datacenter === null) return { why: "Snapkeep no longer sets any of the cluster's addresses aside." };
-  const who = await context.ask.alerts.findLastActor(["cluster.accept_servers"], since, {
+  const who = await context.ask.alertStore.findLastActor(["cluster.accept_servers"], since, {
     clusterId,
     datacenter,
   });

@@ -43,7 +43,7 @@ export type ConditionContext = SystemStatus & {
   nowMs: number;
   /** Sources for data that only one entry needs. */
   ask: {
-    alerts: {
+    alertStore: {
       openAlerts: () => Promise<readonly { key: string; since: Date }[]>;
       findLastActor: (
         actions: string[],
@@ -55,14 +55,14 @@ export type ConditionContext = SystemStatus & {
         before: Date,
       ) => Promise<boolean>;
     };
-    copies: { destinations: () => Promise<readonly DestinationRecord[]> };
+    copyStore: { destinations: () => Promise<readonly DestinationRecord[]> };
     listingTimes: Pick<ReturnType<typeof createListingTimes>, "hasSucceeded">;
-    approvals: Pick<ApprovalStore, "list">;
+    approvalStore: Pick<ApprovalStore, "list">;
     audit: { feeds: Pick<AuditService["feeds"], "failing" | "has"> };
     clusters: Pick<ClusterService, "list">;
     health: Pick<HealthMonitor, "hasCompared" | "getAddressSides">;
     growth: Pick<Growth, "largestIn" | "of">;
-    drills: Pick<DrillStore, "isScheduled" | "newestEnded">;
+    drillStore: Pick<DrillStore, "isScheduled" | "newestEnded">;
     losses: Pick<Losses, "alerting" | "isSearched" | "of" | "ofAlert" | "postpone">;
     oldDatabase: Pick<OldDatabase, "view">;
     outages: {
@@ -74,7 +74,7 @@ export type ConditionContext = SystemStatus & {
     ownWrites: {
       readRestoredItems: (dc: Datacenter, since: Date, until: Date) => AsyncIterable<WrittenItem>;
     };
-    restores: Pick<RestoreStore, "busyDatacenters" | "unsettled" | "waiting" | "withOpenRepairs"> & {
+    restoreStore: Pick<RestoreStore, "busyDatacenters" | "unsettled" | "waiting" | "withOpenRepairs"> & {
       find: (id: string) => Promise<RestoreRecord | null>;
     };
     /** The database backups in each enabled destination. `ageMs`: null until the first attempt since the start. */

@@ -239,7 +239,7 @@ describe("the alerts for a datacenter", () => {
       condition,
       since: new Date(0),
     }));
-    const ask = { ...nobodyAsked, alerts: { ...nobodyAsked.alerts, openAlerts: async () => open } };
+    const ask = { ...nobodyAsked, alertStore: { ...nobodyAsked.alertStore, openAlerts: async () => open } };
     const datacenters = [facts({ health: health("unknown", 1) })];
     const { conditions, isAsBefore } = await findConditions(
       { datacenters, own: well, ask, nowMs: now },
@@ -335,7 +335,7 @@ it("two restores of one datacenter are two alerts, and one that can't be checked
     [
       { id: "r-1", ...row },
       { id: "r-2", ...row },
-    ] as Awaited<ReturnType<ConditionContext["ask"]["restores"]["waiting"]>>;
+    ] as Awaited<ReturnType<ConditionContext["ask"]["restoreStore"]["waiting"]>>;
   const broken = async () => {
     throw new Error("the table is damaged");
   };
@@ -347,8 +347,8 @@ it("two restores of one datacenter are two alerts, and one that can't be checked
       nowMs: now,
       ask: {
         ...nobodyAsked,
-        drills: { ...nobodyAsked.drills, newestEnded: broken },
-        restores: { ...nobodyAsked.restores, unsettled: waiting, waiting },
+        drillStore: { ...nobodyAsked.drillStore, newestEnded: broken },
+        restoreStore: { ...nobodyAsked.restoreStore, unsettled: waiting, waiting },
       },
     },
     (condition) => failed.push(condition),

@@ -179,7 +179,7 @@ export const conditions = {
     find: async ({ datacenters, ask }) => {
       const pendingFindings = datacenters.map(
         async ({ clusterId, clusterName, datacenter }): Promise<AlertFinding[]> => {
-          const last = await ask.drills.newestEnded({ clusterId, datacenter });
+          const last = await ask.drillStore.newestEnded({ clusterId, datacenter });
           if (last === null || last.state === "passed") return [];
           const name = formatDatacenterInCluster({ clusterName, datacenter });
           const failed = isMemoryRefusal(last.outcomeText) ? "could not start for lack of memory" : "failed";
@@ -205,7 +205,7 @@ export const conditions = {
     worst: "critical",
     seenWith: "restore.read",
     find: async ({ ask, nowMs }) =>
-      (await ask.restores.unsettled(new Date(nowMs - restoreDays * dayMs))).map(
+      (await ask.restoreStore.unsettled(new Date(nowMs - restoreDays * dayMs))).map(
         ({ id, clusterId, clusterName, datacenter, state, returnOf }): AlertFinding => {
           const what = `a ${returnOf === null ? "restore" : "rollback"} of ${formatDatacenterInCluster({ clusterName, datacenter })}`;
           const words =
@@ -235,9 +235,9 @@ export const conditions = {
     worst: "notice",
     find: async ({ ask, nowMs }) => {
       const names = new Map((await ask.clusters.list()).map(({ id, name }) => [id, name]));
-      const changes = await ask.approvals.list(new Date(nowMs - restoreDays * dayMs));
+      const changes = await ask.approvalStore.list(new Date(nowMs - restoreDays * dayMs));
       return [
-        ...(await ask.restores.waiting()).map(
+        ...(await ask.restoreStore.waiting()).map(
           ({ id, clusterId, clusterName, datacenter, byName }): AlertFinding => {
             const said = {
               severity: "notice",

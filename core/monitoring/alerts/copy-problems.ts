@@ -24,7 +24,7 @@ const createBadCopiesFinder = (openKeys: ReadonlySet<string>) =>
 
 /** The problems of copies, by datacenter, and those of whole destinations. */
 export async function copyProblems(context: ConditionContext): Promise<AlertFinding[]> {
-  const openKeys = new Set((await context.ask.alerts.openAlerts()).map(({ key }) => key));
+  const openKeys = new Set((await context.ask.alertStore.openAlerts()).map(({ key }) => key));
   const findings = [...createBadCopiesFinder(openKeys)(context)];
   for (const { id, name, held, failingSince, text } of context.own.destinations) {
     const words =

@@ -63,7 +63,7 @@ export const createOutageRule = (past: string): OutcomeRule =>
     if (isLargeLossNew || lossTimes.some((at) => at !== undefined && new Date(at) >= since))
       return keepOpen("It has a leader again, but records are missing.");
     const { offers, isInDoubt, ...left } = await ask.outages.readAftermath(facts, since);
-    const open = await ask.alerts.openAlerts();
+    const open = await ask.alertStore.openAlerts();
     const offer = offers.find((candidate) => (findOfferAlertKey(candidate, open) ?? key) === key);
     if (offer !== undefined) {
       const detail = `It has a leader again, but may be missing writes that the snapshot from ${formatUtcTimestamp(offer.takenAt)} has.`;

@@ -12,9 +12,9 @@ async function loadAlertSubject({ key, since }: OpenAlert, { ask }: ConditionCon
   const [topic, targetId = ""] = key.split("/");
   return {
     topic,
-    destination: (await ask.copies.destinations()).find(({ id }) => id === targetId),
+    destination: (await ask.copyStore.destinations()).find(({ id }) => id === targetId),
     async endedBy(act: string): Promise<Outcome> {
-      const who = await ask.alerts.findLastActor(changeActions, since, { targetId });
+      const who = await ask.alertStore.findLastActor(changeActions, since, { targetId });
       return { why: `${who ?? "A settings change"} ${act}.` };
     },
   };
@@ -22,11 +22,11 @@ async function loadAlertSubject({ key, since }: OpenAlert, { ask }: ConditionCon
 
 export const judgeCopiesOutcome: OutcomeRule = async (alert, context) => {
   if (alert.datacenter !== null) return judgeBadCopiesOutcome(alert, context);
-  const { alerts, listingTimes } = context.ask;
+  const { alertStore, listingTimes } = context.ask;
   const { topic, destination, endedBy } = await loadAlertSubject(alert, context);
   if (destination === undefined) return endedBy("removed the destination");
   if (topic === "unaccepted") {
-    const who = await alerts.findLastActor(["destination.accept", "retention.release_kept"], alert.since);
+    const who = await alertStore.findLastActor(["destination.accept", "retention.release_kept"], alert.since);
     return { why: who === null ? "They were released or deleted." : `${who} released the snapshots.` };
   }
   if (topic === "disabled")
@@ -35,7 +35,7 @@ export const judgeCopiesOutcome: OutcomeRule = async (alert, context) => {
       : { why: "The destination no longer has the only copy of any archive." };
   if (!destination.enabled) return endedBy("disabled the destination");
   if (topic === "listing") return resolveIf(isRight(destination) && listingTimes.hasSucceeded(destination));
-  const isBehind = await alerts.hasPendingCopies(
+  const isBehind = await alertStore.hasPendingCopies(
     { destinationId: destination.id, copiedAt: null },
     alert.since,
   );
@@ -49,22 +49,22 @@ async function arePending(
   { clusterId, datacenter, since }: OpenAlert,
   { ask }: ConditionContext,
 ): Promise<boolean> {
-  for (const { id: destinationId, enabled } of await ask.copies.destinations())
-    if (enabled && (await ask.alerts.hasPendingCopies({ destinationId, clusterId, datacenter }, since)))
+  for (const { id: destinationId, enabled } of await ask.copyStore.destinations())
+    if (enabled && (await ask.alertStore.hasPendingCopies({ destinationId, clusterId, datacenter }, since)))
       return true;
   return false;
 }
 
 async function judgeBadCopiesOutcome(alert: OpenAlert, context: ConditionContext): Promise<Outcome> {
   if (await arePending(alert, context)) return { stays: {} };
-  const who = await context.ask.alerts.findLastActor(["destination.remove"], alert.since);
+  const who = await context.ask.alertStore.findLastActor(["destination.remove"], alert.since);
   const removal = who === null ? "" : ` ${who} removed a destination.`;
   return { why: `Each of these copies is good again, or is no longer kept.${removal}` };
 }
 
 export const judgeLocksOutcome: OutcomeRule = async (alert, context) => {
   if (await arePending(alert, context)) return { stays: {} };
-  const who = await context.ask.alerts.findLastActor(changeActions, alert.since);
+  const who = await context.ask.alertStore.findLastActor(changeActions, alert.since);
   const change = who === null ? "" : ` ${who} changed or removed a destination.`;
   return { why: `Each of these locks was extended, or is no longer needed.${change}` };
 };
@@ -73,8 +73,8 @@ export const judgeBackupsOutcome: OutcomeRule = async (alert, context) => {
   const backups = await context.ask.backups();
   const { topic, destination, endedBy } = await loadAlertSubject(alert, context);
   if (topic !== "backup") {
-    if ((await context.ask.copies.destinations()).length > 0) return resolveIf(backups.length > 0);
-    const who = await context.ask.alerts.findLastActor(["destination.remove"], alert.since);
+    if ((await context.ask.copyStore.destinations()).length > 0) return resolveIf(backups.length > 0);
+    const who = await context.ask.alertStore.findLastActor(["destination.remove"], alert.since);
     return { why: `${who ?? "A settings change"} removed the last destination.` };
   }
   if (destination === undefined) return endedBy("removed the destination");

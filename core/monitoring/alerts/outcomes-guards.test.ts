@@ -21,16 +21,16 @@ import { toMessage } from "./to-message.ts";
 const workers = (states: Record<string, string>) =>
   asked("supervisor", { states: () => Object.entries(states).map(([name, state]) => ({ name, state })) });
 const diskIs = (change: object): Change => ({
-  ask: { copies: { destinations: gives([{ ...disk, ...change }]) }, backups: gives([]) },
+  ask: { copyStore: { destinations: gives([{ ...disk, ...change }]) }, backups: gives([]) },
 });
-const noDisk = asked("copies", {});
-const pending = asked("alerts", { hasPendingCopies: gives(true) });
+const noDisk = asked("copyStore", {});
+const pending = asked("alertStore", { hasPendingCopies: gives(true) });
 const down = { health: { state: "unreachable", serversHealthy: null } };
 const leaderless = { health: { state: "no_leader", serversHealthy: null } };
 const rejected = { health: { tokenProblem: "ACL not found", serversHealthy: null } };
 const noSnapshot = { facts: { lastGood: null } };
 const oldProof = { facts: { lastProven: { at: ago(900) } } };
-const noDrills = { ...oldProof, ...asked("drills", { isScheduled: gives(false) }) };
+const noDrills = { ...oldProof, ...asked("drillStore", { isScheduled: gives(false) }) };
 const restore = [{ ...dc, id: "r-1", state: "unknown", returnOf: null, openRepairsJson: null }];
 const listed = (change: object) => ({
   own: { listings: [{ ...disk, unaccepted: 0, fault: null, unchecked: 0, unencrypted: null, ...change }] },
@@ -41,7 +41,7 @@ const live = (checkedAt: string, losses: object[] = [], large: object | null = n
   ...asked("losses", { of: gives({ check: { state: "checked", checkedAt }, losses, large }) }),
 });
 const unclear = { health: { unclearAnswer: "Something new", serversHealthy: null, since: ago(0.6) } };
-const outageIsOpen = asked("alerts", {
+const outageIsOpen = asked("alertStore", {
   openAlerts: gives(
     ["no-leader", "unreachable"].map((form) => ({ key: `c-1/dc1/${form}`, since: new Date(0) })),
   ),
@@ -129,7 +129,7 @@ function endedLoss(written: object[], change: object = {}): Change {
   const ownWrites = { readRestoredItems: () => Readable.from(written) };
   return { ask: { ...asked("losses", { ofAlert: gives(loss) }).ask, ownWrites } };
 }
-const settled = (change: object) => asked("restores", { find: gives({ ...restore[0], ...change }) });
+const settled = (change: object) => asked("restoreStore", { find: gives({ ...restore[0], ...change }) });
 const lossRow = (loss: object): Row => ({
   fault: asked("losses", {
     alerting: gives([
@@ -210,11 +210,13 @@ const table: Record<ConditionName, Row[]> = {
       ends: { "its time has come": [{}, "any more"] },
     },
   ],
-  drill: [{ fault: asked("drills", { newestEnded: gives({ id: "d-1", state: "failed" }) }), ends: works }],
+  drill: [
+    { fault: asked("drillStore", { newestEnded: gives({ id: "d-1", state: "failed" }) }), ends: works },
+  ],
   proof: [{ fault: oldProof, ends: { ...works, "the schedule is removed": [noDrills, "stays"] } }],
   restore: [
     {
-      fault: asked("restores", { unsettled: gives(restore) }),
+      fault: asked("restoreStore", { unsettled: gives(restore) }),
       ends: {
         "it has succeeded": [
           settled({ state: "succeeded" }),
@@ -224,7 +226,7 @@ const table: Record<ConditionName, Row[]> = {
         "the data was the same": [settled({ verdict: "both" }), "makes no difference"],
         "a later restore has run": [settled({}), "still unknown, but a later restore"],
         "a week passes": [
-          asked("restores", { unsettled: async (since: Date) => (since.getTime() === 0 ? restore : []) }),
+          asked("restoreStore", { unsettled: async (since: Date) => (since.getTime() === 0 ? restore : []) }),
           "no message",
         ],
       },
@@ -232,9 +234,9 @@ const table: Record<ConditionName, Row[]> = {
   ],
   repairs: [
     {
-      fault: asked("restores", { withOpenRepairs: gives(restore) }),
+      fault: asked("restoreStore", { withOpenRepairs: gives(restore) }),
       ends: {
-        "they are done": [asked("alerts", {}), "works"],
+        "they are done": [asked("alertStore", {}), "works"],
         "a user dismisses them": [{}, "ada dismissed"],
       },
     },
@@ -251,20 +253,20 @@ const table: Record<ConditionName, Row[]> = {
       fault: { health: { movedAddress: "a:8500" } },
       ends: {
         "a user dismisses it": [{}, "ada dismissed"],
-        "its servers are back": [asked("alerts", {}), "no longer finds"],
+        "its servers are back": [asked("alertStore", {}), "no longer finds"],
       },
     },
     {
       fault: { health: { state: "unreachable", misroutedAddress: "a:8500" } },
-      ends: { "the proxy is down": [{ ...down, ...asked("alerts", {}) }, "stays"] },
+      ends: { "the proxy is down": [{ ...down, ...asked("alertStore", {}) }, "stays"] },
     },
   ],
   approval: [
     {
-      fault: asked("restores", { waiting: gives(restore) }),
+      fault: asked("restoreStore", { waiting: gives(restore) }),
       ends: {
         "it is approved": [{}, "ada approved"],
-        "it expires": [asked("alerts", {}), "no longer pending"],
+        "it expires": [asked("alertStore", {}), "no longer pending"],
       },
     },
   ],
@@ -445,7 +447,7 @@ it.each([
     const first = await raise("token", rejected);
     expect(first.severity).toBe("notice");
     const openAlerts = gives([{ ...first, since: new Date(nowMs - seconds * 1_000) }]);
-    expect(await raise("token", { ...rejected, ...asked("alerts", { openAlerts }) })).toMatchObject({
+    expect(await raise("token", { ...rejected, ...asked("alertStore", { openAlerts }) })).toMatchObject({
       severity,
     });
   },

@@ -49,13 +49,13 @@ const rules: Record<ConditionName, OutcomeRule> = {
   proof: afterDrills,
   async restore(alert, { ask }) {
     const id = getLastKeySegment(alert);
-    if ((await ask.restores.unsettled(new Date(0))).some((restore) => restore.id === id))
+    if ((await ask.restoreStore.unsettled(new Date(0))).some((restore) => restore.id === id))
       return { why: null };
-    const restore = await ask.restores.find(id);
+    const restore = await ask.restoreStore.find(id);
     return { why: restore && describeSettledRestore(restore) };
   },
   async repairs(alert, { ask }) {
-    const who = await ask.alerts.findLastActor(["restore.dismiss_repairs"], alert.since, {
+    const who = await ask.alertStore.findLastActor(["restore.dismiss_repairs"], alert.since, {
       targetId: getLastKeySegment(alert),
     });
     return who === null ? "works" : { why: `${who} dismissed the repairs.` };
@@ -67,7 +67,7 @@ const rules: Record<ConditionName, OutcomeRule> = {
       cancelled: ["restore.cancel"],
     };
     for (const [verb, actions] of Object.entries(decisions)) {
-      const who = await ask.alerts.findLastActor(actions, alert.since, {
+      const who = await ask.alertStore.findLastActor(actions, alert.since, {
         targetId: getLastKeySegment(alert),
       });
       if (who !== null) return { why: `${who} ${verb} the request.` };
@@ -81,7 +81,7 @@ const rules: Record<ConditionName, OutcomeRule> = {
     if (key === "unreadable")
       return { why: "Snapkeep has found no unreadable value in the last day, or since it started." };
     if (key !== "old") return "works";
-    const who = await ask.alerts.findLastActor(releaseActions, since);
+    const who = await ask.alertStore.findLastActor(releaseActions, since);
     return { why: who === null ? "They were released or deleted." : `${who} released the snapshots.` };
   },
   backup: judgeBackupsOutcome,
@@ -119,14 +119,14 @@ export async function judgeAlertOutcome(
 async function judgeRemovedScope(alert: OpenAlert, context: ConditionContext): Promise<Outcome | null> {
   const { clusterId, datacenter, since } = alert;
   if (clusterId === null || findAlertDatacenter(alert, context) !== undefined) return null;
-  const { alerts, clusters } = context.ask;
+  const { alertStore, clusters } = context.ask;
   const rest = "from Snapkeep. The problem may still exist.";
   if (!(await clusters.list()).some(({ id }) => id === clusterId)) {
-    const who = await alerts.findLastActor(["cluster.remove"], since, { targetId: clusterId });
+    const who = await alertStore.findLastActor(["cluster.remove"], since, { targetId: clusterId });
     return { why: `${who ?? "A settings change"} removed the cluster ${rest}` };
   }
   if (datacenter === null) return null;
-  const who = await alerts.findLastActor(["cluster.remove_datacenter"], since, { clusterId, datacenter });
+  const who = await alertStore.findLastActor(["cluster.remove_datacenter"], since, { clusterId, datacenter });
   if (who !== null) return { why: `${who} removed the datacenter ${rest}` };
   // After a start, the list of datacenters can be late.
   if (!context.datacenters.some((status) => status.clusterId === clusterId)) return { stays: {} };

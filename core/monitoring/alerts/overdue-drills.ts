@@ -14,9 +14,9 @@ export async function findOverdueDrills({
   for (const { clusterId, clusterName, datacenter, lastProven } of datacenters) {
     if (lastProven === null || nowMs - Date.parse(lastProven.at) <= proofDaysMost * dayMs) continue;
     const dc = { clusterId, clusterName, datacenter };
-    if (!(await ask.drills.isScheduled(dc))) continue;
+    if (!(await ask.drillStore.isScheduled(dc))) continue;
     // The refused drill has its own warning, and another drill would be refused, too.
-    if (isMemoryRefusal((await ask.drills.newestEnded(dc))?.outcomeText ?? null)) continue;
+    if (isMemoryRefusal((await ask.drillStore.newestEnded(dc))?.outcomeText ?? null)) continue;
     const said = {
       severity: "warning",
       title: `No restore or drill of ${formatDatacenterInCluster(dc)} has succeeded since ${formatUtcTimestamp(lastProven.at)}.`,

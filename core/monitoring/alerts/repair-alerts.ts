@@ -34,7 +34,7 @@ function describeRepairAlert(row: RestoreRecord): Said {
 }
 
 export async function findRepairAlerts({ ask }: ConditionContext): Promise<AlertFinding[]> {
-  return (await ask.restores.withOpenRepairs()).map((row) => {
+  return (await ask.restoreStore.withOpenRepairs()).map((row) => {
     const { id, clusterId, clusterName, datacenter } = row;
     return { id, clusterId, clusterName, datacenter, said: describeRepairAlert(row) };
   });

@@ -101,7 +101,7 @@ export function createStatusReader(deps: {
   clusters: Pick<ClusterService, "client" | "list">;
   health: Pick<HealthMonitor, "datacenters">;
   snapshots: Pick<SnapshotService, "lastProven" | "latest" | "findLatestUploadTime" | "unlisted">;
-  copies: Pick<
+  copyStore: Pick<
     CopyStore,
     "destinations" | "late" | "newestFault" | "onlyThere" | "unaccepted" | "unencrypted" | "unlocked"
   >;
@@ -109,7 +109,7 @@ export function createStatusReader(deps: {
   listingTimes: Pick<ReturnType<typeof createListingTimes>, "describeListingFailure">;
   clock: Clock;
 }) {
-  const { clusters, health, snapshots, copies, clock } = deps;
+  const { clusters, health, snapshots, copyStore, clock } = deps;
   const tokens = new Map<string, { askedMs: number; changedAt: string; ends: Validity }>();
 
   /**
@@ -135,7 +135,7 @@ export function createStatusReader(deps: {
 
   /** Destinations on hold, folders that hang, and those that stored nothing for a day although copies were waiting. */
   async function listTroubledDestinations(yesterday: Date): Promise<SystemStatus["own"]["destinations"]> {
-    const enabledDestinations = (await copies.destinations()).filter(({ enabled }) => enabled);
+    const enabledDestinations = (await copyStore.destinations()).filter(({ enabled }) => enabled);
     const troubled = enabledDestinations.map(async (destination) => {
       const { id, name, heldFor, heldText, failingSince } = destination;
       if (heldFor !== null && heldFor !== "confirmed" && heldFor !== "unreachable")
@@ -143,20 +143,20 @@ export function createStatusReader(deps: {
       const unreachableText =
         deps.drivers.noResponseText(destination) ?? (heldFor === "unreachable" ? heldText : null);
       if (failingSince === null || (failingSince > yesterday && unreachableText === null)) return [];
-      const text = unreachableText ?? (await copies.newestFault(id))?.text ?? null;
+      const text = unreachableText ?? (await copyStore.newestFault(id))?.text ?? null;
       return [{ id, name, held: null, failingSince: failingSince.toISOString(), text }];
     });
     return (await Promise.all(troubled)).flat();
   }
 
   async function readListingStatuses(): Promise<SystemStatus["own"]["listings"]> {
-    const pendingStatuses = (await copies.destinations()).map(async (destination) => {
+    const pendingStatuses = (await copyStore.destinations()).map(async (destination) => {
       const { id, name, enabled, heldFor } = destination;
       const isInUse = enabled && heldFor === null && deps.drivers.noResponseText(destination) === null;
       const fault = isInUse ? deps.listingTimes.describeListingFailure(destination) : null;
-      const unchecked = !enabled && heldFor !== null ? (await copies.onlyThere(id)).length : 0;
-      const unencrypted = await copies.unencrypted(id);
-      return { id, name, unaccepted: await copies.unaccepted(id), fault, unchecked, unencrypted };
+      const unchecked = !enabled && heldFor !== null ? (await copyStore.onlyThere(id)).length : 0;
+      const unencrypted = await copyStore.unencrypted(id);
+      return { id, name, unaccepted: await copyStore.unaccepted(id), fault, unchecked, unencrypted };
     });
     return Promise.all(pendingStatuses);
   }
@@ -170,8 +170,8 @@ export function createStatusReader(deps: {
       snapshots.latest(sizesCompared),
       snapshots.lastProven(),
       clusters.list(),
-      copies.late(yesterday),
-      copies.unlocked(tomorrow),
+      copyStore.late(yesterday),
+      copyStore.unlocked(tomorrow),
     ]);
     const datacenters = seen.datacenters.map(async (datacenterHealth): Promise<DatacenterStatus> => {
       const { clusterId, clusterName, datacenter, objectiveMinutes, removal } = datacenterHealth;

@@ -13,12 +13,12 @@ export async function findTokenProblems(context: ConditionContext): Promise<Aler
   const { ask, own, nowMs } = context;
   // A restore replaces all tokens, and has its own alert if it leaves Snapkeep without one.
   const restored = new Set([
-    ...(await ask.restores.busyDatacenters()),
-    ...(await ask.restores.withOpenRepairs())
+    ...(await ask.restoreStore.busyDatacenters()),
+    ...(await ask.restoreStore.withOpenRepairs())
       .filter((row) => !parseOpenRepairs(row)?.hasOtherServers)
       .map(toScopeKey),
   ]);
-  const open = new Map((await ask.alerts.openAlerts()).map(({ key, since }) => [key, since.getTime()]));
+  const open = new Map((await ask.alertStore.openAlerts()).map(({ key, since }) => [key, since.getTime()]));
   const rejected = judgeEachDatacenter(({ health: { tokenProblem }, ...dc }, name) => {
     if (tokenProblem === undefined) return null;
     if (restored.has(toScopeKey(dc))) return "as before";

@@ -37,7 +37,7 @@ beforeAll(async () => {
   const { db } = fixture;
   protection = createProtectionService({
     store: createProtectionStore(db),
-    copies: createCopyStore(db),
+    copyStore: createCopyStore(db),
     drivers,
     archivesFolder: fixture.folder,
     readSettings: createSettingsReader({ db, box, drivers, clusters: fixture.services.clusters }),

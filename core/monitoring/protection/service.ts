@@ -15,17 +15,17 @@ type Status = Datacenter & Pick<State, "lastGood" | "lastProven" | "objectiveMin
 export function createProtectionService(deps: {
   store: ProtectionStore;
   readSettings: () => Promise<Settings>;
-  copies: Pick<CopyStore, "destinations">;
+  copyStore: Pick<CopyStore, "destinations">;
   drivers: Pick<Drivers, "tryDecryptConfig">;
   archivesFolder: string;
   clock: Clock;
 }) {
-  const { store, copies, drivers, clock } = deps;
+  const { store, copyStore, drivers, clock } = deps;
   const lostWith = createLostWith(deps.archivesFolder);
 
   /** Copies in a destination on hold don't count, nor do those of a datacenter that no longer gets any. */
   async function readCopies(wanted: readonly { status: Status; protection: Protection | null }[], now: Date) {
-    const destinations = await copies.destinations();
+    const destinations = await copyStore.destinations();
     const lost = await Promise.all(
       destinations.map((destination) => lostWith(destination.kind, drivers.tryDecryptConfig(destination))),
     );

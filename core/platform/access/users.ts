@@ -27,7 +27,7 @@ export function createUsers(deps: {
   mode: LocalSignIn;
   provider: string | null;
 }) {
-  const { auth, store, clock, passwords, secondFactor } = deps;
+  const { auth, store, clock, passwords, secondFactor, mode, provider } = deps;
   const getCurrentDate = () => new Date(clock.nowMs());
 
   async function get(id: string, tx?: Tx): Promise<UserRow> {
@@ -49,7 +49,8 @@ export function createUsers(deps: {
       user.id !== id ? [user] : after === null ? [] : [{ ...user, ...after }],
     );
     const words = describeAdministratorLockout(currentUsers, changed, {
-      ...deps,
+      mode,
+      provider,
       unproven: await listOneTimePasswordUserIds(tx),
     });
     if (words !== null) throw new AppError({ code: "conflict", userMessage: words });
@@ -68,7 +69,7 @@ export function createUsers(deps: {
     if (isLocal(user)) return user;
     throw new AppError({ code: "conflict", userMessage: words });
   }
-  const describeProvider = () => deps.provider ?? "the identity provider";
+  const describeProvider = () => provider ?? "the identity provider";
 
   return {
     get,
@@ -79,7 +80,7 @@ export function createUsers(deps: {
       const counts = await store.countsByUser(getCurrentDate());
       const waiting = await listOneTimePasswordUserIds();
       return users.map((user) => ({
-        ...toUserView(user, deps.provider),
+        ...toUserView(user, provider),
         mustChangePassword: waiting.has(user.id),
         sessions: counts.sessions.get(user.id) ?? 0,
         tokens: counts.tokens.get(user.id) ?? 0,
@@ -87,7 +88,7 @@ export function createUsers(deps: {
         keptBecause: describeAdministratorLockout(
           users,
           users.filter((other) => other !== user),
-          { ...deps, unproven: waiting },
+          { mode, provider, unproven: waiting },
         ),
       }));
     },

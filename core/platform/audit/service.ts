@@ -69,7 +69,7 @@ const nowhere: AnchorSettings = {
 
 /** Writes and reads the audit log. A failed write is always thrown, because no action may happen without its entry. */
 export function createAuditService(deps: AuditDeps) {
-  const { db, clock, log, folder } = deps;
+  const { db, clock, log, folder, entriesPerSegment } = deps;
   const seals = createSeals(deps.chainKey, deps.earlierKeys);
   const store = createAuditStore(db, seals, deps.assertKey);
   const { list, get, facets, activity, ...reads } = createReads(store);
@@ -81,7 +81,9 @@ export function createAuditService(deps: AuditDeps) {
   const stopping = new AbortController();
   const { signal } = stopping;
   const segments = createSegments({
-    ...deps,
+    folder,
+    entriesPerSegment,
+    clock,
     signal,
     store,
     seals,

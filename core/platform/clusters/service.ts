@@ -35,13 +35,21 @@ export function createClusterService(deps: {
   whenActive?: (() => Promise<void>) | undefined;
   isRehearsal?: boolean;
 }) {
-  const { store, box, clock, targets, managed, proxies } = deps;
+  const { store, box, clock, targets, managed, proxies, whenActive, isRehearsal } = deps;
   const credentials = createCredentials(box, proxies);
   const { encrypt, decryptSecrets } = credentials;
   const readConnection = (clusterRow: ClusterRow) =>
     managed.withRenewed(clusterRow.id, credentials.readConnection(clusterRow));
   const environment = createEnvironmentCluster({ store, clock, ...credentials });
-  const clients = createClients({ ...deps, environment, readConnection, row });
+  const clients = createClients({
+    targets,
+    managed,
+    whenActive,
+    isRehearsal,
+    environment,
+    readConnection,
+    row,
+  });
   // Running operations were planned for this connection. They must not continue in another cluster.
   const { addChangeGuard, assertFree } = createChangeGuards();
 
@@ -184,7 +192,7 @@ export function createClusterService(deps: {
       clients.forget(id);
     },
 
-    ...createExaminer({ ...deps, environment, readConnection, row }),
+    ...createExaminer({ managed, targets, proxies, clock, environment, readConnection, row }),
 
     syncEnvironment: environment.sync,
 

@@ -34,8 +34,8 @@ type Slot = Extract<Cause, { kind: "slot" }>;
  * server.
  */
 export function createDrillService(deps: DrillDeps) {
-  const { store, snapshots, clusters, clock, log } = deps;
-  const jobs = createJobs<DrillProgress>({ ...deps, noun: "drill" });
+  const { store, snapshots, clusters, clock, log, db, audit } = deps;
+  const jobs = createJobs<DrillProgress>({ audit, db, log, noun: "drill" });
 
   const toView = (row: DrillRecord): DrillRow => toDrillRow(row, jobs.get(row.id)?.progress.phase ?? null);
 

@@ -1,7 +1,7 @@
 import { AppError } from "#core/kernel/errors.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import { createJobs } from "#core/platform/jobs/index.ts";
-import type { RestoreProgress, Restoring, RunDeps, Secrets } from "./run/deps.ts";
+import type { RestoreProgress, RestoreRunDeps, Restoring, Secrets } from "./run/deps.ts";
 import { createRestoreRun } from "./run/run.ts";
 import { createSteps } from "./run/steps.ts";
 import type { RestoreRecord } from "./store.ts";
@@ -13,9 +13,9 @@ type From = "checking" | "comparing" | "watching";
 type RunStart = { row: RestoreRecord; secrets: Secrets; subject: AuditSubject };
 
 /** The running restores of this process, with their typed tokens. */
-export function createRestoreJobs(deps: RunDeps) {
-  const { store, clock, log } = deps;
-  const jobs = createJobs<RestoreProgress>({ ...deps, noun: "restore", mayFinish: isSending });
+export function createRestoreJobs(deps: RestoreRunDeps) {
+  const { store, clock, log, db, audit } = deps;
+  const jobs = createJobs<RestoreProgress>({ audit, db, log, noun: "restore", mayFinish: isSending });
   const restore = createRestoreRun(deps);
   const typedSecrets = new Map<string, Secrets>();
 

@@ -66,9 +66,9 @@ type Progress = {
 
 /** Stores preflights as rows, which restores are bound to. */
 export function createPreflights(deps: PreflightsDeps) {
-  const { store, checks, snapshots, comparisons, clusters, clock, log, onNews } = deps;
+  const { store, checks, snapshots, comparisons, clusters, clock, log, onNews, db, audit } = deps;
   const targetFacts = createTargetFacts(deps);
-  const jobs = createJobs<Progress>({ ...deps, noun: "preflight" });
+  const jobs = createJobs<Progress>({ audit, db, log, noun: "preflight" });
 
   function buildPreflightEnd(
     row: PreflightRecord,
@@ -226,7 +226,7 @@ export function createPreflights(deps: PreflightsDeps) {
       };
     },
 
-    ...createPreflightBinding({ ...deps, row }),
+    ...createPreflightBinding({ store, checks, snapshots, clusters, clock, row }),
 
     async checkToken(id: string, token: string): Promise<TokenCheck> {
       return checks.checkToken((await row(id)).snapshotId, token);

@@ -9,11 +9,11 @@ import type { RestoreJobs } from "./jobs.ts";
 import { type createNewRows, toRestoreSecrets } from "./new-row.ts";
 import { isOtherConsul } from "./other-consul.ts";
 import { findComparisonObstacle, findRollbackObstacle } from "./rows.ts";
-import type { RunDeps } from "./run/deps.ts";
+import type { RestoreRunDeps } from "./run/deps.ts";
 import type { RestoreRecord } from "./store.ts";
 import { assertMaySkipSafety, maySkipSafety } from "./without-safety.ts";
 
-type Deps = Pick<RunDeps, "store" | "snapshots" | "clusters" | "clock" | "watchMs"> & {
+type Deps = Pick<RestoreRunDeps, "store" | "snapshots" | "clusters" | "clock" | "watchMs"> & {
   runner: string;
   jobs: RestoreJobs;
   newRows: ReturnType<typeof createNewRows>;

@@ -32,11 +32,11 @@ import type { PreflightDeps } from "./preflight/deps.ts";
 import { createPreparations } from "./preparations.ts";
 import { createRepairs } from "./repairs/service.ts";
 import { toDetail, toRow } from "./rows.ts";
-import type { RunDeps } from "./run/deps.ts";
+import type { RestoreRunDeps } from "./run/deps.ts";
 import type { RestoreRecord } from "./store.ts";
 import { maySkipSafety } from "./without-safety.ts";
 
-export type RestoreServiceDeps = Omit<RunDeps, "saveAuthMethods" | "repairs"> &
+export type RestoreServiceDeps = Omit<RestoreRunDeps, "saveAuthMethods" | "repairs"> &
   Pick<NewRowDeps, "runner" | "countWritingPartialRestores"> & { box: SecretBox };
 export type RestoreService = ReturnType<typeof createRestoreService>;
 
@@ -49,12 +49,22 @@ const unknownHoldsMs = 24 * 3_600_000;
  * Manages restores: one at a time per datacenter, with a row before the first byte and a comparison before any outcome.
  */
 export function createRestoreService(deps: RestoreServiceDeps) {
-  const { store, snapshots, clusters, preflights, clock, log } = deps;
+  const { store, snapshots, clusters, preflights, clock, log, runner, db, audit, watchMs, checks } = deps;
   const authMethods = createKeptMethods(deps);
   const repairs = createRepairs(deps);
   const jobs = createRestoreJobs({ ...deps, saveAuthMethods: authMethods.save, repairs });
   const newRows = createNewRows(deps);
-  const approvals = createRestoreApprovals({ ...deps, jobs, newRows });
+  const approvals = createRestoreApprovals({
+    snapshots,
+    preflights,
+    store,
+    audit,
+    clock,
+    db,
+    runner,
+    jobs,
+    newRows,
+  });
   const expiry = createRounds(approvals.expire, {
     name: "restore requests",
     everyMs: lookEveryMs,
@@ -140,7 +150,18 @@ export function createRestoreService(deps: RestoreServiceDeps) {
 
     /** Takes too long for a transaction. @throws AppError `invalid_input`. */
     assertTokenAfter: newRows.assertTokenAfter,
-    ...createPreparations({ ...deps, jobs, newRows, row, findSafetySnapshot }),
+    ...createPreparations({
+      snapshots,
+      clusters,
+      store,
+      watchMs,
+      clock,
+      runner,
+      jobs,
+      newRows,
+      row,
+      findSafetySnapshot,
+    }),
 
     async approve(id: string, approver: Caller, tx: Tx): Promise<Prepared> {
       jobs.assertNotStopping();
@@ -177,7 +198,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
 
     /** Runs once at start. */
     async cleanUpAfterCrash(): Promise<{ settled: number; openIntents: Set<string> }> {
-      const resumed = await resumeInterruptedRestores({ ...deps, jobs });
+      const resumed = await resumeInterruptedRestores({ store, checks, clock, runner, jobs });
       return { ...resumed, settled: resumed.settled + (await preflights.cleanUpAfterCrash()) };
     },
 

@@ -22,9 +22,15 @@ type PlannedTarget = Pick<
 >;
 
 /** Checks outside of a plan that can prevent planning, applying or undoing. Each throws an AppError `conflict`. */
-export function createGuard({ clusters, restores }: { clusters: ClusterService; restores: RestoresThere }) {
+export function createGuard({
+  clusters,
+  restoreStore,
+}: {
+  clusters: ClusterService;
+  restoreStore: RestoresThere;
+}) {
   async function assertNoRestore({ clusterId, datacenter }: PlannedTarget, tx: Tx): Promise<void> {
-    if (clusterId !== null && (await restores.countBusyRestores(clusterId, datacenter, tx)) > 0)
+    if (clusterId !== null && (await restoreStore.countBusyRestores(clusterId, datacenter, tx)) > 0)
       throw createConflictError(`A restore of ${datacenter} is running. Wait until it finishes.`);
   }
 
@@ -38,7 +44,7 @@ export function createGuard({ clusters, restores }: { clusters: ClusterService; 
         throw createConflictError(
           "The cluster settings have changed since this plan was created. Create a new plan.",
         );
-      if ((await restores.sentSince(plan, sendsBefore, { tx })) > 0)
+      if ((await restoreStore.sentSince(plan, sendsBefore, { tx })) > 0)
         throw createConflictError(
           `${datacenter} has been restored since this plan was created. Create a new plan.`,
         );
@@ -53,7 +59,7 @@ export function createGuard({ clusters, restores }: { clusters: ClusterService; 
         );
       await assertNoRestore(plan, tx);
       // A restore resets Raft's index, so an old index can belong to a newer write.
-      if ((await restores.sentSince(plan, sendsBefore, { tx })) > 0)
+      if ((await restoreStore.sentSince(plan, sendsBefore, { tx })) > 0)
         throw createConflictError(
           `${datacenter} has been fully restored since then, so there is nothing to undo.`,
         );

@@ -52,8 +52,8 @@ type Act = { row: PartialRestoreRecord; token: string | undefined; subject: Audi
 
 /** The jobs of this process that plan, apply or undo a partial restore. */
 export function createPartialRestoreJobs(deps: Deps) {
-  const { store, snapshots, clusters, log, files, planCleanup } = deps;
-  const jobs = createJobs<PartialRestoreProgress>({ ...deps, noun: "recovery" });
+  const { store, snapshots, clusters, log, files, planCleanup, db, audit } = deps;
+  const jobs = createJobs<PartialRestoreProgress>({ audit, db, log, noun: "recovery" });
 
   const readingFor: ReadingFor = async (row, { client, token, signal, stopping, progress }) => {
     const retryingClient = createRetryingClient(client ?? (await clusters.client(row.clusterId ?? "")), {

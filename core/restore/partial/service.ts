@@ -64,7 +64,7 @@ export type PartialRestoreServiceDeps = OriginDeps & {
   fingerprintKey: string;
   /** The folder for plans. */
   folder: string;
-  restores: RestoresThere;
+  restoreStore: RestoresThere;
 };
 type PlanRequest = Omit<z.output<typeof planInput>, "selections"> & {
   /** For pages, approvals and the audit log. */
@@ -75,7 +75,7 @@ type PlanRequest = Omit<z.output<typeof planInput>, "selections"> & {
 export type PartialRestoreService = ReturnType<typeof createPartialRestoreService>;
 /** Partial restores of snapshots: plan, apply, undo. Only one at a time writes to a datacenter. */
 export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
-  const { store, snapshots, clusters, clock, log } = deps;
+  const { store, snapshots, clusters, clock, log, contents, db, health, fingerprintKey } = deps;
   const files = createPartialRestoreFiles(deps.folder, deps.box);
   const planCleanup = createPlanCleanup({ store, files, clock, log });
   const guard = createGuard(deps);
@@ -160,7 +160,8 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       readItems(files, input),
     row,
     explainRequest: approval.explainRequest,
-    checkLatestSnapshot: async (id: string) => checkLatestSnapshot({ ...deps, files }, await row(id)),
+    checkLatestSnapshot: async (id: string) =>
+      checkLatestSnapshot({ snapshots, contents, files }, await row(id)),
     /** @returns null if the plan is gone or was used. */
     async findRequestedPlan(id: string): Promise<RequestedPlan | null> {
       const plan = await store.find(id);
@@ -172,7 +173,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
         expiresAt: new Date(computeValuesExpiryMs(plan)),
       };
     },
-    values: createPlanValues({ ...deps, files, guard }),
+    values: createPlanValues({ snapshots, clusters, health, fingerprintKey, clock, db, files, guard }),
     withFolders: async (id: string, choose: Choose) => withFolders(files, await row(id), choose),
     createdAcls: (id: string) => readCreatedAcls(files, id),
 
@@ -211,7 +212,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
           plannedAt: now,
           clusterUpdatedAt: new Date(cluster.updatedAt),
           addressesJson: JSON.stringify(cluster.addresses),
-          sendsBefore: await deps.restores.sendsSoFar(tx),
+          sendsBefore: await deps.restoreStore.sendsSoFar(tx),
           countsJson: toFactsJson(facts),
           correlationId: by.correlationId,
           heartbeatAt: now,
@@ -234,7 +235,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       if (!by.isApproved) await approval.assertNotNeeded(await row(id, tx), by.userId);
       const { correlationId, userId: byUserId, name: byName } = by;
       const appliedAt = new Date(clock.nowMs());
-      const sendsBefore = await deps.restores.sendsSoFar(tx);
+      const sendsBefore = await deps.restoreStore.sendsSoFar(tx);
       const to = { state: "applying" as const, reason, correlationId, byUserId, byName, appliedAt };
       const claimed = await claimForWriting(id, ["planned"], to, tx);
       assertReadable(claimed);

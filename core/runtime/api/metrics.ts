@@ -13,7 +13,7 @@ type Answers = Record<string, number>;
 
 /** Reads the current values of the Prometheus metrics from the database. */
 export function createMetrics(services: Services) {
-  const { facts, schedules, snapshots, stores, clock } = services;
+  const { facts, schedules, snapshots, clock, drillStore, restoreStore } = services;
   /** Parsing a schedule takes milliseconds, and a thousand datacenters may share one. */
   const gaps = new Map<string, number>();
 
@@ -59,8 +59,8 @@ export function createMetrics(services: Services) {
 
   const countRunningJobs = async () => ({
     snapshots: await snapshots.runningAnywhere(),
-    restores: await stores.restores.busyAnywhere(),
-    drills: (await stores.drills.running()).length,
+    restores: await restoreStore.busyAnywhere(),
+    drills: (await drillStore.running()).length,
   });
 
   /**

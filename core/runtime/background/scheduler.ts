@@ -32,28 +32,54 @@ export type Scheduler = ReturnType<typeof createScheduler>;
 
 /** Creates the workers for scheduled snapshots, drills, retention, copies and alerts. `workers.ts` starts them. */
 export function createScheduler(services: Services, execute: ExecuteByName, options: RuntimeOptions) {
-  const { stores, backups, summarizer, losses, restoringDatacenters } = services;
+  const { audit, clock, log } = services;
+  const { backups, clusters, contents, deletion, deliveries, drills, drivers } = services;
+  const { heartbeats, isRestoring, link, listingTimes, lossHolds, losses, oldDatabase } = services;
+  const { ownership, restoringDatacenters, retention, schedules, snapshots, summarizer } = services;
+  const {
+    alertStore,
+    approvalStore,
+    copyStore,
+    drillStore,
+    foundStore,
+    lossStore,
+    restoreStore,
+    retentionStore,
+    scheduleStore,
+  } = services;
 
   const drillSchedule = createDrillSchedule({
-    ...services,
-    store: stores.drills,
+    drills,
+    snapshots,
+    isRestoring,
+    clock,
+    log,
+    store: drillStore,
     execute: (input, request) => execute("drills.start", as("schedule"), input, request),
     everyMs: options.drillScheduleEveryMs,
   });
   const scheduleClock = createScheduleClock({
-    ...services,
-    store: stores.schedules,
+    snapshots,
+    schedules,
+    clock,
+    log,
+    store: scheduleStore,
     take: (input, request) => execute("snapshots.take", as("schedule"), input, request),
     restoringDatacenters,
     everyMs: options.scheduleEveryMs,
   });
   const retentionSweep = createSweep({
-    ...services,
-    store: stores.retention,
-    waitingForFirstCopy: stores.copies.waitingForFirst,
+    lossHolds,
+    oldDatabase,
+    retention,
+    snapshots,
+    clock,
+    log,
+    store: retentionStore,
+    waitingForFirstCopy: copyStore.waitingForFirst,
     remove: (id, request) => execute("snapshots.delete", as("retention"), { id }, request),
     async endHolds() {
-      if (await isOnlyMoved(services))
+      if (await isOnlyMoved({ oldDatabase, copyStore, ownership, listingTimes, backups, clock }))
         await execute("retention.release", as("move check"), {}, createSystemRequest());
     },
     unpin: (id, request) => execute("snapshots.pin", as("retention"), { id, pinned: false }, request),
@@ -61,8 +87,11 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     searchLosses: losses.search.catchUp,
   });
   const secondLooks = createSecondLooks({
-    ...services,
-    store: stores.lossRows,
+    clusters,
+    snapshots,
+    clock,
+    log,
+    store: lossStore,
     take: (dc) => execute("snapshots.take", as(lossCheckName), dc, createSystemRequest()),
     searchLosses: losses.search.catchUp,
     restoringDatacenters,
@@ -70,26 +99,57 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     findWentBackTime: services.outages.findWentBackTime,
     restoresFromOffers: services.outages.restoresFromOffers,
     findLastWriteTime: (dc, since) =>
-      services.ownWrites.findLastWriteTime(dc, since, new Date(services.clock.nowMs())),
+      services.ownWrites.findLastWriteTime(dc, since, new Date(clock.nowMs())),
   });
   const copier = createCopier({
-    ...services,
-    store: stores.copies,
-    found: stores.found,
+    drivers,
+    ownership,
+    oldDatabase,
+    snapshots,
+    deletion,
+    clusters,
+    listingTimes,
+    lossHolds,
+    contents,
+    retention,
+    audit,
+    clock,
+    log,
+    store: copyStore,
+    foundStore,
     hasSeveralHosts: options.lease !== undefined,
     remove: (id) => execute("snapshots.delete", as("destination"), { id }, createSystemRequest()),
   });
   const alertChecks = createWatch({
-    ...services,
-    store: stores.alerts,
+    deliveries,
+    heartbeats,
+    link,
+    clock,
+    log,
+    store: alertStore,
     facts: services.facts.fresh,
     ask: {
-      ...services,
-      ...stores,
-      approvals: createOpenApprovals({
-        store: stores.approvals,
+      alertStore,
+      copyStore,
+      drillStore,
+      restoreStore,
+      audit,
+      clusters,
+      listingTimes,
+      losses,
+      oldDatabase,
+      growth: services.growth,
+      health: services.health,
+      managed: services.managed,
+      outages: services.outages,
+      ownWrites: services.ownWrites,
+      supervisor: services.supervisor,
+      isChecked: services.isChecked,
+      unreadableValues: services.unreadableValues,
+      approvalStore: createOpenApprovals({
+        store: approvalStore,
         findPlan: services.partialRestores.findRequestedPlan,
-        clock: services.clock,
+        clock,
       }),
       backups: backups.states,
       databaseUses: backups.uses,
@@ -97,7 +157,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     },
   });
   // A rebuilt datacenter has lower indexes, too. Without a new good snapshot, all its later ones would be stale.
-  services.snapshots.setBehindListener(async (dc) => {
+  snapshots.setBehindListener(async (dc) => {
     if (!(await restoringDatacenters()).has(toScopeKey(dc)))
       await execute("snapshots.take", as("staleness check"), dc, createSystemRequest());
   });

@@ -9,11 +9,14 @@ const leaveToServer = (): void => undefined;
 
 /** Clusters, schedules, retention and destinations for the command line. */
 export function createLocalPlans(services: BackupServices) {
+  const { clock, clusters, destinationService, health, oldDatabase, retention, schedules, snapshots } =
+    services;
+  const { copyStore, retentionStore } = services;
   return {
-    ...createDestinationOperations(services),
-    ...createClusterOperations(services),
-    ...createScheduleOperations({ ...services, reschedule: leaveToServer }),
-    ...createRetentionOperations(services),
-    ...createKeptOperations({ ...services, onReleased: leaveToServer }),
+    ...createDestinationOperations({ destinationService }),
+    ...createClusterOperations({ clusters, health, clock }),
+    ...createScheduleOperations({ schedules, clusters, retention, reschedule: leaveToServer }),
+    ...createRetentionOperations({ retention, clusters, snapshots }),
+    ...createKeptOperations({ retentionStore, copyStore, oldDatabase, onReleased: leaveToServer }),
   };
 }

@@ -78,9 +78,9 @@ export async function openLocal({
   // Only the server updates this time.
   const { clock } = await createSeenTime({ db, clock: wallClock, log });
   const records = createRecords({ env, db, box, clock, log, dataFolder, version });
-  await records.audit.prepare();
-  await followAppliedFile({ ...records, db, box });
-  const { archivesFolder } = records;
+  const { archivesFolder, audit, clusters, fingerprintKey, managed } = records;
+  await audit.prepare();
+  await followAppliedFile({ clusters, managed, db, box });
   const deletion = createDeletion({ db, archives: createLocalStore(archivesFolder), clock });
   const services = createBackupServices({
     ...records,
@@ -98,20 +98,21 @@ export async function openLocal({
     mayBeNew: env.SNAPKEEP_NEW_ARCHIVES === true,
     runner: `command-${process.pid}`,
   });
-  const { contents, findEarlierSnapshots, snapshots, stores } = services;
-  const lossDeps = { store: stores.lossRows, clusters: records.clusters, findEarlierSnapshots, clock };
+  const { contents, findEarlierSnapshots, mayBeNew, snapshots } = services;
+  const { changeStore, lossStore, restoreStore } = services;
+  const lossDeps = { store: lossStore, clusters, findEarlierSnapshots, clock };
   if (mayMigrate) await upgradeLosses(lossDeps);
   const losses = createLossReports({ ...lossDeps, datacenters: () => listSnapshotDatacenters(db) });
   const operations = assignOperationNames({
     ...createAuditOperations({
-      audit: records.audit,
+      audit,
       loadSnapshotTarget: (id) => loadSnapshotTarget(snapshots, id),
-      rollbacks: stores.restores,
+      rollbacks: restoreStore,
       issueTicket: records.access.tickets.issue,
     }),
     ...createChangeOperations({
       changes: createChangeService({
-        store: stores.changes,
+        store: changeStore,
         archives: deletion.archives,
         contents,
         clock,
@@ -126,7 +127,7 @@ export async function openLocal({
   });
   const executing = {
     db,
-    audit: records.audit,
+    audit,
     log,
     logFailure: createFailureLog(log),
     limits: createLimits(),
@@ -142,7 +143,7 @@ export async function openLocal({
   const caller: Caller = { kind: "system", name: `command line (${readProcessUserName()})` };
 
   return {
-    clusters: records.clusters,
+    clusters,
     applySettings: createTakeOver({ executing, services, caller, requestHere }),
     /** @throws AppError if nothing is known of a datacenter, because an empty result would look like a quiet one. */
     async assertDatacenter(name: string | undefined, clusterId?: string): Promise<void> {
@@ -175,7 +176,14 @@ export async function openLocal({
       const scratch = path.join(dataFolder, "import.partial");
       try {
         const importer = createImporter({
-          ...services,
+          clusters,
+          db,
+          deletion,
+          clock,
+          fingerprintKey,
+          log,
+          mayBeNew,
+          audit,
           archives: deletion.archives,
           holdEarlier: () => services.oldDatabase.note("newer archives"),
         });
@@ -204,7 +212,7 @@ export async function openLocal({
     },
     /** A backup contains all secrets, so its creator is recorded. */
     noteBackup: (label: string): Promise<unknown> =>
-      records.audit.write(
+      audit.write(
         {
           action: "records.backup",
           caller,

@@ -1,6 +1,8 @@
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Services } from "../services.ts";
 
+type Deps = Pick<Services, "backups" | "clock" | "copyStore" | "listingTimes" | "oldDatabase" | "ownership">;
+
 const proofMs = 30 * dayMs;
 
 /**
@@ -9,18 +11,18 @@ const proofMs = 30 * dayMs;
  */
 export async function isOnlyMoved({
   oldDatabase,
-  stores,
+  copyStore,
   ownership,
   listingTimes,
   backups,
   clock,
-}: Services): Promise<boolean> {
+}: Deps): Promise<boolean> {
   const oldDatabaseState = await oldDatabase.read();
   if (oldDatabaseState === null || clock.seenMs() - oldDatabaseState.seenMs < proofMs) return false;
   // Only a backup of the database shows a later pin. Markers and copies don't.
   let hasBackups = false;
   for (const id of oldDatabaseState.witnesses) {
-    const destination = await stores.copies.findDestination(id);
+    const destination = await copyStore.findDestination(id);
     if (!destination?.enabled || !ownership.isFresh(destination) || !listingTimes.hasSucceeded(destination))
       return false;
     const { backup, databaseUse } = await backups.readBackupStatus(destination);

@@ -77,7 +77,7 @@ it.each<[string, boolean, Partial<typeof proof>, Partial<typeof proof>?]>([
   fixture.pass(afterMs);
   const services = {
     ...fixture,
-    stores: fixture,
+    copyStore: fixture.copies,
     ownership: { isFresh: (one: { id: string }) => seenOf(one).isFresh },
     listingTimes: { hasSucceeded: (one: { id: string }) => seenOf(one).isListed },
     backups: {

@@ -12,10 +12,15 @@ export function wireDatabaseBackups(
   deps: Base & SnapshotServices & RetentionServices & DestinationServices,
   options: TestIntervals,
 ) {
-  const { dataFolder, images, stores, listingTimes } = deps;
+  const { box, clock, dataFolder, db, env, log } = deps;
+  const { backupStates, deletion, drivers, images, isRehearsal } = deps;
+  const { listingTimes, oldDatabase, version, copyStore } = deps;
   const ownership = createOwnership({
-    ...deps,
-    store: stores.copies,
+    oldDatabase,
+    isRehearsal,
+    clock,
+    log,
+    store: copyStore,
     onSurprise: listingTimes.doubt,
     home: fingerprintDataFolder(dataFolder),
   });
@@ -23,9 +28,19 @@ export function wireDatabaseBackups(
     images === null
       ? noBackups
       : createDestinationBackups({
-          ...deps,
+          version,
+          drivers,
+          deletion,
+          oldDatabase,
+          backupStates,
+          box,
+          clock,
+          dataFolder,
+          db,
+          env,
+          log,
           images,
-          store: stores.copies,
+          store: copyStore,
           ownership,
           backupsEveryMs: options.backupsEveryMs,
         });

@@ -12,13 +12,23 @@ export type DestinationServices = ReturnType<typeof wireDestinations>;
 
 /** The destinations and their copies, as users see and change them. */
 export function wireDestinations(deps: SnapshotServices & RetentionServices) {
-  const drivers = createDrivers(deps);
-  const listingTimes = createListingTimes(deps.clock);
-  const backsUpDatabase = deps.db.dialect.database === "sqlite";
-  const backupStates = createBackupStates({ ...deps, drivers });
-  const copies = createDestinationService({
-    ...deps,
-    store: deps.stores.copies,
+  const { box, clock, db, env } = deps;
+  const { archivesFolder, clusters, deletion, isRehearsal, managed } = deps;
+  const { copyStore, oldDatabase, retention, snapshots, targets } = deps;
+  const drivers = createDrivers({ targets, deletion, managed, isRehearsal, box });
+  const listingTimes = createListingTimes(clock);
+  const backsUpDatabase = db.dialect.database === "sqlite";
+  const backupStates = createBackupStates({ db, env, drivers });
+  const destinationService = createDestinationService({
+    archivesFolder,
+    oldDatabase,
+    deletion,
+    clusters,
+    snapshots,
+    retention,
+    managed,
+    clock,
+    store: copyStore,
     drivers,
     listingTimes,
     backups: backsUpDatabase ? backupStates : noBackups,
@@ -28,7 +38,7 @@ export function wireDestinations(deps: SnapshotServices & RetentionServices) {
     drivers,
     listingTimes,
     backupStates,
-    copies,
-    readSettings: createSettingsReader({ ...deps, drivers }),
+    destinationService,
+    readSettings: createSettingsReader({ clusters, box, db, drivers }),
   };
 }

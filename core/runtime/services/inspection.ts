@@ -16,43 +16,68 @@ export type InspectionServices = ReturnType<typeof wireInspection>;
 
 /** What has changed between snapshots, and what is missing now. */
 export function wireInspection(deps: SnapshotServices & NotificationServices, options: TestIntervals) {
-  const { contents, dataFolder, deletion, events, health, sendSummary, stores } = deps;
-  const { readRecordCounts } = deps.usualCounts;
+  const { audit, clock, dataFolder, db, events, log } = deps;
+  const { bytesPerDay, clusters, contents, deletion, findEarlierSnapshots, health } = deps;
+  const { restoringDatacenters, sendSummary, snapshots, usualCounts } = deps;
+  const { changeStore, lossStore, outageStore, restoreStore } = deps;
+  const { readRecordCounts } = usualCounts;
   const findToRestore = createFindToRestore({
-    ...deps,
-    store: createChoiceStore(deps.db),
+    snapshots,
+    store: createChoiceStore(db),
     readRecordCounts,
-    listLargeLosses: (dc) => stores.lossRows.lowering(dc, new Date(0)),
+    listLargeLosses: (dc) => lossStore.lowering(dc, new Date(0)),
   });
   const outages = createOutages({
-    ...deps,
-    store: stores.outageRows,
+    health,
+    clusters,
+    contents,
+    audit,
+    clock,
+    db,
+    log,
+    store: outageStore,
     findToRestore,
     readRecordCounts,
-    lossesSince: stores.lossRows.urgent,
+    lossesSince: lossStore.urgent,
   });
   const losses = createLosses({
-    ...deps,
-    store: stores.lossRows,
+    clusters,
+    contents,
+    restoringDatacenters,
+    findEarlierSnapshots,
+    usualCounts,
+    snapshots,
+    clock,
+    log,
+    store: lossStore,
     summarize: (): Promise<void> => summarizer.work(),
     onDownloadEnd: (): void => summarizer.retryUnreadable(),
     onSearched: (id): void => summarizer.retry(id),
     judgeHistory: outages.judgeHistory,
     datacenters: health.lastKnown,
-    findReplacingRestore: stores.restores.lastReplacing,
+    findReplacingRestore: restoreStore.lastReplacing,
     restoredFrom: deps.ownWrites.restoredFrom,
     readDeletedNames: deps.ownWrites.readDeletedNames,
     onNews: () => events.tell(["datacenters"]),
     everyMs: options.liveChecksEveryMs,
   });
   const changes = createChangeService({
-    ...deps,
-    store: stores.changes,
+    contents,
+    clock,
+    store: changeStore,
     archives: deletion.archives,
   });
   const summarizer = createSummaries({
-    ...deps,
-    store: stores.changes,
+    contents,
+    snapshots,
+    clusters,
+    health,
+    bytesPerDay,
+    restoringDatacenters,
+    clock,
+    db,
+    log,
+    store: changeStore,
     searchLosses: losses.search.snapshots,
     onNew: async (id) => {
       const change = await changes.get(id);
@@ -62,10 +87,16 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
     },
   });
   const comparisons = createComparisonService({
-    ...deps,
+    snapshots,
+    clusters,
+    contents,
+    audit,
+    clock,
+    db,
+    log,
     live: createFolderStore(dataFolder, "comparisons", "live"),
     results: createFolderStore(dataFolder, "comparisons", "differences"),
   });
-  const growth = createGrowth({ store: stores.changes, contents });
+  const growth = createGrowth({ store: changeStore, contents });
   return { findToRestore, outages, losses, changes, summarizer, comparisons, growth };
 }

@@ -18,23 +18,60 @@ type Deps = SnapshotServices &
 
 /** Alerts, the protection of each datacenter, and its verdict. */
 export function wireMonitoring(deps: Deps) {
-  const { db, env, stores } = deps;
-  const proxy = createProxyWatch({ ...deps, trustedHops: env.SNAPKEEP_TRUSTED_PROXIES });
-  const facts = createStatusReader({ ...deps, copies: stores.copies });
-  const protection = createProtectionService({
-    ...deps,
-    store: createProtectionStore(db),
-    copies: stores.copies,
+  const { box, clock, db, env, log } = deps;
+  const { archivesFolder, changes, clusters, contents, deliveries, drivers, findToRestore } = deps;
+  const { health, heartbeats, link, listingTimes, losses, managed } = deps;
+  const { outages, readSettings, snapshots, targets, whyLossNeeds } = deps;
+  const { alertStore, changeStore, copyStore } = deps;
+  const proxy = createProxyWatch({ clock, db, log, trustedHops: env.SNAPKEEP_TRUSTED_PROXIES });
+  const facts = createStatusReader({
+    clusters,
+    health,
+    snapshots,
+    drivers,
+    listingTimes,
+    clock,
+    copyStore,
   });
-  const supervisor = createSupervisor(deps);
-  const alerts = createAlertService({ ...deps, supervisor, store: stores.alerts, facts: facts.recent });
-  const silences = createSilences({ ...deps, store: stores.alerts, facts: facts.recent });
+  const protection = createProtectionService({
+    readSettings,
+    drivers,
+    archivesFolder,
+    clock,
+    store: createProtectionStore(db),
+    copyStore,
+  });
+  const supervisor = createSupervisor({ clock, log });
+  const alerts = createAlertService({
+    deliveries,
+    heartbeats,
+    clusters,
+    managed,
+    link,
+    targets,
+    box,
+    clock,
+    supervisor,
+    store: alertStore,
+    facts: facts.recent,
+  });
+  const silences = createSilences({ clusters, clock, store: alertStore, facts: facts.recent });
   const datacenters = createDatacenterService({
-    ...deps,
+    snapshots,
+    losses,
+    outages,
+    health,
+    findToRestore,
+    clusters,
+    whyLossNeeds,
+    contents,
+    changes,
+    clock,
+    log,
     alerts,
     protection,
     store: createDatacenterStore(db),
-    goodAmong: stores.changes.goodAmong,
+    goodAmong: changeStore.goodAmong,
   });
   return { proxy, supervisor, facts, protection, alerts, silences, datacenters };
 }

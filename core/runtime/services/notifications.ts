@@ -10,16 +10,20 @@ export type NotificationServices = ReturnType<typeof wireNotifications>;
 
 /** Everything that sends messages to channels. */
 export function wireNotifications(deps: SnapshotServices) {
-  const { baseUrl, db, stores } = deps;
+  const { box, clock, db, log } = deps;
+  const { alertStore: store, baseUrl, clusters, isRehearsal, managed, retentionStore, targets } = deps;
   const link = `${baseUrl}/alerts`;
-  const notifying = { ...deps, store: stores.alerts, link };
-  const deliveries = createDeliveries(notifying);
+  const deliveries = createDeliveries({ store, managed, targets, isRehearsal, box, clock, log });
   const heartbeats = createHeartbeats({
-    ...notifying,
+    store,
+    clusters,
+    targets,
+    isRehearsal,
+    clock,
     deliveries,
-    yieldedDestination: () => stores.retention.destinationInUse(db.prisma),
+    yieldedDestination: () => retentionStore.destinationInUse(db.prisma),
   });
-  const sendSummary = createSnapshotSummaries({ ...notifying, link: baseUrl, deliveries });
-  const announceRestore = createRestoreMessages({ ...notifying, link: baseUrl, deliveries });
+  const sendSummary = createSnapshotSummaries({ store, clusters, clock, link: baseUrl, deliveries });
+  const announceRestore = createRestoreMessages({ store, clusters, clock, link: baseUrl, deliveries });
   return { announceRestore, link, deliveries, heartbeats, sendSummary };
 }

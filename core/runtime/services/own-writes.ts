@@ -12,14 +12,17 @@ import {
 } from "#core/restore/partial/index.ts";
 
 type WriteStores = {
-  restores: Pick<RestoreStore, "lastReplacing">;
-  partialRestores: Pick<PartialRestoreStore, "listInEffect" | "lastApplied" | "listUndone">;
+  restoreStore: Pick<RestoreStore, "lastReplacing">;
+  partialRestoreStore: Pick<PartialRestoreStore, "listInEffect" | "lastApplied" | "listUndone">;
 };
 
 /** Snapkeep's own writes to datacenters, which explain missing or restored records. */
-export function createOwnWrites({ restores, partialRestores }: WriteStores, plans: PartialRestoreFiles) {
+export function createOwnWrites(
+  { restoreStore, partialRestoreStore }: WriteStores,
+  plans: PartialRestoreFiles,
+) {
   async function listDeletingPlans(dc: Datacenter, since: Date, until: Date) {
-    return (await partialRestores.listInEffect(dc, since, until)).flatMap((row) => {
+    return (await partialRestoreStore.listInEffect(dc, since, until)).flatMap((row) => {
       const { id, snapshotId, appliedAt: at } = row;
       const count = parseFacts(row).counts.delete;
       return at === null || count === 0 ? [] : [{ id, snapshotId, at, count }];
@@ -28,8 +31,8 @@ export function createOwnWrites({ restores, partialRestores }: WriteStores, plan
 
   return {
     async between(dc: Datacenter, since: Date, until: Date): Promise<OwnWrites> {
-      const restore = await restores.lastReplacing(dc, since, until);
-      const undone = await partialRestores.listUndone(dc, since, until);
+      const restore = await restoreStore.lastReplacing(dc, since, until);
+      const undone = await partialRestoreStore.listUndone(dc, since, until);
       return {
         restored:
           restore?.firstByteSentAt == null
@@ -54,24 +57,24 @@ export function createOwnWrites({ restores, partialRestores }: WriteStores, plan
     },
 
     async *readRestoredItems(dc: Datacenter, since: Date, until: Date) {
-      for (const { id } of await partialRestores.listInEffect(dc, since, until))
+      for (const { id } of await partialRestoreStore.listInEffect(dc, since, until))
         yield* readWrittenItems(plans, id);
     },
 
     /** The IDs of the snapshots that were restored, in full or in part. A rollback repairs no deletion. */
     async restoredFrom(dc: Datacenter, since: Date, until: Date): Promise<string[]> {
-      const restore = await restores.lastReplacing(dc, since, until);
+      const restore = await restoreStore.lastReplacing(dc, since, until);
       const appliedRestores = [
         ...(restore?.returnOf === null ? [restore] : []),
-        ...(await partialRestores.listInEffect(dc, since, until)),
+        ...(await partialRestoreStore.listInEffect(dc, since, until)),
       ];
       return [...new Set(appliedRestores.map(({ snapshotId }) => snapshotId))];
     },
 
     /** When something was last written back. */
     async findLastWriteTime(dc: Datacenter, since: Date, until: Date): Promise<Date | null> {
-      const restored = await restores.lastReplacing(dc, since, until);
-      const applied = await partialRestores.lastApplied(dc, since);
+      const restored = await restoreStore.lastReplacing(dc, since, until);
+      const applied = await partialRestoreStore.lastApplied(dc, since);
       const times = [restored?.firstByteSentAt, applied?.appliedAt].flatMap((at) => at?.getTime() ?? []);
       return times.length === 0 ? null : new Date(Math.max(...times));
     },

@@ -10,25 +10,53 @@ import { createFolderStore, getPlansFolder } from "./stores.ts";
 
 /** Restores, partial restores and drills. */
 export function wireRestores(deps: SnapshotServices & InspectionServices & NotificationServices) {
-  const { dataFolder, env, events, stores } = deps;
-  const partialRestoresIn = stores.partialRestores.countWriting;
+  const { audit, box, clock, dataFolder, db, env, events, log, runner } = deps;
+  const { announceRestore, clusters, comparisons, contents, findToRestore } = deps;
+  const { fingerprintKey, health, outages, snapshots } = deps;
+  const { drillStore, partialRestoreStore, restoreStore } = deps;
   const preflights = createPreflights({
-    ...deps,
-    store: stores.restores,
+    snapshots,
+    comparisons,
+    clusters,
+    health,
+    audit,
+    clock,
+    db,
+    log,
+    runner,
+    store: restoreStore,
     checks: createPreflightChecks({
-      ...deps,
+      snapshots,
+      contents,
+      comparisons,
+      clusters,
+      health,
+      fingerprintKey,
+      findToRestore,
+      clock,
+      log,
       running: async (clusterId, datacenter) => ({
-        restores: await stores.restores.countBusyRestores(clusterId, datacenter),
-        partialRestores: await partialRestoresIn(clusterId, datacenter),
+        restores: await restoreStore.countBusyRestores(clusterId, datacenter),
+        partialRestores: await partialRestoreStore.countWriting(clusterId, datacenter),
       }),
     }),
     onNews: () => events.tell(["preflights"]),
   });
   const restores = createRestoreService({
-    ...deps,
-    store: stores.restores,
+    snapshots,
+    clusters,
+    health,
+    contents,
+    announceRestore,
+    audit,
+    box,
+    clock,
+    db,
+    log,
+    runner,
+    store: restoreStore,
     preflights,
-    countWritingPartialRestores: partialRestoresIn,
+    countWritingPartialRestores: partialRestoreStore.countWriting,
     checks: createFolderStore(dataFolder, "restores", "checks"),
     idleTimeoutMs: env.SNAPKEEP_IDLE_TIMEOUT_MS,
     answerTimeoutMs: env.SNAPKEEP_FIRST_BYTE_TIMEOUT_MS,
@@ -36,15 +64,31 @@ export function wireRestores(deps: SnapshotServices & InspectionServices & Notif
     settleMs: env.SNAPKEEP_RESTORE_SETTLE_MS,
   });
   const partialRestores = createPartialRestoreService({
-    ...deps,
-    store: stores.partialRestores,
-    restores: stores.restores,
+    snapshots,
+    contents,
+    health,
+    clusters,
+    fingerprintKey,
+    audit,
+    box,
+    clock,
+    db,
+    log,
+    runner,
+    store: partialRestoreStore,
+    restoreStore,
     folder: getPlansFolder(dataFolder),
     timeouts: { firstByteMs: env.SNAPKEEP_FIRST_BYTE_TIMEOUT_MS, idleMs: env.SNAPKEEP_IDLE_TIMEOUT_MS },
   });
   const drills = createDrillService({
-    ...deps,
-    store: stores.drills,
+    snapshots,
+    clusters,
+    audit,
+    clock,
+    db,
+    log,
+    runner,
+    store: drillStore,
     folder: path.join(dataFolder, "drills"),
     where: env,
     timeLimitMs: env.SNAPKEEP_DRILL_TIMEOUT_MS,
@@ -53,7 +97,7 @@ export function wireRestores(deps: SnapshotServices & InspectionServices & Notif
     preflights,
     restores,
     partialRestores,
-    differences: createDifferenceService(deps),
+    differences: createDifferenceService({ comparisons, contents, snapshots, outages }),
     drills,
   };
 }

@@ -23,8 +23,8 @@ const datacentersOf = (...states: string[]) =>
   new Set(states.map((datacenter) => toScopeKey({ ...dc1, datacenter })));
 const restoring = () =>
   findRestoringDatacenters({
-    restores: createRestoreStore(fixture.db),
-    partialRestores: createPartialRestoreStore(fixture.db),
+    restoreStore: createRestoreStore(fixture.db),
+    partialRestoreStore: createPartialRestoreStore(fixture.db),
   });
 
 it("a restore counts while it runs, and after an interruption until its outcome is known", async () => {

@@ -1,12 +1,12 @@
 import type { RestoreStore } from "#core/restore/full/index.ts";
 import type { PartialRestoreStore } from "#core/restore/partial/index.ts";
 
-type Stores = { restores: RestoreStore; partialRestores: PartialRestoreStore };
+type Stores = { restoreStore: RestoreStore; partialRestoreStore: PartialRestoreStore };
 
 /** The datacenters that a full or partial restore is changing, by `keyOf`. Retention, schedules and live checks wait. */
 export async function findRestoringDatacenters(stores: Stores): Promise<ReadonlySet<string>> {
   return new Set([
-    ...(await stores.restores.busyDatacenters()),
-    ...(await stores.partialRestores.writingDatacenters()),
+    ...(await stores.restoreStore.busyDatacenters()),
+    ...(await stores.partialRestoreStore.writingDatacenters()),
   ]);
 }

@@ -7,22 +7,29 @@ export type RetentionServices = ReturnType<typeof wireRetention>;
 
 /** When snapshots are taken, and how long they stay. */
 export function wireRetention(deps: SnapshotServices) {
-  const { stores, usualCounts } = deps;
-  const schedules = createScheduleService({ ...deps, store: stores.schedules });
+  const { usualCounts, clusters, health, managed, clock, snapshots, lossHolds, log } = deps;
+  const { copyStore, retentionStore, scheduleStore } = deps;
+  const schedules = createScheduleService({ clusters, health, managed, clock, store: scheduleStore });
   const retention = createRetentionService({
-    ...deps,
-    store: stores.retention,
+    clusters,
+    snapshots,
+    lossHolds,
+    managed,
+    clock,
+    store: retentionStore,
     loadFullSnapshotFinder: async (datacenters) => {
-      const full = await usualCounts.latestFull(datacenters, new Date(deps.clock.nowMs()));
+      const full = await usualCounts.latestFull(datacenters, new Date(clock.nowMs()));
       return (dc) => full.get(toScopeKey(dc)) ?? { latest: null, withoutLoss: null };
     },
   });
-  const oldDatabase = createOldDatabase({ ...deps, store: stores.retention });
+  const oldDatabase = createOldDatabase({ clock, log, store: retentionStore });
   const outlook = createOutlook({
-    ...deps,
+    lossHolds,
+    snapshots,
+    clock,
     retention,
     oldDatabase,
-    waitingForFirstCopy: stores.copies.waitingForFirst,
+    waitingForFirstCopy: copyStore.waitingForFirst,
     runsUntil: schedules.runsUntil,
   });
   return { schedules, retention, oldDatabase, outlook };

@@ -22,27 +22,40 @@ export type SnapshotServices = ReturnType<typeof wireSnapshots>;
 
 /** The datacenters, their snapshots, and which of those a loss needs. Every other group builds on these. */
 export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
-  const { db, deletion, env, events } = deps;
+  const { audit, clock, db, env, events, log, runner } = deps;
+  const { clusters, deletion, fingerprintKey, mayBeNew, recordsFault } = deps;
   const stores = createStores(db);
+  const { lossStore, outageStore, partialRestoreStore, restoreStore, scheduleStore } = stores;
   const plans = createPartialRestoreFiles(getPlansFolder(deps.dataFolder), deps.box);
-  const ownWrites = createOwnWrites(stores, plans);
+  const ownWrites = createOwnWrites({ restoreStore, partialRestoreStore }, plans);
   const bytesPerDay = env.SNAPKEEP_CHECK_GB_PER_DAY * 1e9;
-  const isRestoring = async () => (await stores.restores.busyAnywhere()) > 0;
+  const isRestoring = async () => (await restoreStore.busyAnywhere()) > 0;
   const health = createHealthMonitor({
-    ...deps,
+    clusters,
+    clock,
+    log,
     seen: createSeenDatacenters(db),
     reliance: {
       taken: () => snapshots.takenDatacenters(),
-      scheduled: async () => (await stores.schedules.list()).filter(({ enabled }) => enabled),
+      scheduled: async () => (await scheduleStore.list()).filter(({ enabled }) => enabled),
     },
     snapshotServers: (datacenters) => readLatestSnapshotServers(snapshots, datacenters),
     largeLosses: () => lossReports.largeFacts(),
-    withObjectives: createObjectives({ ...deps, store: stores.schedules }),
+    withObjectives: createObjectives({ clock, db, log, store: scheduleStore }),
     isWatched: events.isFollowed,
     onNews: () => events.tell(["datacenters", "preflights"]),
   });
   const snapshots = createSnapshotService({
-    ...deps,
+    deletion,
+    clusters,
+    fingerprintKey,
+    mayBeNew,
+    recordsFault,
+    audit,
+    clock,
+    db,
+    log,
+    runner,
     archives: deletion.archives,
     timeouts: { firstByteMs: env.SNAPKEEP_FIRST_BYTE_TIMEOUT_MS, idleMs: env.SNAPKEEP_IDLE_TIMEOUT_MS },
     bytesPerDay,
@@ -52,26 +65,24 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     isUnreachable: health.isUnreachable,
     checksEveryMs: options.archiveChecksEveryMs,
   });
-  deps.audit.setWriterLookup(async (id) =>
-    findOtherWriter(health, await snapshots.get(id).catch(nullIfExpected)),
-  );
-  const contents = createContentsService({ ...deps, snapshots });
-  const findEarlierSnapshots = createEarlierSnapshots({ ...deps, store: stores.lossRows, contents });
-  const lossDeps = { ...deps, store: stores.lossRows, findEarlierSnapshots };
+  audit.setWriterLookup(async (id) => findOtherWriter(health, await snapshots.get(id).catch(nullIfExpected)));
+  const contents = createContentsService({ fingerprintKey, clock, log, snapshots });
+  const findEarlierSnapshots = createEarlierSnapshots({ clock, log, store: lossStore, contents });
+  const lossDeps = { clusters, clock, store: lossStore, findEarlierSnapshots };
   const lossReports = createLossReports({ ...lossDeps, datacenters: health.lastKnown });
   const usualCounts = createUsualCounts({
     contents,
     snapshots,
     store: createCountStore(db),
-    losses: stores.lossRows,
+    lossStore,
     ownWrites: ownWrites.between,
   });
   const { read: readLossHolds, whyNeeded } = createLossHolds(lossDeps);
   snapshots.addChangeGuard(whyNeeded);
-  const restoringDatacenters = () => findRestoringDatacenters(stores);
+  const restoringDatacenters = () => findRestoringDatacenters({ restoreStore, partialRestoreStore });
   return {
     ...deps,
-    stores,
+    ...stores,
     ownWrites,
     bytesPerDay,
     isRestoring,
@@ -81,7 +92,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     usualCounts,
     findEarlierSnapshots,
     whyLossNeeds: whyNeeded,
-    lossHolds: withOutageHolds(readLossHolds, { ...deps, store: stores.outageRows }),
+    lossHolds: withOutageHolds(readLossHolds, { clock, store: outageStore }),
     restoringDatacenters,
   };
 }

@@ -15,18 +15,18 @@ import { createPartialRestoreStore } from "#core/restore/partial/index.ts";
 /** The database queries that several groups of services use. */
 export function createStores(db: Database) {
   return {
-    approvals: createApprovalStore(db),
-    changes: createChangeStore(db),
-    copies: createCopyStore(db),
-    drills: createDrillStore(db),
-    found: createFoundStore(db),
-    alerts: createAlertStore(db),
-    partialRestores: createPartialRestoreStore(db),
-    lossRows: createLossStore(db),
-    outageRows: createOutageStore(db),
-    restores: createRestoreStore(db),
-    retention: createRetentionStore(db),
-    schedules: createScheduleStore(db),
+    approvalStore: createApprovalStore(db),
+    changeStore: createChangeStore(db),
+    copyStore: createCopyStore(db),
+    drillStore: createDrillStore(db),
+    foundStore: createFoundStore(db),
+    alertStore: createAlertStore(db),
+    partialRestoreStore: createPartialRestoreStore(db),
+    lossStore: createLossStore(db),
+    outageStore: createOutageStore(db),
+    restoreStore: createRestoreStore(db),
+    retentionStore: createRetentionStore(db),
+    scheduleStore: createScheduleStore(db),
   };
 }
 

@@ -54,7 +54,7 @@ async function openFixture({ isRehearsal = false } = {}) {
     hasSeveralHosts: false,
     contents: { openWhole: async () => null },
     remove: fixture.snapshots.remove,
-    found: createFoundStore(db),
+    foundStore: createFoundStore(db),
     deletion: {
       ...deletion,
       removeLeftovers: async () => Promise.resolve(hooks.afterListing()).then(() => 0),

@@ -45,17 +45,50 @@ export type CopierDeps = ListingDeps &
 
 /** Keeps all destinations complete. Each one has one operation at a time, in the order of `work`. */
 export function createCopier(deps: CopierDeps) {
-  const { store, drivers, ownership, listingTimes, snapshots, clock, log } = deps;
+  const { audit, clock, log } = deps;
+  const { contents, deletion, drivers, hasSeveralHosts, listingTimes } = deps;
+  const { lossHolds, oldDatabase, ownership, snapshots, store } = deps;
   const stopping = new AbortController();
   const locks = createLocks(deps);
-  const checks = createChecks({ ...deps, locks });
-  const fromCopies = createFromCopies({ ...deps, signal: stopping.signal, check: checkSuspect });
-  const writer = createCopyWriter({ ...deps, checks, locks, fromCopies });
+  const checks = createChecks({ store, deletion, snapshots, audit, clock, log, locks });
+  const fromCopies = createFromCopies({ store, drivers, log, signal: stopping.signal, check: checkSuspect });
+  const writer = createCopyWriter({
+    store,
+    drivers,
+    ownership,
+    deletion,
+    snapshots,
+    clock,
+    log,
+    checks,
+    locks,
+    fromCopies,
+  });
   const listing = createListing(deps);
-  const readOther = createReadOther({ ...deps, checks, withDriver });
-  const retention = createCopyRetention({ ...deps, locks, readOther });
-  const localArchives = createLocalArchiveRemoval({ ...deps, check: checks.vouch });
-  const repair = createRepair({ ...deps, fromCopies });
+  const readOther = createReadOther({ store, ownership, checks, withDriver });
+  const retention = createCopyRetention({
+    lossHolds,
+    oldDatabase,
+    store,
+    drivers,
+    snapshots,
+    deletion,
+    clock,
+    log,
+    locks,
+    readOther,
+  });
+  const localArchives = createLocalArchiveRemoval({
+    store,
+    snapshots,
+    contents,
+    hasSeveralHosts,
+    lossHolds,
+    clock,
+    log,
+    check: checks.vouch,
+  });
+  const repair = createRepair({ snapshots, clock, log, fromCopies });
   const lanes = createOneJobPerKey();
   let lastRound: Promise<void> = Promise.resolve();
   const getNow = (): Date => new Date(clock.nowMs());

@@ -37,7 +37,7 @@ async function openFixture() {
   const deps = {
     ...fixture,
     store: fixture.copies,
-    found: createFoundStore(fixture.db),
+    foundStore: createFoundStore(fixture.db),
     drivers: { isEncrypted: () => false },
   };
   const ownership = createOwnership({ ...deps, home: "here", isRehearsal: false, onSurprise: () => {} });

@@ -28,7 +28,7 @@ export type ListingDeps = ReconcileDeps &
 
 /** Lists a destination when that is due, reads its unknown files, and removes what a killed process left there. */
 export function createListing(deps: ListingDeps) {
-  const { store, found, listingTimes, deletion, clock, log } = deps;
+  const { store, foundStore, listingTimes, deletion, clock, log } = deps;
   const unknownFiles = createUnknownFiles(deps);
 
   /** @returns the first error, or null. */
@@ -55,7 +55,7 @@ export function createListing(deps: ListingDeps) {
         faults.push(`${file.name}: ${formatFullMessage(toAppError(error))}`);
       });
     }
-    await found.forget(removed);
+    await foundStore.forget(removed);
     await unknownFiles.dropLost();
     const archived = unknown.find(({ isArchived }) => isArchived);
     return (
@@ -112,7 +112,7 @@ export function createListing(deps: ListingDeps) {
         : await readUnknown(destination, driver, listing, between);
       if (text !== null)
         log.warn({ destination: destination.name, text }, "destination could not be scanned");
-      await found.noteSearch(destination, new Date(clock.nowMs()), text);
+      await foundStore.noteSearch(destination, new Date(clock.nowMs()), text);
       if (!hasFailed) await removeLeftovers(destination, driver);
     },
   };

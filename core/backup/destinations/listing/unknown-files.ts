@@ -17,7 +17,7 @@ import { readStart } from "./read-start.ts";
 const archiveName = /\.snap(\.age)?$/i;
 
 export type UnknownFileDeps = {
-  found: FoundStore;
+  foundStore: FoundStore;
   deletion: Pick<Deletion, "findDeletionTime">;
   snapshots: Pick<SnapshotService, "adopt" | "markUnavailable">;
   clusters: Pick<ClusterService, "list">;
@@ -31,7 +31,7 @@ export type UnknownFileDeps = {
  * it is. Rules neither count nor delete these snapshots.
  */
 export function createUnknownFiles(deps: UnknownFileDeps) {
-  const { found, snapshots, clusters, clock } = deps;
+  const { foundStore, snapshots, clusters, clock } = deps;
   // One at a time, because reading an archive uses a whole core.
   const turns = createJobQueue(1);
 
@@ -74,7 +74,7 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
     const passOver = async (text: string | null): Promise<void> => {
       const none = { snapshotId: "", datacenter: null, takenAt: changedAt, sha256: "", leftAt: changedAt };
       const state = text === null ? "expired" : "damaged";
-      await found.put({
+      await foundStore.put({
         ...row,
         ...none,
         bytes: BigInt(file.bytes),
@@ -117,7 +117,7 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
           archiveBytes: BigInt(report.archiveBytes),
           archiveSha256: report.digests.archiveSha256,
         };
-        return void (await found.put({ ...keep(deletedSnapshot), id: row.id, leftAt }));
+        return void (await foundStore.put({ ...keep(deletedSnapshot), id: row.id, leftAt }));
       }
       const about = { action: "snapshot.import", by: destination.name, target: { id: null, label: name } };
       const adoption = await snapshots
@@ -131,10 +131,10 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
           foundIn: destination.id,
           signal: driver.signal,
           subject: createSystemSubject(about),
-          saveLocation: (snapshot, tx) => found.put(keep(snapshot), tx),
+          saveLocation: (snapshot, tx) => foundStore.put(keep(snapshot), tx),
         })
         .finally(() => source.destroy());
-      if (adoption.kind === "known") await found.put(keep(adoption.snapshot));
+      if (adoption.kind === "known") await foundStore.put(keep(adoption.snapshot));
       if (adoption.kind === "bad") await passOver(adoption.text);
     } catch (error) {
       // The file is damaged, or encrypted for another installation. All other errors concern the destination.
@@ -151,7 +151,7 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
 
     /** Handles snapshots whose only archive is gone, because it was deleted there or the destination was removed. */
     async dropLost(): Promise<void> {
-      for (const { id, foundIn } of await found.nowhere()) {
+      for (const { id, foundIn } of await foundStore.nowhere()) {
         if (foundIn === null) {
           const text = "The archive was stored only at a destination, and no copy of it is known.";
           await snapshots.markUnavailable(id, text);
@@ -159,7 +159,7 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
         }
         try {
           await deps.remove(id);
-          await found.forgetDeletion(id);
+          await foundStore.forgetDeletion(id);
         } catch (error) {
           const code = isAppError(error) ? error.code : null;
           if (code === "not_found") continue;

@@ -75,10 +75,10 @@ function parseSnapshotId(name: string): string | null {
  * ID comes from the archive's digest. An interrupted import can therefore simply run again.
  */
 export function createImporter(deps: Deps) {
-  const { db, archives, audit, clock, fingerprintKey } = deps;
+  const { db, archives, audit, clock, fingerprintKey, log } = deps;
   const store = createSnapshotStore(db);
   const outcomes = createOutcomes({ store, clock });
-  const mountCheck = createMountCheck({ ...deps, store, mayBeNew: false });
+  const mountCheck = createMountCheck({ archives, clock, log, store, mayBeNew: false });
   const saveEnd = createSaveEnd({ db, audit });
   const assigner = createAssigner(store, deps);
 

@@ -17,7 +17,7 @@ import { readPreviousToken } from "../repairs/previous-token.ts";
 import { toRow } from "../rows.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { CheckCounter } from "./check-counter.ts";
-import type { Restoring, RunDeps, Secrets } from "./deps.ts";
+import type { RestoreRunDeps, Restoring, Secrets } from "./deps.ts";
 import { withDoubts } from "./doubts.ts";
 import { endRestore } from "./end.ts";
 import { readLateImpact } from "./late-impact.ts";
@@ -40,7 +40,7 @@ const leaderForMs = 30_000;
 const withoutChecks: CheckCounter = async () => null;
 
 /** The second half of a restore, which also runs after a restart: compare, save the outcome, monitor. */
-export function createConclusion(deps: RunDeps) {
+export function createConclusion(deps: RestoreRunDeps) {
   const { store, snapshots, clusters, clock, log } = deps;
   const watch = createMonitoring(deps, recordSample);
 

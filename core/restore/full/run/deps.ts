@@ -17,7 +17,7 @@ import type { Steps } from "./steps.ts";
 /** What channels are told about a restore. */
 export type RestoreNews = RestoreRow & Pick<RestoreDetail, "removed">;
 
-export type RunDeps = {
+export type RestoreRunDeps = {
   db: Database;
   store: RestoreStore;
   snapshots: SnapshotService;

@@ -4,11 +4,11 @@ import { redactHiddenOrigin, storedLabelOf } from "#core/restore/origin/index.ts
 import { describeOriginSource } from "#core/restore/origin/names.ts";
 import { findUnacceptedWarnings, formatWarningWithName } from "../preflight/line.ts";
 import { parseRestoreOrigin } from "../stored-origin.ts";
-import type { Restoring, RunDeps } from "./deps.ts";
+import type { RestoreRunDeps, Restoring } from "./deps.ts";
 import { parseRestoreDoubts, withDoubts } from "./doubts.ts";
 import { auditOutcome, isProvenBefore, parseAcceptedWarningNames } from "./outcome-words.ts";
 
-type Deps = Pick<RunDeps, "db" | "store" | "snapshots" | "audit" | "clock" | "log" | "watchMs">;
+type Deps = Pick<RestoreRunDeps, "db" | "store" | "snapshots" | "audit" | "clock" | "log" | "watchMs">;
 
 /**
  * Writes the outcome of a restore with its audit entry. After a success, the monitoring starts.

@@ -1,9 +1,9 @@
 import { AppError } from "#core/kernel/errors.ts";
-import type { Restoring, RunDeps } from "./deps.ts";
+import type { RestoreRunDeps, Restoring } from "./deps.ts";
 
 /** Repeats the quick checks, which compare no data. @throws AppError `conflict` with what is new. */
 export async function assertQuickChecksPass(
-  { preflights }: Pick<RunDeps, "preflights">,
+  { preflights }: Pick<RestoreRunDeps, "preflights">,
   { row, secrets, steps }: Restoring,
 ): Promise<void> {
   await steps.run("preflight", "Checking the leader, servers, token and disk space", async (setText) => {
@@ -26,7 +26,7 @@ export async function assertQuickChecksPass(
 
 /** Right before the first byte: is the safety snapshot still there? @throws AppError `conflict`. */
 export async function assertSafetySnapshot(
-  { store, snapshots }: Pick<RunDeps, "store" | "snapshots">,
+  { store, snapshots }: Pick<RestoreRunDeps, "store" | "snapshots">,
   restoreId: string,
 ): Promise<void> {
   const safetyId = (await store.find(restoreId))?.safetySnapshotId ?? null;

@@ -1,9 +1,9 @@
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
 import type { RestoreRecord } from "../store.ts";
-import type { RunDeps } from "./deps.ts";
+import type { RestoreRunDeps } from "./deps.ts";
 
-type Deps = Pick<RunDeps, "store" | "clock">;
+type Deps = Pick<RestoreRunDeps, "store" | "clock">;
 
 /** Why a run ended early: for its log, for its row, and for a run that had sent nothing. */
 export type Interruption = { line: string; sent: string; unsent: string };

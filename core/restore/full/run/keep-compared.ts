@@ -4,7 +4,7 @@ import { toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId, newRequestId } from "#core/kernel/ids.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import { findRestoredSnapshotAccessor } from "../repairs/previous-token.ts";
-import type { Restoring, RunDeps } from "./deps.ts";
+import type { RestoreRunDeps, Restoring } from "./deps.ts";
 import type { Compared } from "./sides.ts";
 
 const notStored = "The snapshot of the restored data could not be stored";
@@ -14,7 +14,7 @@ const notStored = "The snapshot of the restored data could not be stored";
  * failure only shows in the restore's log and in the history, because the datacenter is restored all the same.
  */
 export async function storeComparedSnapshot(
-  deps: RunDeps,
+  deps: RestoreRunDeps,
   restoring: Restoring,
   compared: Compared,
 ): Promise<void> {
@@ -28,14 +28,14 @@ export async function storeComparedSnapshot(
 }
 
 /** Takes a new snapshot with the saved token. @returns whether it is stored. */
-export async function storeRepairedSnapshot(deps: RunDeps, restoring: Restoring): Promise<boolean> {
+export async function storeRepairedSnapshot(deps: RestoreRunDeps, restoring: Restoring): Promise<boolean> {
   const { id, failureText } = await storeSnapshot(deps, restoring, {});
   if (failureText === null) await restoring.steps.log(`The repaired data is saved as snapshot ${id}`);
   return failureText === null;
 }
 
 async function storeAndLog(
-  deps: RunDeps,
+  deps: RestoreRunDeps,
   restoring: Restoring,
   { snapshot, token }: Compared,
 ): Promise<void> {
@@ -61,7 +61,7 @@ async function storeAndLog(
 }
 
 async function storeSnapshot(
-  { db, snapshots, audit }: RunDeps,
+  { db, snapshots, audit }: RestoreRunDeps,
   { row, subject: ofRestore }: Restoring,
   from: { temporary?: TemporaryToKeep },
   token?: string,

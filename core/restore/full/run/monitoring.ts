@@ -7,13 +7,13 @@ import { formatPreflightDuration } from "../preflight/line.ts";
 import { areOtherServersAnswering } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
 import { type CheckCounter, createCheckCounter } from "./check-counter.ts";
-import type { RestoreProgress, Restoring, RunDeps } from "./deps.ts";
+import type { RestoreProgress, RestoreRunDeps, Restoring } from "./deps.ts";
 import { describeSampleState, watch } from "./watch.ts";
 
 type Look = (row: RestoreRecord, token: string | undefined, count: CheckCounter) => Promise<RestoreSample>;
 
 /** Monitors a datacenter until the time is over, a user ends it, or another restore starts there. */
-export function createMonitoring(deps: RunDeps, recordSample: Look) {
+export function createMonitoring(deps: RestoreRunDeps, recordSample: Look) {
   const { store, clusters, clock, log } = deps;
 
   /** Why the cluster no longer leads to the restored datacenter, or null. */

@@ -12,9 +12,9 @@ import { isEmpty } from "../preflight/empty-target.ts";
 import { countedKinds, describeReplaced, toReplacedCounts } from "../preflight/replaced-counts.ts";
 import type { RestoreRecord } from "../store.ts";
 import { parseRestoreOrigin } from "../stored-origin.ts";
-import type { Restoring, RunDeps } from "./deps.ts";
+import type { RestoreRunDeps, Restoring } from "./deps.ts";
 
-type Deps = Pick<RunDeps, "snapshots" | "contents">;
+type Deps = Pick<RestoreRunDeps, "snapshots" | "contents">;
 type Sides = readonly [StoredArchive, StoredArchive];
 
 const stored = defineStoredJson(

@@ -1,12 +1,12 @@
 import type { createConclusion } from "./conclude.ts";
-import type { Restoring, RunDeps } from "./deps.ts";
+import type { RestoreRunDeps, Restoring } from "./deps.ts";
 import { buildUnsentRestoreEnd, failedInternally, markInterrupted } from "./interruption.ts";
 
 /**
  * Continues a run that failed because of a bug, as the next start would, until its row has an outcome. Nothing else can
  * write to the datacenter until then, so it shouldn't wait for a restart. It still has the typed tokens.
  */
-export function createResume(deps: RunDeps, conclusion: ReturnType<typeof createConclusion>) {
+export function createResume(deps: RestoreRunDeps, conclusion: ReturnType<typeof createConclusion>) {
   return async function resume(restoring: Restoring): Promise<void> {
     const { job, steps, subject } = restoring;
     job.signal.throwIfAborted();

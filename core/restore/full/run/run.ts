@@ -2,7 +2,7 @@ import type { Outcome } from "#core/engine/consul/index.ts";
 import { assertSafetyOfSameServers, assertSameServersAnswer } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
 import { createConclusion } from "./conclude.ts";
-import type { Restoring, RunDeps } from "./deps.ts";
+import type { RestoreRunDeps, Restoring } from "./deps.ts";
 import { endRestore } from "./end.ts";
 import { assertQuickChecksPass, assertSafetySnapshot } from "./final-checks.ts";
 import { fromThrown } from "./outcome-words.ts";
@@ -11,7 +11,7 @@ import { takeSafety } from "./safety.ts";
 import { send, verifyArchiveInAdvance } from "./send.ts";
 
 /** Runs a restore: check, safety snapshot, send, compare, monitor. Always writes the outcome to the row. */
-export function createRestoreRun(deps: RunDeps) {
+export function createRestoreRun(deps: RestoreRunDeps) {
   const { store, clock } = deps;
   const conclusion = createConclusion(deps);
 

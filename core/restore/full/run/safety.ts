@@ -7,13 +7,13 @@ import { formatByteSize } from "#core/kernel/words.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 
 import type { RestoreRecord } from "../store.ts";
-import type { Restoring, RunDeps } from "./deps.ts";
+import type { RestoreRunDeps, Restoring } from "./deps.ts";
 import { parseAcceptedWarningNames } from "./outcome-words.ts";
 
 /** A rollback after more than a month is unlikely. Until then, nothing deletes the snapshot. */
 const safetyPinnedMs = 30 * 24 * 3_600_000;
 
-type SafetyDeps = Pick<RunDeps, "db" | "store" | "snapshots" | "audit">;
+type SafetyDeps = Pick<RestoreRunDeps, "db" | "store" | "snapshots" | "audit">;
 
 /**
  * Takes the safety snapshot: consistent, verified, pinned. Only skipped if a user gave a reason.

@@ -7,11 +7,11 @@ import type { Side } from "#core/restore/verdict/index.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
 import { assertSameServers, type SameServersDeps } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
-import type { RunDeps } from "./deps.ts";
+import type { RestoreRunDeps } from "./deps.ts";
 
 /** A stored snapshot as one of the two sides of the comparison. */
 export function createSnapshotSide(
-  { snapshots, contents }: Pick<RunDeps, "snapshots" | "contents">,
+  { snapshots, contents }: Pick<RestoreRunDeps, "snapshots" | "contents">,
   id: string,
 ): Side {
   return {
@@ -35,7 +35,7 @@ export type FreshSnapshots = ReturnType<typeof createFreshSnapshots>;
 
 /** Snapshots of a restore's target, in a store of their own. The last one stays until `discard`. */
 export function createFreshSnapshots(
-  deps: SameServersDeps & Pick<RunDeps, "checks" | "log">,
+  deps: SameServersDeps & Pick<RestoreRunDeps, "checks" | "log">,
   row: RestoreRecord,
 ) {
   const { clusters, snapshots, checks, log } = deps;

@@ -42,7 +42,7 @@ type PlanDeps = RecordSources & {
  * @throws AppError with the reason. There is no plan then.
  */
 export async function createPlan(deps: PlanDeps, choice: Choice): Promise<Planned> {
-  const { files, id, archive, reading } = deps;
+  const { files, id, archive, reading, nowMs, readLiveAcls, route, snapshotVersion } = deps;
   const plan = await files.append(id, "plan");
   const items = await files.append(id, "items").catch(async (error: unknown) => {
     await plan.abandon();
@@ -60,9 +60,9 @@ export async function createPlan(deps: PlanDeps, choice: Choice): Promise<Planne
     const live = await readLive(reading, choice, wanted, plan);
     const keys = await planKeys({ choice, wanted, live, listCheck }, add);
     const keptDeletions = await planDeletions({ reading, listCheck }, choice.deletions, plan, add);
-    const records = await planRecords({ ...deps, listCheck }, choice, wanted, plan);
+    const records = await planRecords({ reading, nowMs, readLiveAcls, listCheck }, choice, wanted, plan);
     for (const item of records.items) await add(item);
-    const warnings = await findWarnings({ ...deps, choice, wanted, keys, records });
+    const warnings = await findWarnings({ reading, route, snapshotVersion, choice, wanted, keys, records });
     const listed = warnings.some(({ folders }) => folders !== undefined) ? toListedBytes(choice) : null;
     const listedAt = listed && plan.add(listed);
     await plan.close();

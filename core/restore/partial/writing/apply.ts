@@ -4,7 +4,7 @@ import { toApplyChange } from "../keys/key-changes.ts";
 import { needsWrite, type PlanItem, parsePlanItem } from "../plan-files/plan-item.ts";
 import { type ItemResult, type Journal, openJournal } from "../plan-files/results.ts";
 import { putRecord } from "./put-record.ts";
-import { type Ended, matchedText, movedText, type RunDeps, unknownIndexText } from "./run.ts";
+import { type Ended, matchedText, movedText, type PartialRestoreRunDeps, unknownIndexText } from "./run.ts";
 import { createWriting } from "./writing.ts";
 
 /**
@@ -12,7 +12,7 @@ import { createWriting } from "./writing.ts";
  * stops or if all further requests would fail, too.
  */
 export async function applyPlan(
-  deps: RunDeps,
+  deps: PartialRestoreRunDeps,
   onResults: (journal: Journal) => Promise<void>,
 ): Promise<Ended> {
   const { files, id, reading, isStopping } = deps;

@@ -4,7 +4,7 @@ import type { PartialRestoreFiles } from "../plan-files/files.ts";
 import type { ResultName } from "../plan-files/results.ts";
 
 /** For applying and undoing. */
-export type RunDeps = {
+export type PartialRestoreRunDeps = {
   files: PartialRestoreFiles;
   id: string;
   reading: Reading;

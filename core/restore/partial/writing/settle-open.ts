@@ -13,11 +13,11 @@ import type { ValueReader } from "../plan-files/files.ts";
 import { type PlanItem, parsePlanItem } from "../plan-files/plan-item.ts";
 import { type ItemResult, type Journal, openJournal } from "../plan-files/results.ts";
 import { settleRecord } from "./put-record.ts";
-import { movedSinceText, movedText, type RunDeps, unknownIndexText } from "./run.ts";
+import { movedSinceText, movedText, type PartialRestoreRunDeps, unknownIndexText } from "./run.ts";
 
 /** null: it was not written. */
 type KnownResult = ItemResult | null;
-type SettleDeps = Pick<RunDeps, "files" | "id" | "reading">;
+type SettleDeps = Pick<PartialRestoreRunDeps, "files" | "id" | "reading">;
 
 /**
  * Runs at the start after a crash. At most one transaction was sent without a response, and its keys show the result.

@@ -4,7 +4,7 @@ import { toUndoChange } from "../keys/key-changes.ts";
 import { type PlanItem, parsePlanItem } from "../plan-files/plan-item.ts";
 import { type ItemResult, type Journal, openJournal } from "../plan-files/results.ts";
 import { undoRecord } from "./put-record.ts";
-import { type Ended, movedSinceText, type RunDeps, unknownIndexText } from "./run.ts";
+import { type Ended, movedSinceText, type PartialRestoreRunDeps, unknownIndexText } from "./run.ts";
 import { settleUnknown } from "./settle-open.ts";
 import { createWriting } from "./writing.ts";
 
@@ -15,7 +15,7 @@ type AppliedItem = PlanItem & { applied: ItemResult };
  * Items with later changes are skipped.
  */
 export async function undoPlan(
-  deps: RunDeps,
+  deps: PartialRestoreRunDeps,
   onResults: (journal: Journal) => Promise<void>,
 ): Promise<Ended> {
   const { files, id, reading, isStopping } = deps;

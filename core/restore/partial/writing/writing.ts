@@ -5,11 +5,11 @@ import type { PlanItem } from "../plan-files/plan-item.ts";
 import type { ItemResult, Journal } from "../plan-files/results.ts";
 import { withRules } from "../planning/missing-rules.ts";
 import type { RecordResult } from "./put-record.ts";
-import type { RunDeps } from "./run.ts";
+import type { PartialRestoreRunDeps } from "./run.ts";
 
 /** Applies or undoes items. Each is saved in the journal before it is sent and again with its result. */
 export function createWriting(
-  { reading, isStopping, onProgress }: RunDeps,
+  { reading, isStopping, onProgress }: PartialRestoreRunDeps,
   journal: Journal,
   onResults: (journal: Journal) => Promise<void>,
   toResult: (outcome: ChangeOutcome, journal: Journal) => ItemResult & { n: number },

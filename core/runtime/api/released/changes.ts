@@ -12,7 +12,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { removal, toRemoval } from "./removal.ts";
 import { withAnswer } from "./with-answer.ts";
 
-type Deps = { losses: Pick<LossReports, "openLarge">; stores: { changes: ChangeStore }; clock: Clock };
+type Deps = { losses: Pick<LossReports, "openLarge">; changeStore: ChangeStore; clock: Clock };
 
 /** Changed keys in some consecutive snapshots. */
 const changeBar = z.object({
@@ -28,7 +28,7 @@ const barsMax = 100;
 
 export const createReleasedChangeOperations = (
   { "changes.list": today }: ReturnType<typeof createChangeOperations>,
-  { losses, stores, clock }: Deps,
+  { losses, changeStore, clock }: Deps,
 ) => ({
   "changes.list": withAnswer(today, {
     output: changesPage.extend({
@@ -44,7 +44,7 @@ export const createReleasedChangeOperations = (
       const [large = null] = await losses.openLarge({ clusterId, datacenter, reach });
       const dc = findSingleDatacenter(input, reach);
       const since = parseSince(input.since, clock.nowMs());
-      const bars = dc === null ? [] : toBars(await stores.changes.counts({ ...dc, reach, since }));
+      const bars = dc === null ? [] : toBars(await changeStore.counts({ ...dc, reach, since }));
       return { ...page, removal: large && toRemoval(large), bars };
     },
   }),

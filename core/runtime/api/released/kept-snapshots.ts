@@ -9,7 +9,7 @@ import { withAnswer } from "./with-answer.ts";
 
 export const createReleasedRetentionOperations = (
   { "retention.outlook": today }: ReturnType<typeof createOutlookOperations>,
-  { copies, oldDatabase }: Pick<Services, "copies" | "oldDatabase">,
+  { destinationService, oldDatabase }: Pick<Services, "destinationService" | "oldDatabase">,
 ) => ({
   "retention.outlook": withAnswer(today, {
     output: today.output.extend({ oldDatabase: oldDatabaseView.nullable() }),
@@ -30,11 +30,11 @@ export const createReleasedRetentionOperations = (
     target: async (_, { id }) => ({
       kind: "destination",
       id,
-      label: (await copies.find(id)).name,
+      label: (await destinationService.find(id)).name,
       scopes: [everywhere],
     }),
     run: async (context, { id }) => {
-      await copies.accept(id, context.tx);
+      await destinationService.accept(id, context.tx);
       return { id };
     },
   }),

@@ -7,14 +7,18 @@ import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import type { Services } from "../../services.ts";
 import { removal, toRemoval } from "./removal.ts";
 
-type Deps = Pick<Services, "clock" | "losses" | "stores"> & { approvals: ApprovalService };
+type Deps = Pick<Services, "clock" | "losses" | "lossStore"> & { approvals: ApprovalService };
 
 export const createRemovalOperations = (deps: Deps) => ({
   "removals.confirm": defineOperation({
     api: ["POST /removals/{id}/confirm", "Mark a large loss as intended"],
     input: markIntendedInput.omit({ count: true }),
     auditAction: "removal.confirm",
-    ...markAsIntended({ ...deps, store: deps.stores.lossRows }, "removals.confirm", "removal"),
+    ...markAsIntended(
+      { approvals: deps.approvals, clock: deps.clock, store: deps.lossStore },
+      "removals.confirm",
+      "removal",
+    ),
   }),
   "removals.list": defineOperation({
     api: ["GET /removals", "List large losses"],
