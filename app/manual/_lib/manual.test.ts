@@ -7,6 +7,7 @@ import { buildManualTopicHref, checkHref, isExplained } from "#core/kernel/manua
 import { conditions } from "#core/monitoring/alerts/conditions.ts";
 import { preflightNames } from "#core/restore/full/names.ts";
 import { partialRestore } from "#core/restore/partial/contract.ts";
+import { readPage } from "#testing/manual.ts";
 import { formerAnchors, formerPages } from "./former-anchors.ts";
 import { openManual } from "./manual.ts";
 import { render, toManualHref } from "./render.ts";
@@ -78,6 +79,13 @@ it("the chapters list every page of docs/ once", () => {
 
 it("begins with Getting started", () => {
   expect(manual.chapters()[0]?.pages[0]?.href).toBe("/manual/getting-started");
+});
+
+it("no page about an emergency has more than 1,500 words", () => {
+  const emergencies = manual.chapters().find(({ title }) => title === "Emergencies")?.pages ?? [];
+  const countWords = (href: string) => readPage(`${path.basename(href)}.md`).match(/\S+/g)?.length ?? 0;
+  expect(emergencies).not.toEqual([]);
+  expect(emergencies.filter(({ href }) => countWords(href) > 1_500)).toEqual([]);
 });
 
 it("shows no file outside the manual, and HTML only as text", () => {
