@@ -18,7 +18,7 @@ const alert: Record<AlertView["condition"], string> = {
   proof: "/manual/drills",
   restore: "/manual/restores#how-it-ends",
   address: "/manual/connections#an-address-leads-to-other-servers",
-  repairs: "/manual/restores#new-servers",
+  repairs: "/manual/restores#repair-the-nodes",
   approval: "/manual/access#approvals",
   copies: "/manual/destinations#how-copies-are-made",
   locks: "/manual/destinations#object-lock",
