@@ -40,7 +40,11 @@ const files = {
   "app/(console)/clusters/_lib/inner.ts": "export const i = 1;",
   "app/(console)/audit/stranger.ts":
     'import { i } from "#app/(console)/clusters/_lib/inner.ts"; export const a = i;',
-  "app/(console)/audit/guest.ts": 'import { c } from "#app/(console)/clusters/index.ts"; export const g = c;',
+  "app/(console)/restores/guest.ts":
+    'import { c } from "#app/(console)/clusters/index.ts"; export const g = c;',
+  "app/(console)/schedules/upward.ts": 'import { c } from "../clusters/index.ts"; export const s = c;',
+  "app/(console)/alerts/sibling.ts": 'import { c } from "../clusters/index.ts"; export const a = c;',
+  "app/(console)/strange/page.tsx": 'import { c } from "../clusters/index.ts"; export const p = c;',
   "app/_ui/nosy.ts": 'import { c } from "#app/(console)/clusters/index.ts"; export const u = c;',
   "app/_client/upward.ts": 'import { u } from "#app/_ui/nosy.ts"; export const k = u;',
   "app/list.tsx": '"use client";\nimport { n } from "#core/platform/clusters/names.ts"; export const t = n;',
@@ -72,6 +76,9 @@ const expected = [
   "app-server-enters-through-runtime: app/_server/runtime.ts → core/engine/db/index.ts",
   "names-stand-alone: core/platform/clusters/names.ts → core/platform/clusters/zoned.ts",
   "features-meet-at-their-index: app/(console)/audit/stranger.ts → app/(console)/clusters/_lib/inner.ts",
+  "console-row-3-schedules: app/(console)/schedules/upward.ts → app/(console)/clusters/index.ts",
+  "console-row-4-alerts: app/(console)/alerts/sibling.ts → app/(console)/clusters/index.ts",
+  "no-unlisted-console-folder: app/(console)/strange/page.tsx → app/(console)/clusters/index.ts",
   "shared-knows-no-feature: app/_ui/nosy.ts → app/(console)/clusters/index.ts",
   "client-below-ui: app/_client/upward.ts → app/_ui/nosy.ts",
 ];

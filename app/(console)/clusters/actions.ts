@@ -3,7 +3,6 @@
 import { createServerAction } from "#app/_server/action.ts";
 
 export const createCluster = createServerAction("clusters.create");
-export const updateCluster = createServerAction("clusters.update");
 export const removeCluster = createServerAction("clusters.remove");
 export const removeDatacenter = createServerAction("clusters.removeDatacenter");
 export const testConnection = createServerAction("clusters.test");

@@ -1,13 +1,7 @@
-export { toClusterDraft, toInput, toSavedClusterTestInput } from "./_components/cluster-draft.ts";
 export { ConnectionFields } from "./_components/connection-fields.tsx";
 export { ConnectionTest } from "./_components/connection-test.tsx";
-export { fetchCluster } from "./_components/fetch-cluster.ts";
-export { followSchedule } from "./_components/follow-schedule.ts";
-export { ObjectiveNote } from "./_components/objective-note.tsx";
-export { ObjectiveNotes } from "./_components/objective-notes.tsx";
 export { PemField } from "./_components/pem-field.tsx";
-export { describeUnmetRpo } from "./_components/unmet-objective.ts";
 export { useClusterForm } from "./_components/use-cluster-form.ts";
 export { useConnectionTest } from "./_components/use-connection-test.ts";
 export { useWhyAddressesFixed } from "./_components/use-why-addresses-fixed.ts";
-export { testConnection, updateCluster } from "./actions.ts";
+export { testConnection } from "./actions.ts";

@@ -2,7 +2,6 @@
 
 import { createServerAction } from "#app/_server/action.ts";
 
-export const planPartialRestore = createServerAction("recoveries.plan");
 export const applyPartialRestore = createServerAction("recoveries.apply");
 export const requestPartialRestore = createServerAction("recoveries.request");
 export const approvePartialRestore = createServerAction("approvals.agree");

@@ -6,10 +6,10 @@ import { clustersQuery } from "#app/_client/cluster-queries.ts";
 import { Facts } from "#app/_ui/layout/facts.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
+import { toSavedClusterTestInput } from "#app/(console)/_cluster-settings/index.ts";
 import {
   ConnectionFields,
   ConnectionTest,
-  toSavedClusterTestInput,
   useClusterForm,
   useConnectionTest,
 } from "#app/(console)/clusters/index.ts";

@@ -6,7 +6,7 @@ import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import panes from "#app/_ui/layout/two-panes.module.css";
-import { toFolderChoice } from "#app/(console)/recoveries/index.ts";
+import { toFolderChoice } from "#app/(console)/_selection/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { folderCharsMax } from "#core/inspect/contents/names.ts";
 import { SelectionHead } from "./selection-head.tsx";

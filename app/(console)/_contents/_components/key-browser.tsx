@@ -7,7 +7,7 @@ import panes from "#app/_ui/layout/two-panes.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
-import { parsePrefixPattern } from "#app/(console)/recoveries/index.ts";
+import { parsePrefixPattern } from "#app/(console)/_selection/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { KeyEntry } from "#core/inspect/contents/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";

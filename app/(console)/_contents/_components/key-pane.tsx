@@ -4,7 +4,7 @@ import { PaneBack } from "#app/_ui/layout/pane-back.tsx";
 import panes from "#app/_ui/layout/two-panes.module.css";
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import { formatKeyName } from "#app/_ui/values/key-name.tsx";
-import { toKeyChoice } from "#app/(console)/recoveries/index.ts";
+import { toKeyChoice } from "#app/(console)/_selection/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { KeyEntry } from "#core/inspect/contents/contract.ts";
 import { formatNamespace } from "#core/inspect/contents/names.ts";

@@ -7,7 +7,7 @@ import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { LazyControl } from "#app/_ui/layout/lazy.tsx";
 import panes from "#app/_ui/layout/two-panes.module.css";
 import { formatKeyName, KeyName } from "#app/_ui/values/key-name.tsx";
-import { type Choice, RestoreButtons } from "#app/(console)/recoveries/index.ts";
+import { type Choice, RestoreButtons } from "#app/(console)/_selection/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { folderCharsMax } from "#core/inspect/contents/names.ts";
 import css from "./keys.module.css";

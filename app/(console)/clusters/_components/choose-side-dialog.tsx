@@ -2,12 +2,15 @@
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
+import {
+  fetchCluster,
+  toClusterDraft,
+  toInput,
+  updateCluster,
+} from "#app/(console)/_cluster-settings/index.ts";
 import { formatAndList } from "#core/kernel/words.ts";
 import type { AddressSide, ClusterView } from "#core/platform/clusters/contract.ts";
 import { describeAddressServers } from "#core/platform/clusters/names.ts";
-import { updateCluster } from "../actions.ts";
-import { toClusterDraft, toInput } from "./cluster-draft.ts";
-import { fetchCluster } from "./fetch-cluster.ts";
 
 type Props = { cluster: ClusterView; side: AddressSide; opened: boolean; onClose: () => void };
 

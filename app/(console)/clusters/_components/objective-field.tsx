@@ -5,8 +5,8 @@ import { useId } from "react";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatObjective } from "#app/_ui/text/format.ts";
-import type { ClusterDraft } from "./cluster-draft.ts";
-import { describeUnmetRpo } from "./unmet-objective.ts";
+import type { ClusterDraft } from "#app/(console)/_cluster-settings/index.ts";
+import { describeUnmetRpo } from "#app/(console)/_cluster-settings/index.ts";
 
 const presets = [60, 6 * 60, 24 * 60, 7 * 24 * 60] as const;
 const minutesMin = 5;

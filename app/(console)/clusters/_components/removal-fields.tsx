@@ -3,7 +3,7 @@ import { Switch, Textarea } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useRef } from "react";
 import { WholeNumber } from "#app/_ui/controls/whole-number.tsx";
-import type { ClusterDraft } from "./cluster-draft.ts";
+import type { ClusterDraft } from "#app/(console)/_cluster-settings/index.ts";
 import type { FieldErrors } from "./cluster-fields.tsx";
 import css from "./cluster-form.module.css";
 import { SuggestedFolders } from "./suggested-folders.tsx";

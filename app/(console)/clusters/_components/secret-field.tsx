@@ -2,7 +2,7 @@
 import { Button, Input } from "@mantine/core";
 import { useId } from "react";
 import { SecretInput } from "#app/_ui/controls/secret-input.tsx";
-import type { SecretDraft } from "./cluster-draft.ts";
+import type { SecretDraft } from "#app/(console)/_cluster-settings/index.ts";
 import css from "./cluster-form.module.css";
 
 type Props = {

@@ -1,8 +1,8 @@
 "use client";
 import { Modal } from "@mantine/core";
 import { useEffect } from "react";
+import { toSavedClusterTestInput } from "#app/(console)/_cluster-settings/index.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
-import { toSavedClusterTestInput } from "./cluster-draft.ts";
 import { ConnectionTest } from "./connection-test.tsx";
 import { useConnectionTest } from "./use-connection-test.ts";
 

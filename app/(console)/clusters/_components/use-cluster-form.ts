@@ -5,18 +5,19 @@ import { ApiError } from "#app/_client/api.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { useConflictCheck } from "#app/_client/use-conflict-check.ts";
 import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
-import type { ClusterView, ConnectionReport } from "#core/platform/clusters/contract.ts";
-import { createCluster, updateCluster } from "../actions.ts";
 import {
   type ClusterDraft,
+  fetchCluster,
   newDraft,
   type SecretDraft,
   toClusterDraft,
   toInput,
   toTestInput,
-} from "./cluster-draft.ts";
+  updateCluster,
+} from "#app/(console)/_cluster-settings/index.ts";
+import type { ClusterView, ConnectionReport } from "#core/platform/clusters/contract.ts";
+import { createCluster } from "../actions.ts";
 import type { FieldErrors } from "./cluster-fields.tsx";
-import { fetchCluster } from "./fetch-cluster.ts";
 import { serializeTestInput, useConnectionTest } from "./use-connection-test.ts";
 
 /** The state of the form, its test and its save, for the dialog and for the first run. */

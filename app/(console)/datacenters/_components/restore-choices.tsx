@@ -1,9 +1,9 @@
 "use client";
 
 import { IconGitCompare, IconRestore } from "@tabler/icons-react";
+import { buildDifferencesHref } from "#app/_client/restore-url.ts";
 import { explainNotRestorable } from "#app/_client/snapshot-facts.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
-import { buildDifferencesHref } from "#app/(console)/comparisons/index.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { PickedSnapshot } from "#core/monitoring/datacenters/contract.ts";
 import type { DifferenceFocus } from "#core/restore/differences/contract.ts";

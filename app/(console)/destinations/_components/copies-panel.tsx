@@ -6,12 +6,12 @@ import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { createStateColumn, datacenterColumn } from "#app/_ui/lists/job-columns.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
+import { copyState } from "#app/_ui/status/copy-state.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { CopyPage } from "#core/backup/destinations/contract.ts";
-import { copyState } from "../_lib/copy-words.ts";
 import { bringBack } from "../actions.ts";
 import { LockWords } from "./lock-words.tsx";
 

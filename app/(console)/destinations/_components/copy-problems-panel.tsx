@@ -2,13 +2,13 @@
 import { Button } from "@mantine/core";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { copyState } from "#app/_ui/status/copy-state.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { Coverage } from "#core/backup/destinations/contract.ts";
 import { pluralize } from "#core/kernel/words.ts";
-import { copyState } from "../_lib/copy-words.ts";
 import { formatDatacenterOrUploads } from "../_lib/datacenter-name.ts";
 import css from "./destinations.module.css";
 import { useRetry } from "./loss-answer.tsx";

@@ -9,10 +9,10 @@ import { OwnToken } from "#app/_ui/controls/own-token.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
+import { planPartialRestore } from "#app/(console)/_selection/index.ts";
 import { formatAclTokenLabel } from "#core/engine/archive/names.ts";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { warnedNamesMax } from "#core/restore/partial/names.ts";
-import { planPartialRestore } from "../actions.ts";
 import classes from "./partial-restores.module.css";
 
 const title = "Tokens that become valid again";

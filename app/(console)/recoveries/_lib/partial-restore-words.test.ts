@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { isRestorable } from "#app/_ui/restores/restorable-kinds.ts";
 import {
   type PartialRestoreCounts,
   partialRestoreStates,
@@ -15,7 +16,6 @@ import {
   toPartialRestoreBadge,
   undoSentence,
 } from "./partial-restore-words.ts";
-import { isRestorable } from "./restorable.ts";
 
 const none: PartialRestoreCounts = {
   create: 0,

@@ -1,4 +1,5 @@
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
+import { kindWords } from "#app/_ui/restores/restorable-kinds.ts";
 import type { Shown } from "#app/_ui/status/states.ts";
 import { type StateName, states } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
@@ -11,7 +12,6 @@ import type {
   PlannedSelection,
 } from "#core/restore/partial/contract.ts";
 import { countWrites } from "#core/restore/partial/names.ts";
-import { kindWords } from "./restorable.ts";
 
 const stateNames = {
   planning: ["running", "Planning"],

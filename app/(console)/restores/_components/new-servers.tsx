@@ -14,12 +14,11 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { formatSentence } from "#app/_ui/text/format.ts";
 import {
   fetchCluster,
-  testConnection,
   toClusterDraft,
   toInput,
   updateCluster,
-  useWhyAddressesFixed,
-} from "#app/(console)/clusters/index.ts";
+} from "#app/(console)/_cluster-settings/index.ts";
+import { testConnection, useWhyAddressesFixed } from "#app/(console)/clusters/index.ts";
 import type { ClusterInput, ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { toMove } from "../_lib/move.ts";
 import { findMoveObstacle, type MoveObstacle } from "../_lib/move-obstacle.ts";

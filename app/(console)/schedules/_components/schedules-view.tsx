@@ -10,7 +10,7 @@ import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { Empty } from "#app/_ui/status/empty.tsx";
-import { ObjectiveNotes } from "#app/(console)/clusters/index.ts";
+import { ObjectiveNotes } from "#app/(console)/_cluster-settings/index.ts";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
 
 import { isForecastInView } from "../queries.ts";

@@ -4,7 +4,7 @@ import { unwrapAsync } from "#app/_client/action-result.ts";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
 import type { SettingsPart } from "#app/_client/settings-url.ts";
-import { followSchedule } from "#app/(console)/clusters/index.ts";
+import { followSchedule } from "#app/(console)/_cluster-settings/index.ts";
 import { drillAbilityQuery, drillSchedulesQuery } from "#app/(console)/drills/index.ts";
 import { takeSnapshot } from "#app/(console)/snapshots/index.ts";
 import { usualRules } from "#core/backup/retention/names.ts";

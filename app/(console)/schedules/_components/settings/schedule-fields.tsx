@@ -8,7 +8,7 @@ import { Fold } from "#app/_ui/layout/fold.tsx";
 import { formatObjective } from "#app/_ui/text/format.ts";
 import { NextTimes } from "#app/_ui/timetable/next-times.tsx";
 import { TimetableFields } from "#app/_ui/timetable/timetable-fields.tsx";
-import { describeUnmetRpo, ObjectiveNote } from "#app/(console)/clusters/index.ts";
+import { describeUnmetRpo, ObjectiveNote } from "#app/(console)/_cluster-settings/index.ts";
 import { runAllowanceMinutes, spreadSecondsMax } from "#core/backup/schedules/names.ts";
 import type { ScheduleDraft, Target } from "../../_lib/settings-draft.ts";
 

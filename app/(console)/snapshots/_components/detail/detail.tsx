@@ -17,7 +17,7 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { useContentsUrl } from "#app/(console)/_contents/index.ts";
-import { Tray } from "#app/(console)/recoveries/index.ts";
+import { Tray } from "#app/(console)/_selection/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isNearLimit, isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { TakeHost } from "../take/take-host.tsx";

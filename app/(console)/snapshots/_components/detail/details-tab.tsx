@@ -7,6 +7,7 @@ import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { copyState } from "#app/_ui/status/copy-state.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
@@ -14,7 +15,6 @@ import { formatBytes, formatNumber, unknownText } from "#app/_ui/text/format.ts"
 import { describeSnapshotSource } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { ContentsPanel, type ContentsUrl } from "#app/(console)/_contents/index.ts";
-import { copyState } from "#app/(console)/destinations/index.ts";
 import { DrillPanel } from "#app/(console)/drills/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { formatConsulHeader } from "../../_lib/headers.ts";

@@ -5,7 +5,7 @@ import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
-import { describeUnmetRpo } from "./unmet-objective.ts";
+import { describeUnmetRpo } from "../_lib/unmet-objective.ts";
 
 const ObjectiveNote = lazy(() =>
   import("./objective-note.tsx").then((module) => ({ default: module.ObjectiveNote })),

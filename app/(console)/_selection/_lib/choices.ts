@@ -1,8 +1,8 @@
+import { kindWords } from "#app/_ui/restores/restorable-kinds.ts";
 import type { KeyChild, KeyEntry } from "#core/inspect/contents/contract.ts";
 import { isOneOfSeveral } from "#core/inspect/contents/names.ts";
 import type { RestorableKind } from "#core/restore/partial/contract.ts";
 import type { Chosen } from "./chosen-store.ts";
-import { kindWords } from "./restorable.ts";
 
 const prefixCharsMax = 2_000;
 

@@ -4,8 +4,8 @@ import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { followSchedule } from "./follow-schedule.ts";
-import type { UnmetObjective } from "./unmet-objective.ts";
+import { followSchedule } from "../_lib/follow-schedule.ts";
+import type { UnmetObjective } from "../_lib/unmet-objective.ts";
 
 /** Offers to let the objective of a cluster follow its schedules. */
 export function ObjectiveNote({ id, name, unmet }: { id: string; name: string; unmet: UnmetObjective }) {
