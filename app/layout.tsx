@@ -33,7 +33,7 @@ export default async function RootLayout({ children }: { children: ReactNode }) 
   return (
     <html
       lang="en"
-      // A translator replaces the text nodes that React updates, so pages would crash or keep an old verdict.
+      // A translator replaces the text nodes that React updates, so pages would crash or keep an old status.
       translate="no"
       data-mantine-color-scheme="light"
       suppressHydrationWarning

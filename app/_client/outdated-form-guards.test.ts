@@ -2,7 +2,8 @@ import { expect, it } from "vitest";
 import { findConflict } from "./outdated-form.ts";
 
 const rules = (daily: number, weekly: number) => ({ rules: { daily, weekly } });
-const [opened, typed] = [rules(3, 12), rules(3, 8)];
+const opened = rules(3, 12);
+const typed = rules(3, 8);
 
 it.each([
   ["nothing", opened, null],

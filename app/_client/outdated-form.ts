@@ -20,7 +20,7 @@ export function findConflict<Values extends Record<string, unknown>>(
   const error = new Error(
     `These settings were changed while the form was open (${undone.map(formatShortEdit).join(", ")}). Nothing was saved. The form now has these changes, except where you changed the same value. Check it, then save again.`,
   );
-  return { error, merged: merge(versions) as Values };
+  return { error, merged: mergeFormValues(versions) as Values };
 }
 
 /** A value can be a whole certificate. */
@@ -28,14 +28,14 @@ const truncateValue = (text: string): string => (text.length > 200 ? `${text.sli
 const formatShortEdit: typeof formatAuditEdit = ({ label, before, after }) =>
   formatAuditEdit({ label, before: before && truncateValue(before), after: truncateValue(after) });
 
-function merge({ opened, typed, saved }: Versions<unknown>): unknown {
+function mergeFormValues({ opened, typed, saved }: Versions<unknown>): unknown {
   if (JSON.stringify(typed) === JSON.stringify(opened)) return saved;
   if (isTextList(opened) && isTextList(typed) && isTextList(saved))
     return mergeLists({ opened, typed, saved });
   if (!isRecord(opened) || !isRecord(typed) || !isRecord(saved)) return typed;
   const fields = Object.keys({ ...saved, ...typed }).map((name) => [
     name,
-    merge({ opened: opened[name], typed: typed[name], saved: saved[name] }),
+    mergeFormValues({ opened: opened[name], typed: typed[name], saved: saved[name] }),
   ]);
   return Object.fromEntries(fields.filter(([, value]) => value !== undefined));
 }

@@ -27,7 +27,7 @@ export async function awaitActionResponse<T>(action: Promise<T>): Promise<T> {
     return await action;
   } catch (error) {
     if (isUpgradeError(error) || isRedirect(error)) throw error;
-    // The browser's words for a network error say nothing. Other errors can have those of a proxy.
+    // The browser's message for a network error is useless. Other errors can contain a proxy's message.
     const isNetwork = error instanceof TypeError;
     if (isNetwork && wasOffline)
       throw new Error("This device is offline, so nothing was sent. Try again when it is online.");
@@ -50,7 +50,7 @@ const isRedirect = (error: unknown): boolean => error instanceof Error && error.
 export async function sendAfterPendingActions<T>(send: () => Promise<T>): Promise<T> {
   const page = location.pathname;
   const listPendingActions = () =>
-    [...unanswered].flatMap(([action, path]) => (path === page ? [action] : []));
+    [...unanswered].filter(([, path]) => path === page).map(([action]) => action);
   if (listPendingActions().length === 0) return send();
   const late = new Promise<"late">((resolve) => setTimeout(resolve, turnMs, "late"));
   while (listPendingActions().length > 0) {

@@ -4,7 +4,7 @@ import { createStore } from "./store.ts";
 /** True if the session has ended but the page stays open because of unsaved text or an upload. */
 export const sessionEnded = createStore(false);
 
-const reasonsToStay = [holdsText];
+const reasonsToStay = [hasUnsavedText];
 
 /** Keeps the page open after the end of the session for as long as leaving it would lose something. */
 export function keepPageOpenWhile(reason: () => boolean): void {
@@ -14,14 +14,14 @@ export function keepPageOpenWhile(reason: () => boolean): void {
 let typedInto: EventTarget | null = null;
 
 export function watchTyping(): () => void {
-  const note = (event: Event) => {
+  const rememberTypedField = (event: Event) => {
     typedInto = event.target;
   };
-  document.addEventListener("input", note);
-  return () => document.removeEventListener("input", note);
+  document.addEventListener("input", rememberTypedField);
+  return () => document.removeEventListener("input", rememberTypedField);
 }
 
-function holdsText(): boolean {
+function hasUnsavedText(): boolean {
   const field = typedInto;
   if (!(field instanceof HTMLInputElement || field instanceof HTMLTextAreaElement)) return false;
   return field.isConnected && field.value !== "";

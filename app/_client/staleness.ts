@@ -4,11 +4,11 @@ import { ApiError, checkSession, getLastResponseMs } from "./api.ts";
 /** Why the page may be out of date, and when its data was last known to be current. */
 export type Staleness = { reason: string; sinceMs: number };
 
-/** After this time without an answer, the page asks for one. The stream of changes also beats while the database hangs. */
+/** After this long without a response, the page sends a request, because heartbeats continue while the database hangs. */
 const quietMs = 30_000;
 const roundMs = 5_000;
 
-/** Errors that say nothing about the data. Others, such as a missing object or Consul's errors, are news for their panel. */
+/** Errors that say nothing about the data. Others, such as a missing object or Consul's errors, are shown by their panel. */
 const refusals: readonly ApiError["code"][] = [
   "internal",
   "stopping",

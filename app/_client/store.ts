@@ -17,7 +17,7 @@ export function createStore<State>(initial: State) {
       state = next;
       for (const listener of listeners) listener();
     },
-    /** @param read gives the same object for the same state, or the component renders without an end. */
+    /** @param read must return the same object for the same state, or the component renders endlessly. */
     useValue: <Value>(read: (state: State) => Value): Value =>
       useSyncExternalStore(
         subscribe,

@@ -37,13 +37,13 @@ const isSecret = ({ element, label, isText, value }: FormField): boolean =>
     /\/\/[^/\s]*@|PRIVATE KEY|SECRET-KEY/i.test(String(value)));
 
 /** The choices of dangerous actions, such as accepted warnings, must be made again. */
-const isWanted = ({ element, isText }: FormField): boolean =>
+const shouldSaveField = ({ element, isText }: FormField): boolean =>
   isText || element.closest("form:not(:has([data-variant^=danger]))") !== null;
 
 const captureFields = (scope: Element): KeptField[] =>
   readFormFields(scope).flatMap((field, at, fields) => {
     const { label, value } = field;
-    if (!isWanted(field) || (isSecret(field) && value === "")) return [];
+    if (!shouldSaveField(field) || (isSecret(field) && value === "")) return [];
     const nth = fields.slice(0, at).filter((earlierField) => earlierField.label === label).length;
     return { label, nth, value: isSecret(field) ? null : value };
   });

@@ -19,13 +19,13 @@ it("values written to an address are read back unchanged", () => {
       fc.boolean(),
       fc.constantFrom(...words),
       fc.subarray([...words]),
-      (text, number, flag, word, some) => {
+      (text, number, flag, word, wordList) => {
         expect(textParam.read(textParam.write(text))).toBe(text);
         expect(fieldParam.read(fieldParam.write(text))).toBe(text);
         expect(numberParam.read(numberParam.write(number))).toBe(number);
         expect(flagParam.read(flagParam.write(flag))).toBe(flag);
         expect(createEnumParam(words).read(createEnumParam(words).write(word))).toBe(word);
-        expect(createEnumListParam(words).read(createEnumListParam(words).write(some))).toEqual(some);
+        expect(createEnumListParam(words).read(createEnumListParam(words).write(wordList))).toEqual(wordList);
       },
     ),
   );

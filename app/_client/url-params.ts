@@ -41,7 +41,10 @@ export function createEnumListParam<const Word extends string>(
   words: readonly Word[],
 ): UrlParam<Word[] | null> {
   const read = (text: string) => {
-    const validValues = text.split(",").flatMap((part) => words.find((word) => word === part) ?? []);
+    const validValues = text
+      .split(",")
+      .map((part) => words.find((word) => word === part))
+      .filter((word) => word !== undefined);
     return validValues.length === 0 && text !== "" ? null : validValues;
   };
   return { read, write: (chosen) => chosen.join(","), otherwise: null };

@@ -1,7 +1,8 @@
 "use client";
+import type { Permission } from "#core/kernel/permission.ts";
 import type { Scope } from "#core/kernel/scope.ts";
 import type { AccessDecision } from "#core/platform/access/contract.ts";
-import { type Permission, useCan, useScopePermissionCheck } from "./viewer.tsx";
+import { useCan, useScopePermissionCheck } from "./viewer.tsx";
 
 /** `useCan` for several scopes, which all have to allow it. Without any, one allowed scope is enough. */
 export function useCanAll(permission: Permission, scopes: readonly Scope[] | undefined): AccessDecision {

@@ -11,7 +11,7 @@ export function useSeen(element: RefObject<HTMLElement | null>): boolean {
       (entries) => {
         if (entries.some((entry) => entry.isIntersecting)) setSeen(true);
       },
-      // A panel's top border at the edge of the window isn't worth loading it.
+      // A panel doesn't count as visible while only its top border is.
       { rootMargin: "0px 0px -24px" },
     );
     watcher.observe(current);

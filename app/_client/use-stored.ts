@@ -39,7 +39,7 @@ export function useStored<Value>(
       try {
         window.localStorage.setItem(name, JSON.stringify(value));
       } catch {
-        // Full or refused: the page works, and forgets.
+        // The storage is full or forbidden. The page still works, but the value isn't saved.
       }
       for (const listener of listeners) listener();
     },

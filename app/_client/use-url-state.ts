@@ -7,7 +7,7 @@ import { readParams, type UrlParam, type UrlParams } from "./url-params.ts";
 /** null removes a parameter from the address. */
 type Change<State> = { [Name in keyof State]?: State[Name] | null };
 /** `push` is a step that Back undoes. */
-type How = "push" | "replace";
+type HistoryMode = "push" | "replace";
 
 /** Combines quick changes, such as letters of a word. */
 const typingMs = 50;
@@ -15,10 +15,10 @@ const typingMs = 50;
 const refusedMs = 2_000;
 
 /**
- * The future query string. Next.js updates its own only in the next transition, but a field must show the change at
+ * The query string that is about to be written. Next.js updates its own only in the next transition, but a field must show the change at
  * once.
  */
-const ahead = createStore<string | null>(null);
+const pendingQuery = createStore<string | null>(null);
 let writing: { timer: ReturnType<typeof setTimeout>; path: string } | null = null;
 let writtenMs = Number.NEGATIVE_INFINITY;
 
@@ -29,19 +29,19 @@ function stopWriting(): void {
   writing = null;
 }
 
-function write(how: How): void {
-  const query = ahead.get();
+function write(historyMode: HistoryMode): void {
+  const query = pendingQuery.get();
   const left = writing !== null && writing.path !== window.location.pathname;
   stopWriting();
   // Another page was opened meanwhile, or the address didn't change.
   if (query === null || left || query === readQueryString()) {
-    ahead.set(null);
+    pendingQuery.set(null);
     return;
   }
   writtenMs = performance.now();
   const address = `${window.location.pathname}${query === "" ? "" : `?${query}`}`;
   try {
-    if (how === "push") window.history.pushState(null, "", address);
+    if (historyMode === "push") window.history.pushState(null, "", address);
     else window.history.replaceState(null, "", address);
   } catch {
     scheduleUrlWrite(refusedMs);
@@ -53,11 +53,11 @@ function scheduleUrlWrite(ms: number): void {
 }
 
 /** Back also undoes a change that Next.js hasn't applied yet, so there is nothing left to apply. */
-function forgetAhead(): void {
+function discardPendingQuery(): void {
   stopWriting();
-  ahead.set(null);
+  pendingQuery.set(null);
 }
-if (typeof window !== "undefined") window.addEventListener("popstate", forgetAhead);
+if (typeof window !== "undefined") window.addEventListener("popstate", discardPendingQuery);
 
 /**
  * The state of a page, stored in its address, so that a link shows the same.
@@ -65,25 +65,25 @@ if (typeof window !== "undefined") window.addEventListener("popstate", forgetAhe
  */
 export function useUrlState<State extends object>(
   params: UrlParams<State>,
-): [State, (change: Change<State>, how?: How) => void] {
+): [State, (change: Change<State>, historyMode?: HistoryMode) => void] {
   const followed = useSearchParams().toString();
-  const early = ahead.useValue((query) => query);
+  const early = pendingQuery.useValue((query) => query);
   useEffect(() => {
-    if (writing === null && followed === readQueryString()) ahead.set(null);
+    if (writing === null && followed === readQueryString()) pendingQuery.set(null);
   }, [followed]);
 
   const change = useCallback(
-    (next: Change<State>, how: How = "replace") => {
-      const query = new URLSearchParams(ahead.get() ?? window.location.search);
+    (next: Change<State>, historyMode: HistoryMode = "replace") => {
+      const query = new URLSearchParams(pendingQuery.get() ?? window.location.search);
       for (const [name, value] of Object.entries(next)) {
         const param = params[name as keyof State] as UrlParam<unknown>;
         if (value === undefined) continue;
         if (value === null || value === param.otherwise) query.delete(name);
         else query.set(name, param.write(value));
       }
-      ahead.set(query.toString());
+      pendingQuery.set(query.toString());
       const waitMs = writtenMs + typingMs - performance.now();
-      if (how === "push" || waitMs <= 0) write(how);
+      if (historyMode === "push" || waitMs <= 0) write(historyMode);
       else scheduleUrlWrite(waitMs);
     },
     [params],

@@ -1,1 +1,1 @@
-export { type Permission, useCan, useViewer } from "./viewer.tsx";
+export { useCan, useViewer } from "./viewer.tsx";

@@ -3,7 +3,7 @@ import type { DatacenterPage, VerdictList } from "#core/monitoring/datacenters/c
 import { troubleListed } from "#core/monitoring/datacenters/names.ts";
 import { apiPath, apiQuery } from "./api-query.ts";
 
-/** The verdict and the five facts of every datacenter, and the alerts by cause. */
+/** The status and the safeguards of every datacenter, and the alerts by cause. */
 export const verdictsQuery = apiQuery<VerdictList>("verdicts", "/verdicts");
 
 /** The same for the worst ones, because every page has this list in its navigation. */

@@ -1,10 +1,9 @@
 "use client";
 import { createContext, type ReactNode, useCallback, useContext } from "react";
-import { covers } from "#core/kernel/permission.ts";
+import { covers, type Permission } from "#core/kernel/permission.ts";
 import type { Scope } from "#core/kernel/scope.ts";
-import type { AccessDecision, evaluateAccess, Viewer } from "#core/platform/access/contract.ts";
+import type { AccessDecision, Viewer } from "#core/platform/access/contract.ts";
 
-export type Permission = NonNullable<Parameters<typeof evaluateAccess>[1]>;
 /** A permission of the viewer: where it applies (null: everywhere), and the reason for other scopes. */
 export type Right = { reach: readonly Scope[] | null; reason: string };
 export type RightsByPermission = Partial<Record<Permission, Right>>;

@@ -21,7 +21,7 @@ export function loadQuery(
     : client.infiniteQuery({ ...common, initialPageParam, getNextPageParam: noop }).catch(noop);
 }
 
-/** Runs the operation behind a question, by the rules of the JSON API. @returns the same JSON. */
+/** Runs the operation behind a query, by the rules of the JSON API. @returns the same JSON. */
 async function executeQuery({ queryKey }: { queryKey: ApiQueryKey }): Promise<unknown> {
   const [, path, input] = queryKey;
   const { name, params } = resolveOperation(path);

@@ -11,31 +11,31 @@ import { getRuntime } from "./runtime.ts";
  * One limit for all queries of a request, also for those that depend on others. The browser requests anything that takes
  * longer, so pages don't wait for Consul or a slow disk.
  */
-const patience = cache(async (): Promise<void> => {
+const waitForDeadline = cache(async (): Promise<void> => {
   await sleep(getRuntime().pageWaitMs, null, { ref: false });
   // Counts results that arrived while the process was busy.
   await nextTurn();
 });
 
 /** Shared, because layout and page use some of the same data. */
-const clientOfRequest = cache(() => new QueryClient());
+const getRequestQueryClient = cache(() => new QueryClient());
 
 type Props = {
-  /** A promise has the queries that depend on a result of `prefetched`. The others don't wait for it. */
+  /** A promise has the queries that depend on a result of `prefetchResult`. The others don't wait for it. */
   queries: readonly (QueryToLoad | Promise<readonly QueryToLoad[]>)[];
   children: ReactNode;
 };
 
 /** Renders its children with the results of these queries, limited to what the user may see. */
 export async function Prefetch({ queries, children }: Props) {
-  const client = clientOfRequest();
+  const client = getRequestQueryClient();
   const requestedHashes = new Set<string>();
   const load = (query: QueryToLoad) => {
     requestedHashes.add(hashKey(query.queryKey));
     return loadQuery(client, query);
   };
-  const loading = queries.map(async (some) => Promise.all([await some].flat().map(load)));
-  await Promise.race([Promise.all(loading), patience()]);
+  const loading = queries.map(async (pendingQueries) => Promise.all([await pendingQueries].flat().map(load)));
+  await Promise.race([Promise.all(loading), waitForDeadline()]);
   const state = dehydrate(client, {
     shouldDehydrateQuery: ({ queryHash, state: { status } }) =>
       status === "success" && requestedHashes.has(queryHash),
@@ -45,8 +45,8 @@ export async function Prefetch({ queries, children }: Props) {
 
 /** The result of a query that decides which others the page needs; undefined if it takes too long. */
 export async function prefetchResult<Key extends ApiQueryKey>({ queryKey }: { queryKey: Key }) {
-  const client = clientOfRequest();
-  await Promise.race([loadQuery(client, { queryKey }), patience()]);
+  const client = getRequestQueryClient();
+  await Promise.race([loadQuery(client, { queryKey }), waitForDeadline()]);
   return client.getQueryData(queryKey);
 }
 
@@ -54,7 +54,7 @@ export async function prefetchResult<Key extends ApiQueryKey>({ queryKey }: { qu
 export async function prefetchFirstPage<Page>(
   query: QueryToLoad & { queryKey: DataTag<ApiQueryKey, InfiniteData<Page>, Error> },
 ) {
-  const client = clientOfRequest();
-  await Promise.race([loadQuery(client, query), patience()]);
+  const client = getRequestQueryClient();
+  await Promise.race([loadQuery(client, query), waitForDeadline()]);
   return client.getQueryData<InfiniteData<Page>>(query.queryKey)?.pages[0];
 }

@@ -40,10 +40,13 @@ describe("the body of a request", () => {
     await expect(readBody({ headers: new Headers(), body })).rejects.toMatchObject({ code: "invalid_input" });
   });
 
-  it.each(["[]", "null", '"text"', "{", "1"])("%s is refused, and not repeated", async (text) => {
-    await expect(readBody(textBody(text))).rejects.toMatchObject({
-      code: "invalid_input",
-      message: "The request body must be a JSON object.",
-    });
-  });
+  it.each(["[]", "null", '"text"', "{", "1"])(
+    "%s is refused, and the error doesn't quote it",
+    async (text) => {
+      await expect(readBody(textBody(text))).rejects.toMatchObject({
+        code: "invalid_input",
+        message: "The request body must be a JSON object.",
+      });
+    },
+  );
 });

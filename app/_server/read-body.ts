@@ -23,7 +23,7 @@ async function readText(body: Request["body"]): Promise<string> {
   const reader = body.getReader();
   for (;;) {
     const { done, value } = await reader.read().catch(() => {
-      throw cutShort();
+      throw createAbortedBodyError();
     });
     if (done) return new TextDecoder().decode(Buffer.concat(pieces));
     bytes += value.length;
@@ -46,5 +46,5 @@ const createTooLargeError = () =>
 const createNotAnObjectError = () =>
   new AppError({ code: "invalid_input", userMessage: "The request body must be a JSON object." });
 /** A browser hangs up when its user leaves the page, which is no fault of Snapkeep. */
-const cutShort = () =>
+const createAbortedBodyError = () =>
   new AppError({ code: "invalid_input", userMessage: "The request body is incomplete." });

@@ -31,7 +31,7 @@ export function toViewer({ userId, name, role, grants }: Viewer): Viewer {
 export const lacksTwoFactor = ({ lacks }: UserCaller): boolean =>
   lacks === "enrollment" || lacks === "two-factor";
 
-/** A page of the sign-in that leads on to `next`. */
+/** The address of a sign-in page that continues to `next` afterwards. */
 export const withNext = (path: string, next: string): string =>
   next === "/" ? path : `${path}?next=${encodeURIComponent(next)}`;
 

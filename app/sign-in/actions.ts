@@ -18,7 +18,7 @@ type RequestContext = Parameters<Sessions["signIn"]>[2];
 type Answer = { next: SignInStep; setCookies: string[] };
 
 /** Runs one step of the sign-in. Only its cookies and the next step go to the browser. */
-async function step(
+async function runSignInStep(
   work: (sessions: Sessions, received: Headers, context: RequestContext) => Promise<Answer>,
 ): Promise<ActionResult<SignInStep>> {
   const context = await readRequestContext("action");
@@ -30,11 +30,11 @@ async function step(
 }
 
 export async function signIn(input: SignInInput): Promise<ActionResult<SignInStep>> {
-  return step((sessions, received, context) => sessions.signIn(input, received, context));
+  return runSignInStep((sessions, received, context) => sessions.signIn(input, received, context));
 }
 
 export async function secondFactor(input: SecondFactorInput): Promise<ActionResult<SignInStep>> {
-  return step((sessions, received, context) => sessions.secondFactor(input, received, context));
+  return runSignInStep((sessions, received, context) => sessions.secondFactor(input, received, context));
 }
 
 export async function beginPasskey(): Promise<ActionResult<Awaited<ReturnType<Sessions["beginPasskey"]>>>> {
@@ -43,11 +43,11 @@ export async function beginPasskey(): Promise<ActionResult<Awaited<ReturnType<Se
 }
 
 export async function passkey(input: PasskeySignInInput): Promise<ActionResult<SignInStep>> {
-  return step((sessions, received, context) => sessions.passkey(input, received, context));
+  return runSignInStep((sessions, received, context) => sessions.passkey(input, received, context));
 }
 
 /** @returns the address of the identity provider's page */
-async function leadToProvider(next: string, again: boolean): Promise<ActionResult<string>> {
+async function beginProviderSignIn(next: string, again: boolean): Promise<ActionResult<string>> {
   const context = await readRequestContext("action");
   return asResult(context.requestId, async () => {
     const begun = await getRuntime().sessions.beginProvider(next, new Headers(await headers()), again);
@@ -57,12 +57,12 @@ async function leadToProvider(next: string, again: boolean): Promise<ActionResul
 }
 
 export async function beginProvider(next: string): Promise<ActionResult<string>> {
-  return leadToProvider(next, false);
+  return beginProviderSignIn(next, false);
 }
 
 /** The same in a second tab, for a user who must authenticate again. */
 export async function beginProviderAgain(): Promise<ActionResult<string>> {
-  return leadToProvider("/sign-in/confirmed", true);
+  return beginProviderSignIn("/sign-in/confirmed", true);
 }
 
 export async function signOut(): Promise<ActionResult<null>> {

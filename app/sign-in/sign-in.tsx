@@ -29,7 +29,7 @@ export function SignIn({
 }) {
   const [step, setStep] = useState<SignInStep>("done");
   const [credentials, setGiven] = useState<Given>({ username: "", password: "" });
-  const goOn = (missing: SignInStep, now: Given = credentials) => {
+  const continueSignIn = (missing: SignInStep, now: Given = credentials) => {
     setGiven(now);
     // Loads a new page, so that nothing of an earlier session stays in memory.
     if (missing === "done") window.location.assign(next);
@@ -40,8 +40,9 @@ export function SignIn({
     setStep("done");
   };
   if (step === "code")
-    return <CodeStep newPassword={credentials.newPassword} onStep={goOn} onBack={startOver} />;
-  if (step === "password") return <NewPasswordStep given={credentials} onStep={goOn} onBack={startOver} />;
+    return <CodeStep newPassword={credentials.newPassword} onStep={continueSignIn} onBack={startOver} />;
+  if (step === "password")
+    return <NewPasswordStep given={credentials} onStep={continueSignIn} onBack={startOver} />;
   return (
     <>
       {problem !== null && (
@@ -55,8 +56,8 @@ export function SignIn({
           <div className={css.or}>or with a local account</div>
         </>
       )}
-      <PasswordStep first={offer.provider === null} onStep={goOn} />
-      {offer.passkeys.available && <PasskeyButton onStep={goOn} />}
+      <PasswordStep first={offer.provider === null} onStep={continueSignIn} />
+      {offer.passkeys.available && <PasskeyButton onStep={continueSignIn} />}
       <details className="fs12 t2">
         <summary>Forgot your password?</summary>
         Ask an administrator to reset it under Access. If no administrator can sign in, run{" "}

@@ -3,7 +3,7 @@ import { useQuery } from "@tanstack/react-query";
 import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
 import css from "./shell.module.css";
 
-/** How many causes the open alerts have, without notices and silenced ones, beside the link to their page. */
+/** The badge of the Alerts link: the number of causes of open alerts, without notices and silenced alerts. */
 export function AlertCount() {
   const { data: count = 0 } = useQuery({ ...worstVerdictsQuery, select: ({ openGroups }) => openGroups });
   if (count === 0) return null;

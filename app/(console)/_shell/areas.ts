@@ -10,7 +10,7 @@ import {
   IconStack2,
   IconUsers,
 } from "@tabler/icons-react";
-import type { Permission } from "#app/_client/use-viewer.ts";
+import type { Permission } from "#core/kernel/permission.ts";
 
 export type Area = {
   href: string;

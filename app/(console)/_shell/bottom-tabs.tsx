@@ -12,7 +12,7 @@ const MoreSheet = lazy(() => import("./more-sheet.tsx").then((module) => ({ defa
 
 const tabs = areas.filter((area) => area.underMore !== true);
 
-/** The areas at the thumb, below 768 px. */
+/** The navigation tabs at the bottom of screens narrower than 768 px. */
 export function BottomTabs() {
   const path = usePathname();
   const [wanted, setWanted] = useState(false);

@@ -15,7 +15,9 @@ import {
 import type { Find } from "./find.ts";
 import css from "./shell.module.css";
 
-const FindList = lazy(() => import("./find-list.tsx").then((module) => ({ default: module.FindList })));
+const GlobalSearchResults = lazy(() =>
+  import("./find-list.tsx").then((module) => ({ default: module.FindList })),
+);
 
 type SearchResults = { finds: readonly Find[]; isSettled: boolean };
 
@@ -49,7 +51,7 @@ export function FindField({ find }: { find: FindControl }) {
   const [typed, setTyped] = useState("");
   const [{ finds, isSettled }, setFound] = useState<SearchResults>({ finds: [], isSettled: false });
   const [at, setAt] = useState(-1);
-  /** Enter came before the answer. */
+  /** True if the user pressed Enter before the results arrived. */
   const [isAwaited, setAwaited] = useState(false);
   const isOpen = typed.trim() !== "";
 
@@ -123,7 +125,7 @@ export function FindField({ find }: { find: FindControl }) {
       <kbd aria-hidden>Ctrl K</kbd>
       {isOpen && (
         <Suspense>
-          <FindList id={list} typed={typed} at={at} onFinds={hear} onChoose={choose} />
+          <GlobalSearchResults id={list} typed={typed} at={at} onFinds={hear} onChoose={choose} />
         </Suspense>
       )}
     </search>

@@ -2,12 +2,12 @@ import { describe, expect, it, vi } from "vitest";
 import { createTimes, type Times } from "#app/_ui/text/times.ts";
 import type { FoundKey } from "#core/inspect/changes/contract.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
-import { buildSearchResults as findsFor } from "./finds.ts";
+import { buildSearchResults } from "./finds.ts";
 
-type Sources = Partial<Parameters<typeof findsFor>[2]>;
+type Sources = Partial<Parameters<typeof buildSearchResults>[2]>;
 const actions = { setScheme: vi.fn(), take: vi.fn(), signOut: vi.fn() };
-const findsOf = (typed: string, datacenters: DatacenterHealth[], sources: Sources = {}, times?: Times) =>
-  findsFor(typed, datacenters, { may: () => true, actions, ...sources }, times);
+const search = (typed: string, datacenters: DatacenterHealth[], sources: Sources = {}, times?: Times) =>
+  buildSearchResults(typed, datacenters, { may: () => true, actions, ...sources }, times);
 
 const dc = (datacenter: string) =>
   ({ clusterId: "c-1", clusterName: "prod", datacenter }) as DatacenterHealth;
@@ -23,28 +23,28 @@ const folder: FoundKey = {
 };
 const last = { snapshotId: "s-1", takenAt: "2026-07-23T18:55:00Z", raftIndex: 1 };
 const now = Date.parse("2026-07-23T20:00:00Z");
-const found = (typed: string) => findsOf(typed, [dc("dc1"), dc("eu-west")]).map(({ label }) => label);
+const searchLabels = (typed: string) => search(typed, [dc("dc1"), dc("eu-west")]).map(({ label }) => label);
 
 describe("search results", () => {
   it("are empty for blank input, and have one link for an ID", () => {
-    expect(findsOf("  ", [dc("dc1")])).toEqual([]);
-    expect(findsOf("s-7f3k2m9qabcd", [dc("dc1")])).toMatchObject([{ href: "/snapshots/s-7f3k2m9qabcd" }]);
-    expect(findsOf("req-8f20c4", [])).toMatchObject([{ href: "/audit?q=req-8f20c4" }]);
+    expect(search("  ", [dc("dc1")])).toEqual([]);
+    expect(search("s-7f3k2m9qabcd", [dc("dc1")])).toMatchObject([{ href: "/snapshots/s-7f3k2m9qabcd" }]);
+    expect(search("req-8f20c4", [])).toMatchObject([{ href: "/audit?q=req-8f20c4" }]);
   });
   it("finds what was pasted with invisible characters, or capitalized by a phone", () => {
-    expect(findsOf("S-7f3k2m9qabcd\u200b", [])).toMatchObject([{ href: "/snapshots/s-7f3k2m9qabcd" }]);
-    expect(found("\u200eEu-West")[0]).toBe("eu-west");
-    expect(found("eu-west\u00a0payments/")[0]).toBe("History of payments/ in eu-west");
+    expect(search("S-7f3k2m9qabcd\u200b", [])).toMatchObject([{ href: "/snapshots/s-7f3k2m9qabcd" }]);
+    expect(searchLabels("\u200eEu-West")[0]).toBe("eu-west");
+    expect(searchLabels("eu-west\u00a0payments/")[0]).toBe("History of payments/ in eu-west");
   });
   it("starts with the history of a key if the text looks like one", () => {
     const sections = [{ href: "/manual/api#keys", heading: "Keys", page: "The JSON API" }];
-    expect(findsOf("payments/", [dc("dc1")], { sections })[0]?.label).toBe("History of payments/ in dc1");
-    expect(findsOf("a b/", [dc("dc1")])[0]?.href).toBe("/datacenters/c-1/dc1?key=a+b%2F");
+    expect(search("payments/", [dc("dc1")], { sections })[0]?.label).toBe("History of payments/ in dc1");
+    expect(search("a b/", [dc("dc1")])[0]?.href).toBe("/datacenters/c-1/dc1?key=a+b%2F");
   });
   it("starts with a key, including removed ones", () => {
     const lost = { ...folder, missing: { keys: 8, of: 24, last } };
     expect(
-      findsOf("gateway", [dc("dc1")], { keys: [lost], snapshots: [] }, createTimes("UTC", now))[0],
+      search("gateway", [dc("dc1")], { keys: [lost], snapshots: [] }, createTimes("UTC", now))[0],
     ).toMatchObject({
       label: "payments/gateway/ in dc1",
       hint: "8 of 24 keys are gone, last seen 18:55 UTC",
@@ -52,10 +52,10 @@ describe("search results", () => {
     });
     const key = { ...folder, isFolder: false, missing: { keys: 1, of: 1, last } };
     expect(
-      findsOf("gateway", [dc("dc1")], { keys: [key], snapshots: [] }, createTimes("UTC", now))[0]?.hint,
+      search("gateway", [dc("dc1")], { keys: [key], snapshots: [] }, createTimes("UTC", now))[0]?.hint,
     ).toBe("gone, last seen 18:55 UTC");
     expect(
-      findsOf("gateway/", [dc("dc1")], { keys: [folder], snapshots: [] }, createTimes("UTC", now))[0]?.hint,
+      search("gateway/", [dc("dc1")], { keys: [folder], snapshots: [] }, createTimes("UTC", now))[0]?.hint,
     ).toBe("folder");
   });
   it.each([
@@ -63,12 +63,12 @@ describe("search results", () => {
     [{ keys: 8, of: 24, last }, "at least 8 of 24 keys are gone, last seen 18:55 UTC"],
   ])("says if a folder may have lost more than %j", (missing, hint) => {
     const keys = [{ ...folder, missing, isMissingWhole: false }];
-    expect(findsOf("gateway", [], { keys, snapshots: [] }, createTimes("UTC", now))[0]?.hint).toBe(hint);
+    expect(search("gateway", [], { keys, snapshots: [] }, createTimes("UTC", now))[0]?.hint).toBe(hint);
   });
   it("have one result for each key", () => {
     const listLabels = (typed: string, ...texts: string[]): string[] => {
       const keys = texts.map((text, index) => ({ ...folder, text, keyId: `k-${index}` }));
-      return findsOf(typed, [dc("dc1")], { keys }).map(({ label }) => label);
+      return search(typed, [dc("dc1")], { keys }).map(({ label }) => label);
     };
     expect(listLabels("web/flags", "web/flags", "web/flags.old")).toEqual([
       "web/flags in dc1",
@@ -83,7 +83,7 @@ describe("search results", () => {
   });
   it("link to any datacenter of a fleet, and to a key search in it", () => {
     const fleet = ["site-30", "site-31", "site-32", "site-33", "site-34", "site-3"].map(dc);
-    const hrefs = (typed: string) => findsOf(typed, fleet).map(({ href }) => href);
+    const hrefs = (typed: string) => search(typed, fleet).map(({ href }) => href);
     expect(hrefs("SITE-3")[0]).toBe("/datacenters/c-1/site-3");
     expect(hrefs("prod 34")[0]).toBe("/datacenters/c-1/site-34");
     expect(hrefs("site")).toContain("/?filter=site");
@@ -91,15 +91,15 @@ describe("search results", () => {
     expect(hrefs("Site-34  a b/")[0]).toBe("/datacenters/c-1/site-34?key=a+b%2F");
   });
   it("includes pages, datacenters and their snapshots by name", () => {
-    expect(found("eu")).toEqual(["eu-west", "Take snapshot of eu-west…", "History of eu in…"]);
+    expect(searchLabels("eu")).toEqual(["eu-west", "Take snapshot of eu-west…", "History of eu in…"]);
     const snapshots = [{ id: "s-1", label: "dc1, 18:55 · before CHG-1", hint: "snapshot" }];
-    expect(findsOf("chg-1", [dc("dc1")], { snapshots }).map(({ label }) => label)).toEqual([
+    expect(search("chg-1", [dc("dc1")], { snapshots }).map(({ label }) => label)).toEqual([
       "dc1, 18:55 · before CHG-1",
       "All snapshots matching chg-1",
       "History of chg-1 in dc1",
     ]);
-    expect(found("audit")[0]).toBe("Audit log");
-    expect(found("take")).toContain("Take snapshot of dc1…");
+    expect(searchLabels("audit")[0]).toBe("Audit log");
+    expect(searchLabels("take")).toContain("Take snapshot of dc1…");
   });
 });
 
@@ -109,7 +109,7 @@ describe("what people type", () => {
     { href: "/manual/destinations#object-lock", heading: "Object Lock", page: "Destinations" },
   ];
   const labels = (typed: string, sources: Sources = {}) =>
-    findsOf(typed, fleet, { usernames: ["José"], sections, ...sources }).map(({ label }) => label);
+    search(typed, fleet, { usernames: ["José"], sections, ...sources }).map(({ label }) => label);
 
   it.each([
     ["take staging", "Take snapshot of staging…"],

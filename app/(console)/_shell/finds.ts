@@ -1,6 +1,5 @@
 import { formatDatacenterLabel } from "#app/_client/datacenter-label.ts";
 import { buildTimelineHref } from "#app/_client/datacenter-url.ts";
-import type { Permission } from "#app/_client/use-viewer.ts";
 import { withQuery } from "#app/_client/with-query.ts";
 import { normalizeForSearch } from "#app/_ui/table/arrange.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
@@ -9,6 +8,7 @@ import type { Times } from "#app/_ui/text/times.ts";
 import { createTimes } from "#app/_ui/text/times.ts";
 import { formatKeyName } from "#app/_ui/values/key-name.tsx";
 import type { FoundKey } from "#core/inspect/changes/contract.ts";
+import type { Permission } from "#core/kernel/permission.ts";
 import { toScopeKey } from "#core/kernel/scope.ts";
 import { pluralize } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
@@ -55,11 +55,11 @@ export function buildSearchResults(
   const words = typed.trim();
   if (words === "") return [];
   const lower = normalizeForSearch(words).trim().replace(/\s+/g, " ");
-  const ids = byId.flatMap(([pattern, hint, href, permission]) =>
-    pattern.test(lower) && (permission === undefined || may(permission))
-      ? [{ id: `id ${lower}`, label: lower, hint, href: href(lower) }]
-      : [],
-  );
+  const ids = byId
+    .filter(
+      ([pattern, , , permission]) => pattern.test(lower) && (permission === undefined || may(permission)),
+    )
+    .map(([, hint, href]) => ({ id: `id ${lower}`, label: lower, hint, href: href(lower) }));
   if (ids.length > 0) return ids;
   const subject = lower.replace(leadingVerb, "");
   const near = findMatchingDatacenters(subject, datacenters);
@@ -69,7 +69,7 @@ export function buildSearchResults(
   const takes = findMatchingDatacenters(takeTarget, datacenters)
     .filter((dc) => may("snapshot.take", dc))
     .slice(0, perKind)
-    .map((dc) => takeFind(dc, actions));
+    .map((dc) => createTakeSnapshotResult(dc, actions));
   const keyFinds = keys.map((key) => toKeyResult(key, times));
   const contentResults = [
     // A folder and a key can have the same name, and so can keys in several namespaces. They share one history.
@@ -92,7 +92,7 @@ export function buildSearchResults(
   // The manual's examples have folders, too.
   const docs = /\/$|\*/.test(words) ? [] : sections.slice(0, perKind).map(toDocsResult);
   const search = parseKeySearch(words, datacenters);
-  const history = isAnsweredBy(keys, search.q) ? [] : [toKeyHistoryResult(search)];
+  const history = isCoveredByKeyResults(keys, search.q) ? [] : [toKeyHistoryResult(search)];
   const guesses = [...others.slice(0, perKind), ...docs, ...history];
   return [
     ...(/[/*]/.test(words) ? [...contentResults, ...nameResults] : [...nameResults, ...contentResults]),
@@ -108,7 +108,7 @@ const createAllSnapshotsResult = (words: string): Find => ({
   href: withQuery("/snapshots", { q: words }),
 });
 
-const takeFind = (dc: DatacenterHealth, { take }: FindActions): Find => ({
+const createTakeSnapshotResult = (dc: DatacenterHealth, { take }: FindActions): Find => ({
   id: `take ${toScopeKey(dc)}`,
   label: `Take snapshot of ${formatDatacenterLabel(dc)}…`,
   hint: "action",
@@ -171,7 +171,7 @@ export function parseKeySearch(words: string, datacenters: readonly DatacenterHe
  * Whether the history of the typed text would repeat a result: the text is a result's name, or only one name contains
  * it. The results can still be those of an earlier text.
  */
-function isAnsweredBy(keys: readonly FoundKey[], typedName: string): boolean {
+function isCoveredByKeyResults(keys: readonly FoundKey[], typedName: string): boolean {
   const names = new Set(keys.map(({ text }) => text));
   if (names.has(typedName) || names.has(`${typedName}/`)) return true;
   return names.size === 1 && keys.every(({ text }) => text.includes(typedName));

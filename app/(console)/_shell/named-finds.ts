@@ -1,6 +1,6 @@
-import type { Permission } from "#app/_client/use-viewer.ts";
 import { withQuery } from "#app/_client/with-query.ts";
 import { normalizeForSearch } from "#app/_ui/table/arrange.ts";
+import type { Permission } from "#core/kernel/permission.ts";
 import { everywhere, type Scope } from "#core/kernel/scope.ts";
 import { areas, settings } from "./areas.ts";
 import type { Find, FindActions } from "./find.ts";

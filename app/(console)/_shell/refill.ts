@@ -25,15 +25,17 @@ function setInputValue(element: HTMLElement, text: string): void {
   element.dispatchEvent(new Event("input", { bubbles: true }));
 }
 
-async function choose(list: HTMLElement, text: string): Promise<void> {
+async function selectListOption(list: HTMLElement, text: string): Promise<void> {
   list.click();
   const listOptions = () => [...document.querySelectorAll<HTMLElement>("[role=option]")];
-  const isWanted = (option: HTMLElement) => option.textContent === text && option.checkVisibility();
-  ((await waitFor(() => listOptions().find(isWanted), createTimeLimitCheck(patienceMs))) ?? list).click();
+  const hasWantedText = (option: HTMLElement) => option.textContent === text && option.checkVisibility();
+  (
+    (await waitFor(() => listOptions().find(hasWantedText), createTimeLimitCheck(patienceMs))) ?? list
+  ).click();
 }
 
-/** Fills one field after the other, because a choice can add further fields. @returns those that stay open */
-async function fill(scope: Element, savedFields: readonly KeptField[]): Promise<KeptField[]> {
+/** Fills one field after the other, because a choice can add further fields. @returns the unfilled fields */
+async function fillFields(scope: Element, savedFields: readonly KeptField[]): Promise<KeptField[]> {
   const open: KeptField[] = [];
   let isInTime = createTimeLimitCheck(patienceMs);
   for (const savedField of savedFields) {
@@ -47,7 +49,7 @@ async function fill(scope: Element, savedFields: readonly KeptField[]): Promise<
       field.element.closest("details")?.setAttribute("open", "");
       if (typeof value !== "string") field.element.click();
       else if (field.isText) setInputValue(field.element, value);
-      else await choose(field.element, value);
+      else await selectListOption(field.element, value);
       await waitOneStep();
       isInTime = createTimeLimitCheck(patienceMs);
     }
@@ -66,7 +68,7 @@ async function fillDialog({ title, fields }: NonNullable<KeptInput["dialog"]>): 
     showToast({ id, tone: "warn", autoClose: false, title: `Open “${title}” again to get your input back` });
   const dialog = await waitFor(find, () => window.location.pathname === pathname);
   hideToast(id);
-  return dialog === undefined ? null : fill(dialog, fields);
+  return dialog === undefined ? null : fillFields(dialog, fields);
 }
 
 /** Puts back what `keepInput` saved before the reload, and names what is left to enter. It submits nothing. */
@@ -74,7 +76,7 @@ export async function refillForms({ href, page, dialog }: KeptInput): Promise<vo
   const main = document.getElementById("page");
   if (href !== window.location.href || main === null) return;
   const inDialog = dialog?.fields.length ? fillDialog(dialog) : [];
-  const [ofPage, ofDialog] = await Promise.all([fill(main, page), inDialog]);
+  const [ofPage, ofDialog] = await Promise.all([fillFields(main, page), inDialog]);
   if (ofDialog === null || ![...page, ...(dialog?.fields ?? [])].some(({ value }) => value !== "")) return;
   const open = [...ofPage, ...ofDialog].map(({ label, value }) =>
     typeof value === "string" ? `${label} (${value})` : label,

@@ -34,13 +34,13 @@ export function RunningJobs() {
   const text = isSingleJob ? first.text : pluralize(jobs.length, "job running", "jobs running");
   return (
     <Link href={isSingleJob ? first.href : chooseJobListHref(jobs)} className="nowrap" aria-label={text}>
-      <StateBadge state="running" word={<Short text={text} />} />
+      <StateBadge state="running" word={<ShortJobText text={text} />} />
     </Link>
   );
 }
 
 /** On phones, only the progress fits next to the title: `9 min left` instead of `Monitoring dc1, 9 min left`. Without a progress, it is the verb. */
-function Short({ text }: { text: string }) {
+function ShortJobText({ text }: { text: string }) {
   const [, verb, subject, progress] = /^(Rolling back|\w+ing)( .+?)(?:, (.+))?$/.exec(text) ?? [];
   if (verb === undefined) return text;
   return (
@@ -62,9 +62,9 @@ function describeSnapshotJob(row: SnapshotRow): string {
   const what = row.datacenter === null ? "archive" : formatSnapshotDatacenter(row);
   const percent =
     row.progress === null ? null : toWholePercent(row.progress.bytesDone, row.progress.bytesExpected);
-  return withPercent(`${verb} ${what}`, percent);
+  return appendPercent(`${verb} ${what}`, percent);
 }
 
-function withPercent(text: string, percent: number | null): string {
+function appendPercent(text: string, percent: number | null): string {
   return percent === null ? text : `${text}, ${percent}%`;
 }

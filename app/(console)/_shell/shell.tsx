@@ -178,17 +178,17 @@ function JobWatcher() {
 /** How long to wait for the list to be rendered again. */
 const waitMs = 2_000;
 
-/** After a step back the focus is on the link that had led away, and its row in view. */
+/** After Back, focuses the link that the user had followed, and scrolls its row into view. */
 function useReturnToLink(): void {
   const path = usePathname();
   const previousPath = useRef(path);
   const isBack = useRef(false);
   useEffect(() => {
-    const note = () => {
+    const detectBackNavigation = () => {
       isBack.current = window.location.pathname !== previousPath.current;
     };
-    window.addEventListener("popstate", note);
-    return () => window.removeEventListener("popstate", note);
+    window.addEventListener("popstate", detectBackNavigation);
+    return () => window.removeEventListener("popstate", detectBackNavigation);
   }, []);
   useEffect(() => {
     const left = previousPath.current;

@@ -18,7 +18,7 @@ export function useFoundKeys(words: string, datacenters: readonly DatacenterHeal
   const [first, second] = isNarrowed ? among : [];
   const where = first && { datacenter: first.datacenter, ...(second ? {} : { clusterId: first.clusterId }) };
   const { data, isError, isFetching, isPlaceholderData, hasNextPage, fetchNextPage } = useInfiniteQuery({
-    // No change has this topic, because a search can read the indexes of hundreds of datacenters.
+    // The server never reports this topic, because repeating a search can read hundreds of indexes.
     ...apiPagesQuery<FoundKeys>("found-keys", "/keys", { q, limit, ...where }),
     placeholderData: keepPreviousData,
     refetchOnWindowFocus: false,
@@ -36,7 +36,9 @@ export function useFoundKeys(words: string, datacenters: readonly DatacenterHeal
       data?.pages.flatMap(({ rows }) => rows) ?? [],
       (row) => `${toScopeKey(row)} ${row.keyId}`,
     );
-    return [...byKey.values()].flatMap((same) => same.slice(0, 1)).sort(createKeyHitComparator(q));
+    return [...byKey.values()]
+      .flatMap((duplicates) => duplicates.slice(0, 1))
+      .sort(createKeyHitComparator(q));
   }, [data, q]);
   const rows = useMemo(() => matchingKeys.slice(0, limit), [matchingKeys]);
   const hasMore = matchingKeys.length > limit || data?.pages.some((page) => page.hasMore);

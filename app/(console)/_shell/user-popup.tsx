@@ -19,7 +19,7 @@ import { VersionNote } from "./version.tsx";
 
 type Props = { id: string; anchor: RefObject<HTMLButtonElement | null>; label: string };
 
-/** The items of the user menu. The first click loads them, so they open on arrival. */
+/** The items of the user menu. The first click loads their code, so the menu opens when it is mounted. */
 export function UserPopup(props: Props) {
   useEffect(() => {
     // Opening renders at once, which React doesn't allow inside an effect.

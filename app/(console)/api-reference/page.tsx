@@ -30,7 +30,7 @@ export default async function ApiReferencePage() {
         title="API reference"
         sub="JSON API under /api/v1"
         actions={
-          // Not a page of Next, so no link of its own.
+          // A plain anchor, because this address isn't a Next.js page.
           <Button component="a" href="/api/v1/openapi.json" leftSection={<IconFileCode aria-hidden />}>
             OpenAPI document
           </Button>

@@ -25,7 +25,7 @@ export const auditFacetsQuery = apiQuery<AuditFacets>("audit", "/audit/facets", 
 export const chainQuery = apiQuery<LastChainReport>("audit", "/audit/chain", {
   every: (chain) => {
     if (chain?.isChecking === true) return 1_000;
-    // The server rests after a long check.
+    // The server pauses after a long check.
     return chain !== undefined && chain.unchecked > 0 ? 10_000 : choosePollInterval(30_000);
   },
 });

@@ -25,7 +25,10 @@ export default async function ComparePage(props: Search) {
 /** Queries for the sides, and for the choices while a side is missing. Only the browser starts a comparison. */
 async function loadPageQueries(params: CompareParams) {
   const { a, b, id } = params;
-  const sides = [a, b].flatMap((side) => (side === null || side === live ? [] : [snapshotDetailQuery(side)]));
+  const sides = [a, b]
+    .filter((side) => side !== null)
+    .filter((side) => side !== live)
+    .map((side) => snapshotDetailQuery(side));
   const [first] = sides;
   if (first === undefined) return [];
   if (a === null || b === null)

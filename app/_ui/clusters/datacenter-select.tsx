@@ -58,7 +58,7 @@ export function DatacenterSelect({
       .map((dc) => ({
         value: toScopeKey(dc),
         label: formatDatacenterLabel(dc),
-        hint: <LeaderText one={dc} />,
+        hint: <LeaderText health={dc} />,
       })),
   ];
   const popupRole = hasSearch(options) ? "dialog" : "listbox";
@@ -92,7 +92,7 @@ export function DatacenterSelect({
         ) : (
           <span className="row between">
             <DatacenterLabel dc={value} className="med" />
-            {chosen !== undefined && <LeaderText one={chosen} />}
+            {chosen !== undefined && <LeaderText health={chosen} />}
           </span>
         )}
       </InputBase>

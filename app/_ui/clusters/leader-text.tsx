@@ -6,8 +6,8 @@ import { StateText } from "../status/state-text.tsx";
 const nameStyle = { display: "inline-block", maxWidth: "min(26ch, 25vw)", verticalAlign: "bottom" } as const;
 
 /** `leader consul-1`, or the reason why there is none. */
-export function LeaderText({ one }: { one: DatacenterHealth }) {
-  switch (one.state) {
+export function LeaderText({ health }: { health: DatacenterHealth }) {
+  switch (health.state) {
     case "ok":
       return (
         <StateText
@@ -16,8 +16,8 @@ export function LeaderText({ one }: { one: DatacenterHealth }) {
           word={
             <>
               leader{" "}
-              <span className="mono trunc" style={nameStyle} title={one.leader ?? undefined}>
-                {describeLeader(one) ?? "known"}
+              <span className="mono trunc" style={nameStyle} title={health.leader ?? undefined}>
+                {describeLeader(health) ?? "known"}
               </span>
             </>
           }
@@ -29,9 +29,13 @@ export function LeaderText({ one }: { one: DatacenterHealth }) {
       return <StateText small state="failed" word="Unreachable" />;
     case "unknown":
       return (
-        <StateText small state="missing" word={one.problem === null ? "Not checked yet" : "Rate-limited"} />
+        <StateText
+          small
+          state="missing"
+          word={health.problem === null ? "Not checked yet" : "Rate-limited"}
+        />
       );
     default:
-      return one.state satisfies never;
+      return health.state satisfies never;
   }
 }

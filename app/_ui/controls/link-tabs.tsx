@@ -16,7 +16,7 @@ type Props<Name extends string> = {
   className?: string;
 };
 
-/** The ways between pages that belong together. Links, because each is a page of its own. */
+/** Tabs for related pages. They are links, because each tab is a separate page. */
 export function LinkTabs<Name extends string>({
   label,
   tabs,

@@ -28,7 +28,7 @@ export function PlainCheckbox({ label, checked, some = false, onToggle, children
       ref={(element) => {
         if (element) element.indeterminate = some;
       }}
-      // The click carries the shift key, which a change does not.
+      // A click event says whether Shift is pressed, and a change event doesn't.
       onClick={onToggle}
       onChange={() => undefined}
     />

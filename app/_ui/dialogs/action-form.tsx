@@ -32,8 +32,8 @@ const firstField =
 const markFirstField = (fields: HTMLElement | null): void =>
   fields?.querySelector(firstField)?.setAttribute("data-autofocus", "");
 
-/** The form may be longer than its window. */
-const showAtOnce = (note: HTMLElement | null): void => note?.scrollIntoView({ block: "nearest" });
+/** The form can be longer than its dialog, so an error could be out of view. */
+const scrollIntoView = (note: HTMLElement | null): void => note?.scrollIntoView({ block: "nearest" });
 
 /**
  * The content of a dialog: a question or fields, the error, and the buttons. For a dialog with one step, use
@@ -55,7 +55,7 @@ export function ActionForm(props: ActionFormProps) {
       <div className="stack" style={{ gap: 16 }} ref={danger ? undefined : markFirstField}>
         {children}
         {error !== null && (
-          <div ref={showAtOnce}>
+          <div ref={scrollIntoView}>
             <ErrorNote title={failed} error={error} />
           </div>
         )}

@@ -15,7 +15,7 @@ export function useDialog<T>(): Dialog<T> {
   useReturnFocus(lastDialog?.opened ?? false);
   return {
     shown: lastDialog,
-    open: (what) => setShown((was) => ({ what, opened: true, times: (was?.times ?? 0) + 1 })),
-    close: () => setShown((was) => (was === null ? null : { ...was, opened: false })),
+    open: (what) => setShown((previous) => ({ what, opened: true, times: (previous?.times ?? 0) + 1 })),
+    close: () => setShown((previous) => (previous === null ? null : { ...previous, opened: false })),
   };
 }

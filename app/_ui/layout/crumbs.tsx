@@ -17,9 +17,9 @@ export function Crumbs({ items }: { items: readonly Crumb[] }) {
     trail.set(JSON.parse(key) as Crumb[]);
     return () => trail.set(null);
   }, [key]);
-  // Before the next page has its title.
+  // A layout effect, so that it is cleaned up before the next page sets its title.
   useLayoutEffect(() => {
-    // Among twenty tabs a name is found, and an id is not.
+    // The browser tab gets a name, which is easier to find among many tabs than an ID.
     const names = (JSON.parse(key) as Crumb[]).slice(1).map(({ label }) => label);
     if (names.length === 0) return;
     const title = `${names.reverse().join(", ")} · Snapkeep`;

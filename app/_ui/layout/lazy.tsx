@@ -16,7 +16,7 @@ type ContentProps = {
   children: ReactNode;
 };
 
-const asSent = { __html: "" };
+const keepServerHtml = { __html: "" };
 /** An element without a box, whose children take part in the layout around it. */
 const frameProps = { "data-frame": true, style: { display: "contents" } };
 
@@ -28,7 +28,7 @@ const frameProps = { "data-frame": true, style: { display: "contents" } };
 export function LazyContent({ fallback = null, children }: ContentProps) {
   const isHydrated = useHydrated();
   const [isSent] = useState(!isHydrated);
-  const [isThere, setThere] = useState(false);
+  const [isLoaded, setLoaded] = useState(false);
   const clicked = useRef<number[]>([]);
   const sent = useRef<HTMLFieldSetElement>(null);
   if (typeof window === "undefined") {
@@ -40,7 +40,7 @@ export function LazyContent({ fallback = null, children }: ContentProps) {
   }
   return (
     <>
-      {isSent && !isThere && (
+      {isSent && !isLoaded && (
         <fieldset
           ref={sent}
           disabled
@@ -50,30 +50,30 @@ export function LazyContent({ fallback = null, children }: ContentProps) {
           }}
           suppressHydrationWarning
           // biome-ignore lint/security/noDangerouslySetInnerHtml: nothing is set, so that React keeps what is there.
-          dangerouslySetInnerHTML={asSent}
+          dangerouslySetInnerHTML={keepServerHtml}
         />
       )}
       {isHydrated && (
         <Suspense fallback={isSent ? null : fallback}>
-          <Arrived
+          <LoadedContent
             onArrival={(frame) => {
-              setThere(true);
-              if (clicked.current.length > 0) follow(frame, clicked.current)?.click();
+              setLoaded(true);
+              if (clicked.current.length > 0) findByChildIndexPath(frame, clicked.current)?.click();
               if (sent.current !== null) keepFoldsOpen(sent.current, frame);
             }}
           >
             {children}
-          </Arrived>
+          </LoadedContent>
         </Suspense>
       )}
     </>
   );
 }
 
-type ArrivedProps = { onArrival: (frame: HTMLElement) => void; children: ReactNode };
+type LoadedContentProps = { onArrival: (frame: HTMLElement) => void; children: ReactNode };
 
 /** Reports the new content before it becomes visible beside the server's HTML. */
-function Arrived({ onArrival, children }: ArrivedProps) {
+function LoadedContent({ onArrival, children }: LoadedContentProps) {
   const frame = useRef<HTMLDivElement>(null);
   const tell = useEffectEvent(() => frame.current !== null && onArrival(frame.current));
   useLayoutEffect(() => void tell(), []);
@@ -87,20 +87,23 @@ function Arrived({ onArrival, children }: ArrivedProps) {
 /** A fold works before any script runs, so there may be no click to repeat. */
 function keepFoldsOpen(sent: HTMLElement, frame: HTMLElement): void {
   for (const fold of sent.querySelectorAll("details[open]")) {
-    const same = follow(frame, findChildIndexPath(sent, fold));
-    if (same instanceof HTMLDetailsElement) same.open = true;
+    const matchingFold = findByChildIndexPath(frame, findChildIndexPath(sent, fold));
+    if (matchingFold instanceof HTMLDetailsElement) matchingFold.open = true;
   }
 }
 
-/** Which child of which child an element is. */
+/** The position of an element below `frame`, as one child index per level. */
 function findChildIndexPath(frame: Element, target: EventTarget): number[] {
-  const way: number[] = [];
+  const indexPath: number[] = [];
   let element = target instanceof Element ? target : null;
   for (; element !== null && element !== frame; element = element.parentElement) {
-    way.unshift([...(element.parentElement?.children ?? [])].indexOf(element));
+    indexPath.unshift([...(element.parentElement?.children ?? [])].indexOf(element));
   }
-  return way;
+  return indexPath;
 }
 
-const follow = (frame: HTMLElement, way: readonly number[]): HTMLElement | null =>
-  way.reduce<Element | null>((element, at) => element?.children[at] ?? null, frame) as HTMLElement | null;
+const findByChildIndexPath = (frame: HTMLElement, indexPath: readonly number[]): HTMLElement | null =>
+  indexPath.reduce<Element | null>(
+    (element, at) => element?.children[at] ?? null,
+    frame,
+  ) as HTMLElement | null;

@@ -16,14 +16,14 @@ export function createStateColumn<Row>(toBadge: (row: Row) => Shown): Column<Row
 /** The time by which the list is sorted, as the link to the row's page. `name` is "drill of snapshot s-7f3k2m9q". */
 export function startColumn<Row>(
   head: string,
-  of: (row: Row) => { at: string; href: string; name: string },
+  toLink: (row: Row) => { at: string; href: string; name: string },
 ): Column<Row> {
   return {
     head,
     sorted: "descending",
     className: "tn",
     phone: "side",
-    cell: (row) => <Start {...of(row)} />,
+    cell: (row) => <Start {...toLink(row)} />,
   };
 }
 

@@ -7,7 +7,7 @@ import { SkeletonPanels } from "../status/skeleton-rows.tsx";
 
 type Props<Page> = {
   list: UseQueryResult<Page>;
-  /** "The drills could not be read" */
+  /** The title of the error: "Could not load drills" */
   failed: string;
   /** What still works if the list can't be loaded. */
   goesOn: string;

@@ -30,7 +30,9 @@ export function ActionMenu({
 
 /** Disabled items stay visible with the reason. */
 export function ActionItems({ actions, close }: Actions & { close: () => void }) {
-  const reasons = [...new Set(actions.flatMap((action) => action.disabledReason ?? []))];
+  const reasons = [
+    ...new Set(actions.map((action) => action.disabledReason).filter((reason) => typeof reason === "string")),
+  ];
   return (
     <>
       {actions.map((action) => (

@@ -53,7 +53,7 @@ export function Popup({
   const opening = useEffectEvent(() => {
     setOpened(true);
     onOpenChange?.(true);
-    requestAnimationFrame(() => settle(popup.current, anchor.current, placement));
+    requestAnimationFrame(() => positionAndFocus(popup.current, anchor.current, placement));
   });
   // The browser can open the popup before this code is loaded. The content is added then.
   useEffect(() => {
@@ -61,16 +61,16 @@ export function Popup({
   }, []);
   useEffect(() => {
     if (!opened) return;
-    const follow = () => positionPopup(popup.current, anchor.current, placement);
-    addEventListener("resize", follow);
-    return () => removeEventListener("resize", follow);
+    const reposition = () => positionPopup(popup.current, anchor.current, placement);
+    addEventListener("resize", reposition);
+    return () => removeEventListener("resize", reposition);
   }, [opened, anchor, placement]);
   const onBeforeToggle = (event: ToggleEvent<HTMLDivElement>) => {
     if (event.target !== event.currentTarget || event.newState !== "open") return;
     // Render the content before measuring the popup.
     flushSync(() => setOpened(true));
     onOpenChange?.(true);
-    requestAnimationFrame(() => settle(popup.current, anchor.current, placement));
+    requestAnimationFrame(() => positionAndFocus(popup.current, anchor.current, placement));
   };
   const onToggle = (event: ToggleEvent<HTMLDivElement>) => {
     if (event.target !== event.currentTarget || event.newState !== "closed") return;
@@ -95,7 +95,9 @@ export function Popup({
       onKeyDown={(event) => onMenuKey(event, close)}
     >
       {opened && (
-        <Suspense fallback={<Loading onEnd={() => settle(popup.current, anchor.current, placement)} />}>
+        <Suspense
+          fallback={<Loading onEnd={() => positionAndFocus(popup.current, anchor.current, placement)} />}
+        >
           {children(close)}
         </Suspense>
       )}
@@ -110,7 +112,7 @@ function Loading({ onEnd }: { onEnd: () => void }) {
   return null;
 }
 
-function settle(popup: HTMLElement | null, anchor: HTMLElement | null, placement: Placement): void {
+function positionAndFocus(popup: HTMLElement | null, anchor: HTMLElement | null, placement: Placement): void {
   if (popup === null) return;
   positionPopup(popup, anchor, placement);
   (popup.querySelector<HTMLElement>("[data-autofocus]") ?? listEnabledItems(popup)[0] ?? popup).focus();

@@ -9,7 +9,7 @@ import { Way, Ways } from "./ways.tsx";
 
 type Props = { choice: SnapshotChoice; buildSnapshotHref: (snapshotId: string) => string };
 
-/** The latest snapshot and the last complete one. Either loses something, so neither button stands out. */
+/** The latest snapshot and the last complete one. Restoring either one loses data, so neither button stands out. */
 export function BothSnapshots({ choice: { latest, complete, reason }, buildSnapshotHref }: Props) {
   const times = useTimes();
   const renderOption = (name: string, { id, takenAt, countsText }: OfferedSnapshot, loses: string) => (

@@ -40,5 +40,5 @@ export function toRestoreBadge(state: RestoreState): Shown {
   return { name, word, tone: states[name].tone };
 }
 
-/** A restore whose rollback has succeeded is no longer in force, however it had ended. */
+/** A restore whose rollback has succeeded shows this badge, whatever its own result was. */
 export const rolledBack: Shown = { ...toRestoreBadge("cancelled"), word: "Rolled back" };

@@ -1,2 +1,2 @@
-/** Behind the address of a snapshot: its page opens the dialog that runs a drill. */
+/** Appended to a snapshot's address, it opens the dialog that runs a drill. */
 export const runDrillHash = "#run-drill";

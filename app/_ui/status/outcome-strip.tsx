@@ -18,7 +18,7 @@ export type StripCell = {
 type Props = {
   /** Oldest first. */
   cells: readonly StripCell[];
-  /** Whose these are: "dc1, last 30 days". */
+  /** The accessible name: "dc1, last 30 days". */
   label: string;
   /** Makes it a time axis of the full width, with room for this many cells. */
   columns?: number;

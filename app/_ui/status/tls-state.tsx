@@ -4,7 +4,7 @@ import { useSyncExternalStore } from "react";
 
 type Tls = "unknown" | "tls" | "local" | "plain";
 
-function read(): Tls {
+function readTlsState(): Tls {
   if (window.location.protocol === "https:") return "tls";
   // Browsers treat localhost as a secure context, because the data doesn't leave the machine.
   return window.isSecureContext ? "local" : "plain";
@@ -14,7 +14,7 @@ function read(): Tls {
 export function TlsState() {
   const tls = useSyncExternalStore(
     () => () => undefined,
-    read,
+    readTlsState,
     () => "unknown" as const,
   );
   if (tls === "unknown" || tls === "local") return null;

@@ -14,7 +14,7 @@ const cell = () => null;
 const name: Column<Row> = { head: "Name", cell, sortBy: (row) => row.name };
 const keys: Column<Row> = { head: "KV keys", cell, sortBy: (row) => row.keys, sortFirst: "descending" };
 const columns = [name, keys, { head: "Note", cell }];
-const namesOf = (list: readonly Row[]) => list.map((row) => row.name).join(" ");
+const joinNames = (list: readonly Row[]) => list.map((row) => row.name).join(" ");
 
 test.each([
   ["name", "ams dc2 dc10 Zürich"],
@@ -24,7 +24,7 @@ test.each([
   ["note", "dc10 Zürich dc2 ams"],
   ["-", "dc10 Zürich dc2 ams"],
 ])("sort=%s gives %s: equal rows keep their order, and unknown values come last", (text, expected) => {
-  expect(namesOf(sortRows(rows, readSort(columns, text)))).toBe(expected);
+  expect(joinNames(sortRows(rows, readSort(columns, text)))).toBe(expected);
 });
 
 test("a heading sorts in its default direction first, and then reverses the order", () => {
@@ -43,5 +43,5 @@ test.each([
   ["\uFEFFｄｃ２\u200B\u00A0\r\n", "dc2"],
   ["dc.*", ""],
 ])("the filter %j finds %j", (filter, expected) => {
-  expect(namesOf(filterRows(rows, filter, (row) => row.name))).toBe(expected);
+  expect(joinNames(filterRows(rows, filter, (row) => row.name))).toBe(expected);
 });

@@ -43,12 +43,12 @@ export const normalizeForSearch = (text: string): string =>
 export function filterRows<Row>(
   rows: readonly Row[],
   filter: string,
-  textOf: (row: Row) => string,
+  getSearchText: (row: Row) => string,
 ): readonly Row[] {
   const words = normalizeForSearch(filter).match(/\S+/g);
   if (words === null) return rows;
   return rows.filter((row) => {
-    const text = normalizeForSearch(textOf(row));
+    const text = normalizeForSearch(getSearchText(row));
     return words.every((word) => text.includes(word));
   });
 }

@@ -35,7 +35,7 @@ describe("ticks", () => {
   });
 });
 
-it("a pointer finds a peak beside a low, and otherwise the mark below it", () => {
+it("the nearest mark is a peak that the pointer is close to, and otherwise the mark below the pointer", () => {
   const marks = [
     { x: 0, y: 0 },
     { x: 2, y: 100 },

@@ -63,7 +63,7 @@ export const tickSteps = [
 
 const yearMs = 365 * dayMs;
 
-/** Round times of the zone for the axis, about `most` at the most. */
+/** Round times of the zone for the axis. Their number is limited to about `most`. */
 export function computeTimeTicks(
   fromMs: number,
   toMs: number,
@@ -86,7 +86,7 @@ export function computeTimeTicks(
 
 type Pixel = { x: number; y: number };
 
-/** The mark that a pointer means. Height counts less, so that a pointer can follow a line from above it. */
+/** The mark nearest to the pointer. Vertical distance counts less, so that a pointer can follow a line from above it. */
 export function findNearestMark<Mark extends Pixel>(
   marks: readonly Mark[],
   pointer: Pixel,

@@ -19,7 +19,7 @@ export type Times = ReturnType<typeof createTimes>;
 export function createTimes(timeZone: string, now: number) {
   const zone = createZone(timeZone);
   const today = zone.toLocal(now);
-  /** `local` is the time on the zone's clocks, which the functions for UTC can write. */
+  /** `local` is the zone's local time in ms as if it were UTC, so the UTC formatters can format it. */
   const createFormatter =
     (write: (local: number, atMs: number) => string) =>
     (at: Moment): string => {

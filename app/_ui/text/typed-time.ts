@@ -8,7 +8,7 @@ export type TypedTime =
   | { kind: "day"; atMs: number; endMs: number }
   /** `againMs`: when the clocks show it for the second time, in the night when they go back. */
   | { kind: "time"; atMs: number; againMs: number | null }
-  /** The clocks jump over it. */
+  /** The time doesn't exist, because daylight saving time skips it. */
   | { kind: "skipped" }
   | { kind: "invalid" };
 
@@ -55,7 +55,7 @@ export function parseTypedTime(
       : toUtcMoments(times.zone, wall).filter((at) =>
           ["", times.zoneName(at).toLowerCase()].includes(zoneText),
         );
-  // A time that the clocks skip has no moment, so the clocks decide.
+  // A time that daylight saving skips has no UTC time, so it is compared in local time.
   const isAfter = (ms: number, at: number | undefined) => (at === undefined ? local > toLocal(ms) : at > ms);
   let meant = local;
   if (startMs !== null) {

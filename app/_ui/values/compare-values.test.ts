@@ -26,7 +26,7 @@ const redacted = (fingerprint: string): ShownValue => ({
 });
 const compare = (before: string, after: string) =>
   compareValues({ before: open(before), after: open(after) });
-const textOf = ({ parts }: TextDiffLine): string => parts.map(({ text }) => text).join("");
+const joinParts = ({ parts }: TextDiffLine): string => parts.map(({ text }) => text).join("");
 
 it("the numbered lines are the whole value on each side", () => {
   const someLines = fc.array(fc.constantFrom("a: 1", "a: 2", "  b", "größe 🦊", "c\rd", ""), {
@@ -39,8 +39,8 @@ it("the numbered lines are the whole value on each side", () => {
         [...b, "new"],
       ];
       const lines = compare(before.join("\n"), after.join("\n")).lines ?? [];
-      expect(lines.filter((line) => line.beforeLine !== null).map(textOf)).toEqual(before);
-      expect(lines.filter((line) => line.afterLine !== null).map(textOf)).toEqual(after);
+      expect(lines.filter((line) => line.beforeLine !== null).map(joinParts)).toEqual(before);
+      expect(lines.filter((line) => line.afterLine !== null).map(joinParts)).toEqual(after);
     }),
   );
 });
@@ -63,9 +63,9 @@ it.each([
   ["[1]", "[2]", "The JSON is indented to show the changes.", ["[", "  1", "  2", "]"]],
   ["a\0b", "a\0cd", "Binary values differ (3 B and 4 B). The first difference is at offset 0x2.", undefined],
   ["a", "a", "The value is the same.", undefined],
-])("%j and %j get a readable answer", (before, after, note, texts) => {
+])("%j and %j get a readable comparison", (before, after, note, texts) => {
   const { notes, lines } = compare(before, after);
-  expect([notes.join(" "), lines?.map(textOf)]).toEqual([note, texts]);
+  expect([notes.join(" "), lines?.map(joinParts)]).toEqual([note, texts]);
 });
 
 it("spaces only get symbols if nothing else has changed", () => {

@@ -13,13 +13,13 @@ type Comparison = {
   lines: TextDiffLine[] | null;
 };
 
-const withoutLines = (...notes: string[]): Comparison => ({ notes, lines: null });
+const createNotesOnlyResult = (...notes: string[]): Comparison => ({ notes, lines: null });
 
 /** How two values of a key differ. */
 export function compareValues({ before, after }: ValuePair): Comparison {
   const lineEnds = describeLineEnds(readLineEnds(before), readLineEnds(after));
   const lineEndNotes = lineEnds === null ? [] : [lineEnds];
-  if (before === null || after === null) return withoutLines(...lineEndNotes);
+  if (before === null || after === null) return createNotesOnlyResult(...lineEndNotes);
   const { notes, lines } = compareContents(before, after);
   const from = before.entry.flags;
   const to = after.entry.flags;
@@ -33,20 +33,20 @@ function readLineEnds(side: ShownValue | null): LineEnds {
 }
 
 function compareContents(before: ShownValue, after: ShownValue): Comparison {
-  if (isSameValue({ before, after })) return withoutLines("The value is the same.");
+  if (isSameValue({ before, after })) return createNotesOnlyResult("The value is the same.");
   const a = before.value;
   const b = after.value;
-  if (a.state === "closed" && b.state === "closed") return withoutLines("The values differ.");
-  if (a.state === "closed" || b.state === "closed") return withoutLines();
-  if (a.isCut || b.isCut) return withoutLines("The values are too large to compare.");
+  if (a.state === "closed" && b.state === "closed") return createNotesOnlyResult("The values differ.");
+  if (a.state === "closed" || b.state === "closed") return createNotesOnlyResult();
+  if (a.isCut || b.isCut) return createNotesOnlyResult("The values are too large to compare.");
   if (chooseForm(a) !== "binary" && chooseForm(b) !== "binary") return compareTexts(a, b);
   const from = formatBytes(before.entry.valueBytes);
   const to = formatBytes(after.entry.valueBytes);
   const sizeNote = `Binary values differ (${from === to ? `${to} each` : `${from} and ${to}`}).`;
   // A mask shifts the bytes after it.
-  if (a.state === "masked" || b.state === "masked") return withoutLines(sizeNote);
+  if (a.state === "masked" || b.state === "masked") return createNotesOnlyResult(sizeNote);
   const offset = findFirstDifference(fromBase64(a.base64), fromBase64(b.base64));
-  return withoutLines(sizeNote, `The first difference is at offset 0x${offset.toString(16)}.`);
+  return createNotesOnlyResult(sizeNote, `The first difference is at offset 0x${offset.toString(16)}.`);
 }
 
 /** If one text has mixed line ends, both keep their CRs, or each line of the other would differ. */
@@ -59,7 +59,7 @@ function toComparableTexts(before: ReadableValue, after: ReadableValue): [string
 
 function compareTexts(before: ReadableValue, after: ReadableValue): Comparison {
   const [a, b] = toComparableTexts(before, after);
-  if (a === b) return withoutLines(onlyLineEndsNote);
+  if (a === b) return createNotesOnlyResult(onlyLineEndsNote);
   const spacing = describeWhitespaceChange(a, b);
   const isJson = before.form === "json" && after.form === "json";
   const notes = spacing !== null ? [spacing] : isJson && isSameJson(a, b) ? [sameJsonNote] : [];
@@ -70,7 +70,7 @@ function compareTexts(before: ReadableValue, after: ReadableValue): Comparison {
   const lines = diffLines(a, b);
   if (lines !== null) return { notes, lines: spacing === null ? lines : lines.map(showSpaces) };
   const line = formatNumber(findFirstDifference(a.split("\n"), b.split("\n")) + 1);
-  return withoutLines(
+  return createNotesOnlyResult(
     ...notes,
     `There are too many lines to compare. The first difference is in line ${line}.`,
   );

@@ -15,13 +15,13 @@ export function toLeaves(fields: readonly FieldDifference[]): FieldDifference[] 
   const leaves: FieldDifference[] = [];
   for (const field of fields) {
     if (field.before !== undefined && field.after !== undefined) leaves.push(field);
-    else if (field.after !== undefined) add(leaves, field, field.path, field.after, "after", 0);
-    else if (field.before !== undefined) add(leaves, field, field.path, field.before, "before", 0);
+    else if (field.after !== undefined) addLeaves(leaves, field, field.path, field.after, "after", 0);
+    else if (field.before !== undefined) addLeaves(leaves, field, field.path, field.before, "before", 0);
   }
   return leaves;
 }
 
-function add(
+function addLeaves(
   leaves: FieldDifference[],
   field: FieldDifference,
   path: string,
@@ -32,7 +32,7 @@ function add(
   if (isEmpty(value)) return;
   if (isMap(value) && depth < depthMax && leaves.length < leavesMax) {
     for (const [name, inner] of Object.entries(value))
-      add(leaves, field, `${path}.${name}`, inner, side, depth + 1);
+      addLeaves(leaves, field, `${path}.${name}`, inner, side, depth + 1);
     return;
   }
   const leaf = { path, churn: field.churn || indexNames.test(path) };

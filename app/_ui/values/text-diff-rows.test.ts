@@ -8,7 +8,7 @@ import {
   toSplitRows,
 } from "./text-diff-rows.ts";
 
-const same = (before: number, after: number): TextDiffLine => line("same", before, after);
+const createEqualLine = (before: number, after: number): TextDiffLine => line("same", before, after);
 const removed = (before: number): TextDiffLine => line("removed", before, null);
 const added = (after: number): TextDiffLine => line("added", null, after);
 
@@ -21,7 +21,7 @@ const numbers = (lines: TextDiffLine[]) =>
 
 describe("the two columns", () => {
   it("put removed lines beside the added ones that follow", () => {
-    const lines = [same(1, 1), removed(2), removed(3), added(2), same(4, 3), added(4)];
+    const lines = [createEqualLine(1, 1), removed(2), removed(3), added(2), createEqualLine(4, 3), added(4)];
     expect(numbers(lines)).toEqual([
       [1, 1],
       [2, 2],
@@ -41,8 +41,8 @@ describe("the two columns", () => {
 
 describe("the lines that are left out", () => {
   it("are those before the first and between two hunks", () => {
-    const first = { lines: [same(8, 8), removed(9), added(9)] };
-    const second = { lines: [same(30, 30), added(31)] };
+    const first = { lines: [createEqualLine(8, 8), removed(9), added(9)] };
+    const second = { lines: [createEqualLine(30, 30), added(31)] };
     expect(countHiddenLinesBefore(first, undefined)).toBe(7);
     expect(countHiddenLinesBefore(second, first)).toBe(20);
   });
@@ -54,13 +54,24 @@ describe("the lines that are left out", () => {
 
 describe("long texts", () => {
   it("are limited by the number of lines in all hunks", () => {
-    const hunks = [{ lines: [same(1, 1), same(2, 2)] }, { lines: [same(9, 9), same(10, 10)] }];
+    const hunks = [
+      { lines: [createEqualLine(1, 1), createEqualLine(2, 2)] },
+      { lines: [createEqualLine(9, 9), createEqualLine(10, 10)] },
+    ];
     expect(limitHunkLines(hunks, 3).map(({ lines }) => lines.length)).toEqual([2, 1]);
     expect(limitHunkLines(hunks, 2).map(({ lines }) => lines.length)).toEqual([2]);
   });
 
   it("are folded to the lines around each change", () => {
-    const lines = [same(1, 1), same(2, 2), removed(3), same(4, 3), same(5, 4), same(6, 5), added(6)];
+    const lines = [
+      createEqualLine(1, 1),
+      createEqualLine(2, 2),
+      removed(3),
+      createEqualLine(4, 3),
+      createEqualLine(5, 4),
+      createEqualLine(6, 5),
+      added(6),
+    ];
     expect(foldLines({ lines }, 1)).toEqual([{ lines: lines.slice(1, 4) }, { lines: lines.slice(5) }]);
     expect(foldLines({ lines }, 1, [{ first: 4, count: 1 }])).toEqual([{ lines: lines.slice(1) }]);
   });

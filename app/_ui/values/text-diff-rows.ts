@@ -1,6 +1,6 @@
 import { splitCharacters } from "./display-text.ts";
 
-/** A line of a difference; numbers count from 1 and are null on the side where the line isn't. */
+/** A line of a diff; numbers count from 1 and are null on the side where the line isn't. */
 export type TextDiffLine = {
   kind: "same" | "removed" | "added";
   beforeLine: number | null;

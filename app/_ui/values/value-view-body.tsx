@@ -19,9 +19,9 @@ export type ValueViewProps = {
   values: ValuePair;
   /** `whole` fills its container with all of `after`, and marks the changes if there is a `before`. */
   layout: TextDiffView;
-  headings?: SideWords;
+  headings?: SideLabels;
   /** Shown for a side without the key. */
-  absent?: SideWords;
+  absent?: SideLabels;
   /** Only for `whole`. */
   footer?: ReactNode;
   /** All of these have to allow revealing. */
@@ -105,10 +105,10 @@ function chooseContextLineCount(view: TextDiffView, lineCount: number): number {
   return view === "whole" && lineCount <= unfoldedLinesMax ? lineCount : 3;
 }
 
-type SideWords = readonly [before: string, after: string];
+type SideLabels = readonly [before: string, after: string];
 
 /** Names the two sides of a diff. In one column, they are told apart by their signs. */
-function SideHeadings({ headings, isSplit }: { headings: SideWords; isSplit: boolean }) {
+function SideHeadings({ headings, isSplit }: { headings: SideLabels; isSplit: boolean }) {
   if (isSplit) {
     return (
       <div className={css.sides}>
@@ -124,7 +124,7 @@ function SideHeadings({ headings, isSplit }: { headings: SideWords; isSplit: boo
   );
 }
 
-type Props = { values: ValuePair; headings: SideWords; absent: SideWords };
+type Props = { values: ValuePair; headings: SideLabels; absent: SideLabels };
 
 /** Two values next to each other, if they have no lines to compare. */
 function ValueSides({ values, headings, absent }: Props) {

@@ -17,15 +17,15 @@ export function indentJson(text: string): string {
   const tokens = text.match(/"(?:[^"\\]|\\.)*"|[{}[\],:]|[^\s{}[\],:"]+/g) ?? [];
   let depth = 0;
   let pretty = "";
-  const newLine = () => `\n${"  ".repeat(Math.min(depth, indentsMax))}`;
+  const formatLineBreak = () => `\n${"  ".repeat(Math.min(depth, indentsMax))}`;
   for (const [at, token] of tokens.entries()) {
     if (token === "{" || token === "[") {
       depth += 1;
-      pretty += isClosingBracket(tokens[at + 1]) ? token : token + newLine();
+      pretty += isClosingBracket(tokens[at + 1]) ? token : token + formatLineBreak();
     } else if (isClosingBracket(token)) {
       depth -= 1;
-      pretty += isOpeningBracket(tokens[at - 1]) ? token : newLine() + token;
-    } else if (token === ",") pretty += token + newLine();
+      pretty += isOpeningBracket(tokens[at - 1]) ? token : formatLineBreak() + token;
+    } else if (token === ",") pretty += token + formatLineBreak();
     else pretty += token === ":" ? ": " : token;
   }
   return pretty;

@@ -19,8 +19,8 @@ type Props = {
   children: ReactNode;
 };
 
-const tabWords = { diff: "Diff", json: "JSON", text: "Text", binary: "Hex" } as const;
-type Tab = keyof typeof tabWords;
+const tabLabels = { diff: "Diff", json: "JSON", text: "Text", binary: "Hex" } as const;
+type Tab = keyof typeof tabLabels;
 
 /** A value with its changes, or as JSON, text or hex, with buttons to copy and download it. */
 export function WholeValue({ name, shown, isRedacted, diff, footer, onReveal, children }: Props) {
@@ -86,7 +86,7 @@ function Tabs({ id, tabs, tab, onTab }: TabsProps) {
           onClick={() => onTab(tabName)}
           onKeyDown={onKeyDown}
         >
-          {tabWords[tabName]}
+          {tabLabels[tabName]}
         </button>
       ))}
     </div>

@@ -16,7 +16,7 @@ import { StepActions, StepBody } from "./step.tsx";
 const fields = ["setupToken", "username", "password"] as const;
 
 /** Fills in the token of a setup link, and removes it from the address. */
-function useTokenOfLink() {
+function useSetupTokenFromLink() {
   const token = useRef<HTMLInputElement>(null);
   const username = useRef<HTMLInputElement>(null);
   useEffect(() => {
@@ -39,7 +39,7 @@ function useTokenOfLink() {
 
 /** The setup token proves that the user can read Snapkeep's output, and so may create the first account. */
 export function AdminStep() {
-  const inputs = useTokenOfLink();
+  const inputs = useSetupTokenFromLink();
   const queries = useQueryClient();
   const create = useMutation({
     mutationFn: ({ withPolicy, ...input }: SetupInput & { withPolicy: boolean }) =>

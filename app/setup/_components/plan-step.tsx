@@ -7,7 +7,7 @@ import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import { SkipAll } from "./skip-all.tsx";
 import { StepActions, StepBody } from "./step.tsx";
 
-/** One preselected plan. It ends on the page of the first datacenter, which shows the gaps that are left. */
+/** One preselected plan. It ends on the page of the first datacenter, which shows the safeguards that are still missing. */
 export function PlanStep({ cluster, onBack }: { cluster: ClusterView; onBack: () => void }) {
   const plan = usePlan(cluster, (first) =>
     window.location.assign(first === undefined ? "/" : buildDatacenterHref(first)),

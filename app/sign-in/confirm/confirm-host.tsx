@@ -8,7 +8,7 @@ const ConfirmDialog = lazy(() =>
 );
 
 /** Every open dialog closes on Esc, and the one below this one has the user's input. */
-function closeOnlyThis(event: KeyboardEvent): void {
+function closeOnlyThisDialog(event: KeyboardEvent): void {
   if (event.key !== "Escape" || waitingActions.get().length === 0) return;
   event.stopImmediatePropagation();
   endConfirmation(false);
@@ -19,8 +19,8 @@ export function ConfirmHost() {
   const isOpen = waitingActions.useValue((waiting) => waiting.length > 0);
   useReturnFocus(isOpen);
   useEffect(() => {
-    window.addEventListener("keydown", closeOnlyThis, true);
-    return () => window.removeEventListener("keydown", closeOnlyThis, true);
+    window.addEventListener("keydown", closeOnlyThisDialog, true);
+    return () => window.removeEventListener("keydown", closeOnlyThisDialog, true);
   }, []);
   return <Suspense>{isOpen && <ConfirmDialog />}</Suspense>;
 }

@@ -7,7 +7,7 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { followSchedule } from "../_lib/follow-schedule.ts";
 import type { UnmetObjective } from "../_lib/unmet-objective.ts";
 
-/** Offers to let the objective of a cluster follow its schedules. */
+/** Offers to let a cluster's RPO follow its schedules. */
 export function ObjectiveNote({ id, name, unmet }: { id: string; name: string; unmet: UnmetObjective }) {
   const follow = useAction(() => followSchedule({ id, name }), sayIfWaiting);
   const action = (

@@ -7,14 +7,14 @@ import { groupBy } from "#core/kernel/group-by.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/scope.ts";
 import { describeUnmetRpo } from "../_lib/unmet-objective.ts";
 
-const ObjectiveNote = lazy(() =>
+const UnmetRpoNote = lazy(() =>
   import("./objective-note.tsx").then((module) => ({ default: module.ObjectiveNote })),
 );
 
-/** The next cluster appears when one is fixed. */
+/** Further clusters are shown once these are fixed. */
 const notesMax = 3;
 
-/** The clusters whose schedules can't meet their objective. @param dc limits it to this datacenter. */
+/** The clusters whose schedules can't meet their RPO. @param dc limits it to this datacenter. */
 export function ObjectiveNotes({ dc }: { dc?: Datacenter }) {
   const datacenters = useQuery(datacentersQuery).data?.datacenters ?? [];
   const wanted = datacenters.filter(
@@ -27,7 +27,7 @@ export function ObjectiveNotes({ dc }: { dc?: Datacenter }) {
     return unmet
       ? [
           <LazyContent key={key}>
-            <ObjectiveNote id={first.clusterId} name={first.clusterName} unmet={unmet} />
+            <UnmetRpoNote id={first.clusterId} name={first.clusterName} unmet={unmet} />
           </LazyContent>,
         ]
       : [];

@@ -3,7 +3,7 @@ import { updateCluster } from "../actions.ts";
 import { toClusterDraft, toInput } from "./cluster-draft.ts";
 import { fetchCluster } from "./fetch-cluster.ts";
 
-/** Lets the objective of a cluster follow its schedules, and keeps its other settings. */
+/** Lets a cluster's RPO follow its schedules, and keeps its other settings. */
 export const followSchedule = async (cluster: Pick<ClusterView, "id" | "name">) =>
   updateCluster({
     ...toInput(toClusterDraft(await fetchCluster(cluster))),

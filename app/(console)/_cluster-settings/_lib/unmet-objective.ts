@@ -6,7 +6,7 @@ import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 type Scheduled = Pick<DatacenterHealth, "datacenter" | "scheduleGapMinutes"> & { clusterId: string | null };
 export type UnmetObjective = { title: string; text: string };
 
-/** Says which of these datacenters get snapshots too rarely for an objective, or returns null. */
+/** Says which of these datacenters get snapshots too rarely for an RPO, or returns null. */
 export function describeUnmetRpo(
   datacenters: readonly Scheduled[],
   objectiveMinutes: number,

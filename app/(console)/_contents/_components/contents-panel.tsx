@@ -23,7 +23,7 @@ const leadingTypes =
   "KVS Register ACLToken ACLPolicy ACLRole ACLAuthMethod ACLBindingRule ACL ConfigEntry Intention PreparedQuery Session Peering".split(
     " ",
   );
-/** A type that takes this much of more than a megabyte explains its size, so it stays in view. */
+/** A record type with this share of a snapshot over a megabyte explains its size, so it is always shown. */
 const largeShare = 0.25;
 
 /** The number and size of the records per type. Types with a table open it. */
@@ -85,14 +85,15 @@ function toTableRows(record: Line, kinds: ContentsSummary["kinds"]): Row[] {
   return parts.length > 1 ? [row, ...parts] : [{ ...row, kind: parts[0]?.kind }];
 }
 
-const typeWords: Record<string, string> = { KVS: "Keys", Register: "Catalog" };
+const recordTypeLabels: Record<string, string> = { KVS: "Keys", Register: "Catalog" };
 
 const buildColumns = (totalBytes: number, onOpen: Props["onOpen"]): Column<Row>[] => [
   {
     head: "Record type",
     cell: ({ name, kind, isPart }) => {
-      const [ofType = "unknown"] = listKindsForType(name);
-      const words = typeWords[name] ?? (isPart || ofType === "unknown" ? name : kindWords[ofType]);
+      const [firstKind = "unknown"] = listKindsForType(name);
+      const words =
+        recordTypeLabels[name] ?? (isPart || firstKind === "unknown" ? name : kindWords[firstKind]);
       return (
         // Consul's own name, as in `consul snapshot inspect`.
         <span title={isPart ? undefined : name}>

@@ -28,7 +28,7 @@ const textCharsAtFirst = 1_000;
  */
 const openDepth = 3;
 
-/** The fields of a record under Consul's own names, to open and close. */
+/** The fields of a record as a collapsible tree, with Consul's own names. */
 export function FieldTree({ fields }: { fields: Fields }) {
   return <Entries entries={Object.entries(fields)} depth={0} />;
 }

@@ -22,9 +22,11 @@ import type { ContentsUrl } from "./use-contents-url.ts";
 // Loaded on demand.
 const KeySearch = lazy(() => import("./key-search.tsx").then((module) => ({ default: module.KeySearch })));
 const KeyPane = lazy(() => import("./key-pane.tsx").then((module) => ({ default: module.KeyPane })));
-const FolderPane = lazy(() => import("./folder-pane.tsx").then((module) => ({ default: module.FolderPane })));
+const KeyFolderPane = lazy(() =>
+  import("./folder-pane.tsx").then((module) => ({ default: module.FolderPane })),
+);
 
-/** The keys of a snapshot as the folders that their slashes make, and beside them the selected key or folder. */
+/** The keys of a snapshot as a tree of folders, with the selected key or folder beside it. */
 export function KeyBrowser({ row, url }: { row: SnapshotDetail; url: ContentsUrl }) {
   const { id } = row;
   const [atFirst] = useState(() => [
@@ -57,9 +59,11 @@ export function KeyBrowser({ row, url }: { row: SnapshotDetail; url: ContentsUrl
       return <KeyPane key={keyId} row={row} keyId={keyId} entry={entry} url={url} />;
     }
     if (prefix !== null && prefixKeys?.length)
-      return <FolderPane row={row} path={{ text: prefix, isUtf8: true }} size="All keys with this prefix" />;
+      return (
+        <KeyFolderPane row={row} path={{ text: prefix, isUtf8: true }} size="All keys with this prefix" />
+      );
     if (child !== null && url.pattern === "")
-      return <FolderPane row={row} path={child.path} size={describeFolderSize(child)} />;
+      return <KeyFolderPane row={row} path={child.path} size={describeFolderSize(child)} />;
     return (
       <div className={panes.hint}>
         <p>Select a key or folder.</p>

@@ -1,4 +1,4 @@
-// Keys are bytes, and a keyId is their base64url. The folders above a key follow from its bytes alone.
+// Keys are bytes, and a keyId is their base64url. A key's parent folders are computed from its bytes.
 
 const slash = 0x2f;
 /** Each open folder is a request, and a key can have thousands above it. */

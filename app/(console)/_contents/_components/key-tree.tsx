@@ -15,7 +15,7 @@ type Props = {
   onOpen: (row: Extract<TreeRow, { type: "child" }>, open: boolean) => void;
   /** Called when a row that loads more becomes visible. */
   onMore: (row: Extract<TreeRow, { type: "more" }>) => void;
-  /** Nearly at the end of the rows. */
+  /** Called when the user has scrolled close to the last row. */
   onEnd?: () => void;
 };
 
@@ -55,7 +55,7 @@ export function KeyTree({ label, rows, selected, onSelect, onOpen, onMore, onEnd
     center(selectedAt);
   }, [toShow, selectedAt, center]);
 
-  function goTo(at: number) {
+  function moveToRow(at: number) {
     const row = rows[Math.max(0, Math.min(at, rows.length - 1))];
     if (row === undefined) return;
     setCurrentId(row.id);
@@ -76,15 +76,15 @@ export function KeyTree({ label, rows, selected, onSelect, onOpen, onMore, onEnd
     if (event.altKey || event.ctrlKey || event.metaKey) return;
     const row = rows[current];
     const step = steps[event.key];
-    if (step !== undefined) goTo(step(current, rows.length));
+    if (step !== undefined) moveToRow(step(current, rows.length));
     else if (event.key === "Enter" || event.key === " ") activateRow(row);
     else if (event.key === "ArrowRight" && row?.type === "child" && row.child.isFolder) {
       if (!row.open) activateRow(row);
       // Doesn't select the loading row, because it disappears when the children arrive.
-      else if (rows[current + 1]?.type === "child") goTo(current + 1);
+      else if (rows[current + 1]?.type === "child") moveToRow(current + 1);
     } else if (event.key === "ArrowLeft" && row !== undefined) {
       if (row.type === "child" && row.open) activateRow(row);
-      else if (row.parent !== -1) goTo(row.parent);
+      else if (row.parent !== -1) moveToRow(row.parent);
     } else return;
     event.preventDefault();
     if (row !== undefined && currentId === null) setCurrentId((before) => before ?? row.id);

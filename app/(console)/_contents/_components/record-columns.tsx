@@ -89,7 +89,7 @@ const formatServiceAddress = (fields: Fields): string => {
   return `${address.includes(":") ? `[${address}]` : address}:${ports}`;
 };
 
-const statusWords: Record<string, ReactNode> = {
+const statusLabels: Record<string, ReactNode> = {
   passing: <StateText state="pass" word="passing" />,
   warning: <StateText state="warning" word="warning" />,
   critical: <StateText state="critical" word="critical" />,
@@ -124,7 +124,7 @@ const columns: Partial<Record<TableKind, readonly Column[]>> = {
       head: "Status",
       cell: (fields) => {
         const status = getFieldText(fields, "Check", "Status");
-        return statusWords[status] ?? renderPlainText(status);
+        return statusLabels[status] ?? renderPlainText(status);
       },
     },
     createTextColumn("Name", "Check", "Name"),

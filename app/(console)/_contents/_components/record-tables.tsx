@@ -61,7 +61,7 @@ function Records({ id, kind, url }: Props) {
   const listed = rows.find((row) => row.identity === url.record);
   const record = useLinkedRecord(id, kind, url.record, listed, !query.isPending);
   const more = useRef<HTMLDivElement>(null);
-  useOnSight(
+  useOnNearlyVisible(
     more,
     hasNextPage && !isFetchingNextPage && !query.isFetchNextPageError,
     () => void fetchNextPage(),
@@ -163,10 +163,14 @@ function useLinkedRecord(
 }
 
 /** Calls `act` when the end of the list is nearly visible. */
-function useOnSight(target: RefObject<HTMLElement | null>, active: boolean, act: () => void): void {
-  const latest = useRef(act);
+function useOnNearlyVisible(
+  target: RefObject<HTMLElement | null>,
+  active: boolean,
+  onVisible: () => void,
+): void {
+  const latest = useRef(onVisible);
   useEffect(() => {
-    latest.current = act;
+    latest.current = onVisible;
   });
   useEffect(() => {
     const { current } = target;

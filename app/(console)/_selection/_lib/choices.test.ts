@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from "vitest";
-import { selectionsMax as mostOfContract } from "#core/restore/partial/contract.ts";
+import { selectionsMax as contractSelectionsMax } from "#core/restore/partial/contract.ts";
 import { selectionsMax } from "#core/restore/partial/names.ts";
 import {
   parsePrefixPattern,
@@ -51,7 +51,7 @@ describe("selectable items", () => {
   });
 });
 
-describe("the choice", () => {
+describe("the selection", () => {
   it("contains each item once, and only from one snapshot", () => {
     choose("s-1", policy);
     choose("s-1", policy);
@@ -64,7 +64,7 @@ describe("the choice", () => {
   });
 
   it("is limited to the maximum of a plan", () => {
-    expect(selectionsMax).toBe(mostOfContract);
+    expect(selectionsMax).toBe(contractSelectionsMax);
     for (let number = 0; number <= selectionsMax; number++) {
       choose("s-1", toRecordChoice("acl-policy", `p-${number}`, ""));
     }

@@ -18,7 +18,7 @@ const PolicyDialog = lazy(() =>
   import("./policy-dialog.tsx").then((module) => ({ default: module.PolicyDialog })),
 );
 
-/** What Snapkeep asks of sessions. Only for those who can change it. */
+/** The sign-in policy. Only shown to users who can change it. */
 export function PolicyPanel({ provider }: { provider: string | null }) {
   const { allowed } = useCan("access.manage", everywhere);
   const { data: policy, error } = useQuery({ ...policyQuery, enabled: allowed });

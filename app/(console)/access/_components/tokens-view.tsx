@@ -43,7 +43,7 @@ export function TokensView({ grantable }: { grantable: Grantable }) {
   const over = allTokens?.filter(isOver).length ?? 0;
   const visibleTokens = withOver ? allTokens : allTokens?.filter((token) => !isOver(token));
   const make = (
-    <MakeButton
+    <CreateTokenButton
       refusal={can.allowed ? null : can.reason}
       onMake={() => dialog.open({ act: "new", token: null })}
     />
@@ -124,7 +124,7 @@ function NoToken({ make }: { make: ReactNode }) {
 }
 
 /** Can get the focus while disabled, to show the reason. */
-function MakeButton({ refusal, onMake }: { refusal: string | null; onMake: () => void }) {
+function CreateTokenButton({ refusal, onMake }: { refusal: string | null; onMake: () => void }) {
   const button = (
     <Button
       variant="primary"

@@ -13,7 +13,7 @@ const grant = (role: string, clusterId: string | null = null, datacenter: string
   datacenter,
 });
 
-describe("backupCommands", () => {
+describe("buildBackupCommands", () => {
   it("names the cluster and the datacenter of the token", () => {
     const commands = buildBackupCommands([grant("backup", "c-2", "eu")], clusters, origin);
     expect(commands?.map(({ command }) => command)).toEqual([
@@ -43,7 +43,7 @@ describe("backupCommands", () => {
     expect(wordsOf(curl?.command).at(-2)).toBe(`${address}/v1/snapshot?dc=${encodeURIComponent(odd)}`);
   });
 
-  it("doesn't offer an address without a cluster to a token of several", () => {
+  it("doesn't offer an address without a cluster to a token for several clusters", () => {
     const names = buildBackupCommands([grant("backup")], clusters, origin)?.map(({ name }) => name);
     expect(names).toEqual(["consul", "curl"]);
   });

@@ -3,7 +3,7 @@ import { describeGrantScope, encodeScopeOption, parseScopeOption } from "./grant
 
 const clusters = [{ id: "c-1", name: "prod-us", datacenters: ["dc1"] }];
 
-describe("scopeWords", () => {
+describe("describeGrantScope", () => {
   it("describes all clusters, one cluster and one datacenter", () => {
     expect(describeGrantScope({ clusterId: null, datacenter: null }, clusters)).toBe("all clusters");
     expect(describeGrantScope({ clusterId: "c-1", datacenter: null }, clusters)).toBe("all of prod-us");
@@ -17,7 +17,7 @@ describe("scopeWords", () => {
   });
 });
 
-describe("scopeKey", () => {
+describe("encodeScopeOption", () => {
   it("identifies the same scope again, for any datacenter name", () => {
     for (const scope of [
       { clusterId: null, datacenter: null },

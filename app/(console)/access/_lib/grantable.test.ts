@@ -8,7 +8,7 @@ const grant = (role: string, clusterId: string | null = null, datacenter: string
   datacenter,
 });
 
-describe("grantableBy", () => {
+describe("listGrantableRoles", () => {
   it("lets an administrator of all clusters give every role everywhere", () => {
     expect(Object.values(listGrantableRoles([grant("administrator")]))).toEqual(roles.map(() => null));
   });

@@ -4,7 +4,7 @@ import { groupPermissions } from "./permission-words.ts";
 
 it("explains every permission there is, once", () => {
   const explained = groupPermissions().flatMap(({ permissions }) =>
-    permissions.map((each) => each.permission),
+    permissions.map((description) => description.permission),
   );
   expect([...explained].sort()).toEqual([...permissionsOfRole.administrator].sort());
 });

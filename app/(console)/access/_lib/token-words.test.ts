@@ -23,7 +23,7 @@ function token(given: Partial<TokenView>): TokenView {
   };
 }
 
-describe("endsSoon", () => {
+describe("isExpiringSoon", () => {
   it("is true two weeks before a token expires, unless it never expires or is revoked", () => {
     expect(isExpiringSoon(token({ expiresAt: "2026-08-05T00:00:00Z" }), now)).toBe(true);
     expect(isExpiringSoon(token({ expiresAt: "2026-08-07T00:00:00Z" }), now)).toBe(false);
@@ -32,7 +32,7 @@ describe("endsSoon", () => {
   });
 });
 
-describe("curlExample", () => {
+describe("buildCurlExample", () => {
   it("never contains the token, which would stay in the shell's history", () => {
     expect(buildCurlExample("https://keep.example")).toContain("$SNAPKEEP_TOKEN");
     expect(buildCurlExample("https://keep.example")).not.toContain("skt_");

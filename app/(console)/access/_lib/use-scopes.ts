@@ -12,7 +12,7 @@ export function useScopes(): readonly ClusterScopes[] {
     id,
     name,
     datacenters: (data?.datacenters ?? [])
-      .filter((each) => each.clusterId === id)
-      .map((each) => each.datacenter),
+      .filter((health) => health.clusterId === id)
+      .map((health) => health.datacenter),
   }));
 }

@@ -30,7 +30,7 @@ function user(given: Partial<UserView>): UserView {
   };
 }
 
-describe("waysWords", () => {
+describe("describeSignInMethods", () => {
   it("lists a user's sign-in methods", () => {
     expect(describeSignInMethods({ ...local, passkeys: 2 })).toBe("password, 2 passkeys");
     expect(describeSignInMethods({ ...local, password: false, provider: "Okta" })).toBe("Okta");
@@ -38,14 +38,14 @@ describe("waysWords", () => {
   });
 });
 
-describe("secondFactorWords", () => {
+describe("describeTwoFactor", () => {
   it("doesn't count a passkey as a second factor of the password", () => {
     expect(describeTwoFactor({ ...local, passkeys: 1 })).toBeNull();
     expect(describeTwoFactor({ ...local, code: true })).toBe("authenticator app");
   });
 });
 
-describe("isWeaklyGuarded", () => {
+describe("the warning about a weak sign-in", () => {
   it("warns only about administrators with nothing but a password", () => {
     expect(isWeaklyGuarded(user({ role: "administrator" }))).toBe(true);
     expect(isWeaklyGuarded(user({ role: "operator" }))).toBe(false);
@@ -53,7 +53,7 @@ describe("isWeaklyGuarded", () => {
   });
 });
 
-describe("refusals", () => {
+describe("explainBlockedUserActions", () => {
   it("keeps the last administrator, with the server's reason", () => {
     const kept = explainBlockedUserActions(user({ keptBecause: "This is the last administrator." }));
     expect(kept.disable).toBe("This is the last administrator.");

@@ -10,7 +10,7 @@ import css from "./account.module.css";
 
 type Props = { codes: readonly string[]; name: string; onClose: () => void };
 
-/** Shown once, to be kept somewhere else than the app. */
+/** Shown once. The user should store them apart from the authenticator app. */
 export function RecoveryCodes({ codes, name, onClose }: Props) {
   const formatCodesFile = () => formatRecoveryCodesFile(codes, name, window.location.host);
   return (

@@ -18,7 +18,7 @@ import { describeUserAgent } from "../_lib/agent-words.ts";
 import { endSession } from "../actions.ts";
 import { sessionsQuery } from "../queries.ts";
 
-const EndOthersDialog = lazy(() =>
+const EndOtherSessionsDialog = lazy(() =>
   import("./end-others-dialog.tsx").then((module) => ({ default: module.EndOthersDialog })),
 );
 
@@ -58,7 +58,9 @@ export function SessionsPanel() {
         </PanelBody>
       )}
       {rows === undefined ? <SkeletonList rows={2} /> : <Sessions rows={rows} {...row} />}
-      <DialogSlot dialog={dialog}>{(common) => <EndOthersDialog others={others} {...common} />}</DialogSlot>
+      <DialogSlot dialog={dialog}>
+        {(common) => <EndOtherSessionsDialog others={others} {...common} />}
+      </DialogSlot>
     </Panel>
   );
 }

@@ -45,7 +45,7 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
   // A new channel stays new in this form, also after it was saved for a test.
   const saved = edited && check.saved;
   const isTyped = saved === null || isChanged(saved.settings, typed);
-  const missing = isTyped ? (saved?.secrets ?? []).filter((name) => isMissing(name, typed)) : [];
+  const missing = isTyped ? (saved?.secrets ?? []).filter((name) => isSecretMissing(name, typed)) : [];
   const scope = { clusterId: dc?.clusterId ?? null, datacenter: dc?.datacenter ?? null };
   const { save, hasFailedTest } = useSaveChannel(
     {
@@ -92,7 +92,10 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
           }))}
           onChange={(next) => {
             const chosen = channelKinds.find((channelKind) => channelKind === next) ?? kind;
-            updateDraft({ kind: chosen, config: chosen === "webhook" ? { secret: newSecret() } : {} });
+            updateDraft({
+              kind: chosen,
+              config: chosen === "webhook" ? { secret: generateWebhookSecret() } : {},
+            });
           }}
         />
         <TextInput
@@ -130,8 +133,8 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
         />
       )}
       {!isHeartbeat(kind) && (
-        <OnlyFields
-          all={conditions}
+        <AlertFilterFields
+          conditions={conditions}
           only={only}
           onChange={(names) => updateDraft({ only: names.length === 0 ? "all" : names })}
         />
@@ -152,7 +155,7 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
 }
 
 /** 32 random bytes in the format of Standard Webhooks. The receiver needs it, too. */
-const newSecret = (): string =>
+const generateWebhookSecret = (): string =>
   `whsec_${btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(32))))}`;
 
 const isChanged = (before: Record<string, string>, typed: Record<string, string>): boolean =>
@@ -161,7 +164,7 @@ const isChanged = (before: Record<string, string>, typed: Record<string, string>
   );
 
 /** The settings are saved as a whole, and a secret that isn't typed would be lost. Without a username no password is needed. */
-const isMissing = (secret: string, typed: Record<string, string>): boolean =>
+const isSecretMissing = (secret: string, typed: Record<string, string>): boolean =>
   (typed[secret] ?? "") === "" && (secret !== "password" || (typed.username ?? "") !== "");
 
 /** The server validates the settings and reports the invalid field. */
@@ -176,23 +179,26 @@ const severityChoices: { value: Severity; label: string }[] = [
   { value: "notice", label: "All alerts, including notices" },
 ];
 
-type OnlyProps = {
-  all: ChannelList["conditions"];
+type AlertFilterProps = {
+  conditions: ChannelList["conditions"];
   only: readonly ConditionName[];
   onChange: (only: readonly ConditionName[]) => void;
 };
 
-function OnlyFields({ all, only, onChange }: OnlyProps) {
-  const names = all.map(({ name }) => name);
+function AlertFilterFields({ conditions, only, onChange }: AlertFilterProps) {
+  const names = conditions.map(({ name }) => name);
   const chosen = names.filter((name) => isChosen(only, name));
   const hints: Partial<Record<ConditionName, string>> = {
     removal: chosen.includes("loss") ? "Included in “Records missing”." : "",
     loss: only.includes("loss") ? "Its notices are sent like warnings." : "",
   };
   return (
-    <Fold look="section" title={only.length === 0 ? "All alerts" : `${only.length} of ${all.length} alerts`}>
+    <Fold
+      look="section"
+      title={only.length === 0 ? "All alerts" : `${only.length} of ${conditions.length} alerts`}
+    >
       <fieldset className={css.two} aria-label="Alerts">
-        {all.map(({ name, label }) => (
+        {conditions.map(({ name, label }) => (
           <Checkbox
             key={name}
             label={label}

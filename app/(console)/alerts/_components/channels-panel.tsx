@@ -120,7 +120,7 @@ function Line({ channel, isTesting, onTest, onAsk }: LineProps) {
           {last?.text ?? describeChannelAlerts(channel)}
         </small>
       </div>
-      <Last last={last} />
+      <LastDeliveryResult last={last} />
       <div className={css.act}>
         <Button size="xs" loading={isTesting} onClick={onTest}>
           Test<span className="sr-only"> {name}</span>
@@ -145,7 +145,7 @@ function Line({ channel, isTesting, onTest, onAsk }: LineProps) {
 }
 
 /** The result of the latest message. */
-function Last({ last }: Pick<ChannelView, "last">) {
+function LastDeliveryResult({ last }: Pick<ChannelView, "last">) {
   if (last === null) return <span className="t3">not used yet</span>;
   const { name, word } = toDeliveryBadge(last);
   return (

@@ -33,7 +33,7 @@ export function ConfigFields({ kind, typed, secrets, missing, onChange }: Props)
   return (
     <div className={kind === "email" ? css.two : "stack"} style={{ gap: 12 }}>
       {channelFields[kind].map((field) => {
-        const set = (text: string) => onChange({ ...typed, [field]: text });
+        const setFieldText = (text: string) => onChange({ ...typed, [field]: text });
         const data = choices[field];
         if (data !== undefined) {
           return (
@@ -43,7 +43,7 @@ export function ConfigFields({ kind, typed, secrets, missing, onChange }: Props)
               value={typed[field] ?? data[0]?.value ?? null}
               allowDeselect={false}
               data={data}
-              onChange={(next) => set(next ?? "")}
+              onChange={(next) => setFieldText(next ?? "")}
             />
           );
         }
@@ -60,7 +60,7 @@ export function ConfigFields({ kind, typed, secrets, missing, onChange }: Props)
             placeholder={isPreset ? pagerdutyUrl : words?.placeholder}
             value={typed[field] ?? ""}
             autoComplete="off"
-            onChange={(event) => set(event.currentTarget.value)}
+            onChange={(event) => setFieldText(event.currentTarget.value)}
           />
         );
       })}

@@ -49,7 +49,7 @@ export function OpenPanel({ alerts }: { alerts: readonly AlertView[] }) {
               since <Time at={alert.since} as="short" />
               <small>
                 {alert.silence === null ? (
-                  <Told alert={alert} />
+                  <NotifiedChannels alert={alert} />
                 ) : (
                   <>
                     silenced until <Time at={alert.silence.endsAt} as="short" />
@@ -69,7 +69,7 @@ export function OpenPanel({ alerts }: { alerts: readonly AlertView[] }) {
 }
 
 /** The last notifications. Only users who manage channels can see them. */
-function Told({ alert: { told } }: { alert: AlertView }) {
+function NotifiedChannels({ alert: { told } }: { alert: AlertView }) {
   const isManager = useCan("alert.manage", everywhere).allowed;
   if (!isManager) return null;
   const sent = told.filter(({ state }) => state === "sent");

@@ -7,7 +7,7 @@ import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { SilenceDialog } from "./later.ts";
 import type { SilenceSubject } from "./silence-dialog.tsx";
 
-/** Small beside alerts, and of the usual size in the head of a page. Only for users with the permission. */
+/** Small beside an alert, and full size in a page's header. Only for users with the permission. */
 export function SilenceButton(subject: Pick<SilenceSubject, "alerts">) {
   const { alerts } = subject;
   const dialog = useDialog<SilenceSubject>();

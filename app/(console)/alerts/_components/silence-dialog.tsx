@@ -38,7 +38,7 @@ const durations = [
 ];
 
 export function SilenceDialog({ opened, onClose, ...subject }: Props) {
-  const choices = useChoices(subject);
+  const choices = useSilenceChoices(subject);
   const isOpenEnded = subject.alerts === undefined && subject.scope === undefined;
   const [label, setLabel] = useState(isOpenEnded ? null : (choices[0]?.label ?? null));
   const [minutes, setMinutes] = useState(120);
@@ -115,7 +115,7 @@ export function SilenceDialog({ opened, onClose, ...subject }: Props) {
 }
 
 /** The narrowest choice first, and only those that the user has the permission for. */
-function useChoices({ alerts, scope }: SilenceSubject): SilenceChoice[] {
+function useSilenceChoices({ alerts, scope }: SilenceSubject): SilenceChoice[] {
   const may = useMay();
   const fixedScope = alerts === undefined ? scope : findCommonAlertScope(alerts);
   const { data } = useQuery({ ...datacentersQuery, enabled: fixedScope === undefined });

@@ -69,7 +69,7 @@ export function toDeliveryBadge({ state, text }: { state: DeliveryState; text: s
   return { name, word, tone: states[name].tone };
 }
 
-/** Channels that hear every minute that all is well, and no alerts. */
+/** Heartbeat channels get no alerts, but a message every minute while all is well. */
 export const isHeartbeat = (kind: ChannelKind): boolean => kind === "heartbeat" || kind === "consul";
 
 /** Whether a channel is notified of a condition at its highest severity. */

@@ -45,7 +45,7 @@ const document: Json = {
   },
 };
 
-describe("toSections", () => {
+describe("the sections of the API reference", () => {
   const sections = toSections(document);
   const curl = (id: string) =>
     sections.flatMap(({ endpoints }) => endpoints).find((endpoint) => endpoint.id === id)?.curl;

@@ -2,11 +2,11 @@ import { describe, expect, it } from "vitest";
 import { z } from "zod";
 import { type Field, type Json, toFields } from "./schema-fields.ts";
 
-const fieldsOf = (schema: z.ZodType): Field[] => toFields(z.toJSONSchema(schema, { io: "input" }) as Json);
+const listFields = (schema: z.ZodType): Field[] => toFields(z.toJSONSchema(schema, { io: "input" }) as Json);
 
-describe("toFields", () => {
+describe("the list of a schema's fields", () => {
   it("gives each field's type, limits and default, and whether it is required", () => {
-    const fields = fieldsOf(
+    const fields = listFields(
       z.object({
         name: z.string().max(60),
         mode: z.enum(["a", "b"]).default("a"),
@@ -24,13 +24,13 @@ describe("toFields", () => {
 
   it("expands nested objects, also in lists and if they are nullable", () => {
     const inner = z.object({ id: z.string() });
-    const fields = fieldsOf(z.object({ one: inner, many: z.array(inner), perhaps: inner.nullable() }));
+    const fields = listFields(z.object({ one: inner, many: z.array(inner), perhaps: inner.nullable() }));
     expect(fields.map(({ type }) => type)).toEqual(["object", "list of objects", "object or null"]);
     for (const field of fields) expect(field.children.map(({ name }) => name)).toEqual(["id"]);
   });
 
   it("shows every form that a field can have", () => {
-    const fields = fieldsOf(
+    const fields = listFields(
       z.object({
         side: z.union([z.object({ snapshotId: z.string() }), z.object({ clusterId: z.string() })]),
       }),
@@ -56,6 +56,6 @@ describe("toFields", () => {
         return z.array(node);
       },
     });
-    expect(fieldsOf(node).map(({ name }) => name)).toEqual(["name", "children"]);
+    expect(listFields(node).map(({ name }) => name)).toEqual(["name", "children"]);
   });
 });

@@ -25,7 +25,7 @@ export const toStringOrEmpty = (value: unknown): string => (typeof value === "st
 
 /** The fields of an object's JSON schema, or an empty list for other types. */
 export function toFields(schema: Json, root: Json = schema, depth = 0): Field[] {
-  const target = resolve(schema, root);
+  const target = resolveSchemaRef(schema, root);
   if (depth > depthMax || !isObject(target.properties)) return [];
   const required = toArrayOrEmpty(target.required);
   return Object.entries(target.properties).map(([name, value]) =>
@@ -40,7 +40,7 @@ export function toField(
   root: Json = schema,
   depth = 0,
 ): Field {
-  const target = resolve(schema, root);
+  const target = resolveSchemaRef(schema, root);
   const inner = listInnerObjects(schema, root);
   const [only] = inner;
   const children =
@@ -60,7 +60,7 @@ export function toField(
 function listInnerObjects(schema: Json, root: Json, within: readonly unknown[] = []): Json[] {
   if (within.includes(schema.$ref ?? schema)) return [];
   const inside = [...within, schema.$ref ?? schema];
-  const target = resolve(schema, root);
+  const target = resolveSchemaRef(schema, root);
   const options = listAlternatives(target);
   if (options.length > 0) return options.flatMap((option) => listInnerObjects(option, root, inside));
   if (isObject(target.items)) return listInnerObjects(target.items, root, inside);
@@ -74,7 +74,7 @@ const listAlternatives = (schema: Json): Json[] =>
   [...toArrayOrEmpty(schema.anyOf), ...toArrayOrEmpty(schema.oneOf)].filter(isObject);
 
 /** Resolves a reference within the schema. An invalid one allows any value. */
-function resolve(schema: Json, root: Json): Json {
+function resolveSchemaRef(schema: Json, root: Json): Json {
   const { $ref } = schema;
   if (typeof $ref !== "string") return schema;
   return $ref
@@ -84,12 +84,12 @@ function resolve(schema: Json, root: Json): Json {
 }
 
 /** A recursive type is only described once. */
-const sameWords = "the same";
+const recursiveTypeText = "the same";
 
 function describeType(schema: Json, root: Json, within: readonly unknown[] = []): string {
-  if (within.includes(schema.$ref ?? schema)) return sameWords;
+  if (within.includes(schema.$ref ?? schema)) return recursiveTypeText;
   const inside = [...within, schema.$ref ?? schema];
-  const target = resolve(schema, root);
+  const target = resolveSchemaRef(schema, root);
   if ("const" in target) return JSON.stringify(target.const);
   const values = toArrayOrEmpty(target.enum);
   if (values.length > 0) return values.map((value) => JSON.stringify(value)).join(" | ");

@@ -25,10 +25,10 @@ type Props = {
 export function EntriesPanel({ page, stale, url, onClear }: Props) {
   const area = useRef<HTMLElement>(null);
   useEntryKeys(area, url.open);
-  if (page === undefined) return <EntriesWaiting />;
+  if (page === undefined) return <EntriesSkeleton />;
   if (page.rows.length === 0) return <NoRows url={url} onClear={onClear} />;
   const rows = {
-    rows: url.showsBeginnings ? page.rows : page.rows.filter(isLastWord),
+    rows: url.showsBeginnings ? page.rows : page.rows.filter(isFinalEntry),
     stale,
     chosen: url.entry,
     onOpen: url.open,
@@ -42,7 +42,7 @@ export function EntriesPanel({ page, stale, url, onClear }: Props) {
 }
 
 /** An action has an entry before and one after it. By default, only the later one is shown, which has both times. */
-const isLastWord = ({ endedBy }: AuditRow): boolean => endedBy === null;
+const isFinalEntry = ({ endedBy }: AuditRow): boolean => endedBy === null;
 
 function NoRows({ url, onClear }: { url: AuditUrl; onClear: () => void }) {
   if (!url.filtered) {
@@ -68,7 +68,7 @@ function NoRows({ url, onClear }: { url: AuditUrl; onClear: () => void }) {
 }
 
 /** Placeholder rows of the final height. */
-function EntriesWaiting() {
+function EntriesSkeleton() {
   return (
     <Panel className={pageFill} aria-busy="true">
       <span className="sr-only" role="status">
@@ -88,7 +88,7 @@ function useEntryKeys(area: RefObject<HTMLElement | null>, onOpen: (entry: numbe
       const current = active?.closest<HTMLElement>("[data-row-id]") ?? null;
       if (event.key === "j" || event.key === "k") {
         event.preventDefault();
-        move(area.current, current, event.key === "j" ? 1 : -1);
+        moveRowFocus(area.current, current, event.key === "j" ? 1 : -1);
       }
       // A link in the row has its own Enter.
       if (event.key === "Enter" && current !== null && active === current) {
@@ -101,7 +101,7 @@ function useEntryKeys(area: RefObject<HTMLElement | null>, onOpen: (entry: numbe
   }, [area, onOpen]);
 }
 
-function move(area: HTMLElement | null, from: HTMLElement | null, step: 1 | -1): void {
+function moveRowFocus(area: HTMLElement | null, from: HTMLElement | null, step: 1 | -1): void {
   const rowElements = [...(area?.querySelectorAll<HTMLElement>("[data-row-id]") ?? [])];
   const at = from === null ? -1 : rowElements.indexOf(from);
   const next = rowElements[at === -1 ? (step === 1 ? 0 : rowElements.length - 1) : at + step];

@@ -70,7 +70,7 @@ const buildColumns = (onOpen: Props["onOpen"], times: Times): Column<AuditRow>[]
     head: "What happened",
     phone: "title",
     className: css.what,
-    cell: (row) => <What row={row} />,
+    cell: (row) => <ActionCell row={row} />,
   },
   {
     head: "Cluster",
@@ -92,17 +92,21 @@ const buildColumns = (onOpen: Props["onOpen"], times: Times): Column<AuditRow>[]
   },
 ];
 
-/** Who, what and why wrap. Only the evidence is cut off. */
-function What({ row }: { row: AuditRow }) {
+/** The actor, the action and the reason wrap. Only the details are truncated. */
+function ActionCell({ row }: { row: AuditRow }) {
   const { edits, detail, reason, mentions } = row;
   const times = useTimes();
   const formatSnapshotTimeOrId = (id: string): string => {
     const snapshot = mentions.snapshots.find((mentioned) => mentioned.id === id);
     return snapshot === undefined ? id : times.exact(snapshot.takenAt);
   };
-  // The detail of a pin only repeats its edit, and that of sent data only adds IDs.
-  const news = row.action === "restore.send" || edits.some(({ label }) => label === detail) ? null : detail;
-  const evidence = [edits.length === 0 ? "" : `(${edits.map(formatAuditEdit).join(" · ")})`, news ?? ""]
+  // Hides details that add nothing: a pin's repeats its edit, and those of `restore.send` are only IDs.
+  const extraDetail =
+    row.action === "restore.send" || edits.some(({ label }) => label === detail) ? null : detail;
+  const evidence = [
+    edits.length === 0 ? "" : `(${edits.map(formatAuditEdit).join(" · ")})`,
+    extraDetail ?? "",
+  ]
     .filter((text) => text !== "")
     .map(truncateAuditDetail)
     .join(" · ")

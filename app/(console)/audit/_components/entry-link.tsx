@@ -8,7 +8,7 @@ type Props = {
   children: ReactNode;
 };
 
-/** Opens an entry beside the list; with Ctrl or the middle button, as links do, in a tab of its own. */
+/** Opens an entry beside the list, or in a new tab with Ctrl or the middle button. */
 export function EntryLink({ entry, onOpen, className, label, children }: Props) {
   function onClick(event: MouseEvent<HTMLAnchorElement>) {
     if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;

@@ -29,7 +29,7 @@ const outcomeOptions = filterOutcomes.map((outcome) => ({
 /** The filters of the log, all of which are in the URL. */
 export function FilterBar({ url, page }: { url: AuditUrl; page: AuditPage | undefined }) {
   const { filters, change, filtered } = url;
-  const { clusters, actors, actions } = useOptions(page);
+  const { clusters, actors, actions } = useFilterOptions(page);
   const creator = useQuery(auditFacetsQuery).data?.tokenCreators.find((name) => name === filters.actor);
   return (
     <search className={`${bar.bar} ${css.bar}`} aria-label="Filter entries">
@@ -90,7 +90,9 @@ function describeEntryCount({ total, totalIsExact, all }: AuditPage, filtered: b
 }
 
 /** All names in the log. Until they are loaded, only the actors of the visible rows. */
-function useOptions(page: AuditPage | undefined): Record<"clusters" | "actors" | "actions", ChipOption[]> {
+function useFilterOptions(
+  page: AuditPage | undefined,
+): Record<"clusters" | "actors" | "actions", ChipOption[]> {
   const { data } = useQuery(auditFacetsQuery);
   const rows = page?.rows ?? [];
   return {

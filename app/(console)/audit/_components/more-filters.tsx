@@ -87,12 +87,12 @@ export function MoreFilters({ filters, onChange }: Props) {
 /** Mounted again with every opening, so that it starts with the active filters. */
 function IdFields({ filters, onApply }: { filters: IdFilters; onApply: (next: IdFilters) => void }) {
   const [draft, setDraft] = useState<IdFilters>(filters);
-  function apply(event: FormEvent) {
+  function applyFilters(event: FormEvent) {
     event.preventDefault();
     onApply(draft);
   }
   return (
-    <form className={`${form.form} ${form.alone}`} onSubmit={apply}>
+    <form className={`${form.form} ${form.alone}`} onSubmit={applyFilters}>
       {fields.map(({ name, label, hint, placeholder }, index) => (
         <label key={name}>
           {label}

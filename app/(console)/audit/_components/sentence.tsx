@@ -20,7 +20,7 @@ export function Sentence({ entry: { sentence, token, deletedSnapshot, mentions }
           {kind === "words" ? (
             text
           ) : (
-            <Named
+            <TextWithSnapshotLinks
               text={text}
               className={classes[kind]}
               snapshots={mentions.snapshots}
@@ -42,7 +42,7 @@ export function Sentence({ entry: { sentence, token, deletedSnapshot, mentions }
 type NamedProps = { text: string; className: string; snapshots: Mentions["snapshots"]; hasNoun: boolean };
 
 /** Replaces the IDs of snapshots by their times, with links. A deleted snapshot keeps its ID. */
-function Named({ text, className, snapshots, hasNoun }: NamedProps) {
+function TextWithSnapshotLinks({ text, className, snapshots, hasNoun }: NamedProps) {
   const times = useTimes();
   const pieces = text.split(/(s-\w+)/).map((piece, at) => {
     const snapshot = snapshots.find(({ id }) => id === piece);

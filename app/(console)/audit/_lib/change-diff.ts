@@ -22,7 +22,7 @@ export function diffFields(before: Fields | null, after: Fields | null): ChangeD
 
   function endRun() {
     changed += Math.max(run.removed.filter(isField).length, run.added.filter(isField).length);
-    lines.push(...runLines(run, at));
+    lines.push(...pairChangedLines(run, at));
     run = { removed: [], added: [] };
   }
 
@@ -49,7 +49,7 @@ export function diffFields(before: Fields | null, after: Fields | null): ChangeD
 }
 
 /** Pairs the lines of changed fields as long as both sides have one. */
-function runLines({ removed, added }: Run, at: { before: number; after: number }): TextDiffLine[] {
+function pairChangedLines({ removed, added }: Run, at: { before: number; after: number }): TextDiffLine[] {
   const lines: TextDiffLine[] = [];
   for (let index = 0; index < Math.max(removed.length, added.length); index += 1) {
     const old = removed[index]?.text;

@@ -3,7 +3,7 @@ import { describeAuditClient } from "./client-words.ts";
 
 const web = (userAgent: string) => describeAuditClient({ door: "action", userAgent });
 
-describe("the words for a client", () => {
+describe("the texts for a client", () => {
   it("name browser, version and system", () => {
     expect(web("Mozilla/5.0 (X11; Linux x86_64; rv:141.0) Gecko/20100101 Firefox/141.0")).toBe(
       "web, Firefox 141 on Linux",

@@ -1,7 +1,7 @@
 import { parseBrowser } from "#app/_ui/text/browser-of.ts";
 import type { AuditEntry } from "#core/platform/audit/contract.ts";
 
-const entryPointWords: Record<string, string> = {
+const entryPointLabels: Record<string, string> = {
   action: "web",
   route: "API",
   stream: "transfer",
@@ -12,7 +12,7 @@ const charsMax = 60;
 
 /** `web, Firefox 141 on Linux`, `API, curl 8.5.0`, `command line`: the entry point and program of an action. */
 export function describeAuditClient({ door, userAgent }: Pick<AuditEntry, "door" | "userAgent">): string {
-  const way = entryPointWords[door] ?? door;
+  const way = entryPointLabels[door] ?? door;
   if (userAgent === null || userAgent.trim() === "") return way;
   const browser = parseBrowser(userAgent);
   // Pages use the same routes as programs.

@@ -10,7 +10,7 @@ import {
 } from "./filters.ts";
 
 const now = Date.parse("2026-07-23T03:14:22Z");
-const all: AuditFilters = {
+const fullFilters: AuditFilters = {
   cluster: "c-prod",
   q: " 10.44 ",
   actor: "night-shift",
@@ -25,7 +25,7 @@ const all: AuditFilters = {
 
 describe("the filter in the URL", () => {
   it("becomes valid API input with all its fields", () => {
-    const input = toListInput({ ...all, before: "cursor", newer: null }, now);
+    const input = toListInput({ ...fullFilters, before: "cursor", newer: null }, now);
     expect(auditListInput.parse(input)).toEqual({
       q: "10.44",
       actor: "night-shift",
@@ -41,7 +41,7 @@ describe("the filter in the URL", () => {
       before: "cursor",
       limit: 100,
     });
-    expect(exportInput.safeParse({ ...toFilterInput(all, now), format: "csv" }).success).toBe(true);
+    expect(exportInput.safeParse({ ...toFilterInput(fullFilters, now), format: "csv" }).success).toBe(true);
   });
 
   it("sends nothing that isn't set", () => {
@@ -56,8 +56,8 @@ describe("the filter in the URL", () => {
   it("counts as active if any one of its fields is set", () => {
     expect(isFiltered(noFilters)).toBe(false);
     expect(isFiltered({ ...noFilters, q: "  " })).toBe(false);
-    for (const name of Object.keys(all) as (keyof AuditFilters)[]) {
-      expect(isFiltered({ ...noFilters, [name]: all[name] }), name).toBe(true);
+    for (const name of Object.keys(fullFilters) as (keyof AuditFilters)[]) {
+      expect(isFiltered({ ...noFilters, [name]: fullFilters[name] }), name).toBe(true);
     }
   });
 

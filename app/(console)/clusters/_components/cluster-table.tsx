@@ -16,7 +16,7 @@ type Act = (act: ClusterAct) => void;
 type Row = ClusterView & { health: readonly DatacenterHealth[]; isLoading: boolean };
 
 const findConsulVersion = ({ health }: Row): string | null =>
-  health.find((each) => each.consulVersion !== null)?.consulVersion ?? null;
+  health.find((dcHealth) => dcHealth.consulVersion !== null)?.consulVersion ?? null;
 const toSearchText = ({ name, addresses, health }: Row): string =>
   [name, ...addresses, ...health.map(({ datacenter }) => datacenter)].join(" ");
 
@@ -55,7 +55,7 @@ export function ClusterTable({ clusters, onAct }: { clusters: readonly ClusterVi
   const rows = clusters.map((cluster) => ({
     ...cluster,
     isLoading: isPending,
-    health: data?.datacenters.filter((each) => each.clusterId === cluster.id) ?? [],
+    health: data?.datacenters.filter((dcHealth) => dcHealth.clusterId === cluster.id) ?? [],
   }));
   return (
     <SortableTable
@@ -103,18 +103,19 @@ function ClusterName({ cluster }: { cluster: ClusterView }) {
 }
 
 const datacentersShown = 6;
-const isFine = ({ state, movedAddress }: DatacenterHealth): boolean =>
+const isHealthy = ({ state, movedAddress }: DatacenterHealth): boolean =>
   state === "ok" && movedAddress === undefined;
 
 /** Of many datacenters, those in trouble come first, and the overview has the rest. */
 function Datacenters({ health, isInDoubt }: { health: readonly DatacenterHealth[]; isInDoubt: boolean }) {
   if (health.length === 0) return <span className="t3">{unknownText}</span>;
   const more = health.length - datacentersShown;
-  const orderedHealth = more > 0 ? [...health].sort((a, b) => Number(isFine(a)) - Number(isFine(b))) : health;
+  const orderedHealth =
+    more > 0 ? [...health].sort((a, b) => Number(isHealthy(a)) - Number(isHealthy(b))) : health;
   return (
     <span className="row" style={{ gap: "0 12px", flexWrap: "wrap" }}>
-      {orderedHealth.slice(0, datacentersShown).map((each) => (
-        <DatacenterState key={each.datacenter} health={each} isInDoubt={isInDoubt} />
+      {orderedHealth.slice(0, datacentersShown).map((dcHealth) => (
+        <DatacenterState key={dcHealth.datacenter} health={dcHealth} isInDoubt={isInDoubt} />
       ))}
       {more > 0 && (
         <Link className="link" href={withQuery("/", { cluster: health[0]?.clusterId })}>
@@ -129,7 +130,7 @@ function Datacenters({ health, isInDoubt }: { health: readonly DatacenterHealth[
 function DatacenterState({ health, isInDoubt }: { health: DatacenterHealth; isInDoubt: boolean }) {
   switch (health.state) {
     case "ok":
-      return isFine(health) ? (
+      return isHealthy(health) ? (
         <StateText state={isInDoubt ? "warning" : "ok"} word={health.datacenter} />
       ) : (
         <StateText state="failed" word={health.datacenter} detail="other servers" />

@@ -35,7 +35,9 @@ const RemoveClusterDialog = lazy(() =>
 const RemoveDatacenterDialog = lazy(() =>
   import("./remove-datacenter-dialog.tsx").then((module) => ({ default: module.RemoveDatacenterDialog })),
 );
-const TestDialog = lazy(() => import("./test-dialog.tsx").then((module) => ({ default: module.TestDialog })));
+const ConnectionTestDialog = lazy(() =>
+  import("./test-dialog.tsx").then((module) => ({ default: module.TestDialog })),
+);
 
 type Open = { act: "add"; cluster: null } | ClusterAct;
 /** The last opened dialog, which stays rendered while it fades out. */
@@ -45,9 +47,10 @@ type Shown = { open: Open; opened: boolean; times: number };
 export function ClustersView() {
   const clusters = useQuery(clustersQuery);
   const [lastDialog, setShown] = useState<Shown | null>(null);
-  const setOpen = (open: Open) => setShown((was) => ({ open, opened: true, times: (was?.times ?? 0) + 1 }));
+  const setOpen = (open: Open) =>
+    setShown((previous) => ({ open, opened: true, times: (previous?.times ?? 0) + 1 }));
   useReturnFocus(lastDialog?.opened ?? false);
-  const close = () => setShown((was) => (was === null ? null : { ...was, opened: false }));
+  const close = () => setShown((previous) => (previous === null ? null : { ...previous, opened: false }));
   const add = <AddButton onAdd={() => setOpen({ act: "add", cluster: null })} />;
   const rows = clusters.data?.clusters;
   useEditLink(rows, (cluster) => setOpen({ act: "edit", cluster }));
@@ -122,7 +125,7 @@ function OpenDialog({ shown: { open, opened }, onClose }: { shown: Shown; onClos
     case "removeDatacenter":
       return <RemoveDatacenterDialog cluster={open.cluster} datacenter={open.datacenter} {...common} />;
     case "test":
-      return <TestDialog cluster={open.cluster} {...common} />;
+      return <ConnectionTestDialog cluster={open.cluster} {...common} />;
     default:
       return open satisfies never;
   }

@@ -73,14 +73,14 @@ function CheckLine({ check }: { check: ConnectionCheck }) {
       <StateText state={check.result} />
       <div className={css.words}>
         <div className="med">{check.title}</div>
-        <div className={css.why}>{withMonoAddresses(check.detail)}</div>
+        <div className={css.why}>{renderWithMonoAddresses(check.detail)}</div>
       </div>
     </li>
   );
 }
 
 /** Shows addresses such as `10.0.3.11:8300` in a monospaced font. */
-function withMonoAddresses(text: string): ReactNode {
+function renderWithMonoAddresses(text: string): ReactNode {
   return text.split(/((?:https?:\/\/)?[\w.-]+:\d{1,5}\b)/).map((part, index) => {
     if (index % 2 === 0) return part;
     const key = `${index} ${part}`;

@@ -33,7 +33,7 @@ export function ObjectiveField(props: Props) {
         checked={draft.objectiveFollows}
         onChange={(event) => onChange({ ...draft, objectiveFollows: event.currentTarget.checked })}
       />
-      <Minutes {...props} />
+      <RpoMinutesField {...props} />
       {unmet !== null && (
         <Note tone="warn" role="status" title={unmet.title}>
           {unmet.text} Raise the RPO, or let it follow the schedule.
@@ -44,9 +44,9 @@ export function ObjectiveField(props: Props) {
 }
 
 /** Four common values, or any number of minutes. */
-function Minutes({ draft, onChange, error }: Props) {
+function RpoMinutesField({ draft, onChange, error }: Props) {
   const { objectiveMinutes: value, objectiveFollows } = draft;
-  const set = (objectiveMinutes: number) => onChange({ ...draft, objectiveMinutes });
+  const setRpoMinutes = (objectiveMinutes: number) => onChange({ ...draft, objectiveMinutes });
   const which = objectiveFollows ? " without a schedule" : "";
   const id = useId();
   const preset = presets.find((minutes) => minutes === value);
@@ -62,7 +62,7 @@ function Minutes({ draft, onChange, error }: Props) {
         <SegmentedControl
           aria-label="Recovery point objective"
           value={preset === undefined ? "" : String(preset)}
-          onChange={(minutes) => set(Number(minutes))}
+          onChange={(minutes) => setRpoMinutes(Number(minutes))}
           data={presets.map((minutes) => ({ value: String(minutes), label: formatObjective(minutes) }))}
         />
         <NumberInput
@@ -77,7 +77,7 @@ function Minutes({ draft, onChange, error }: Props) {
           suffix=" min"
           hideControls
           onChange={(minutes) => {
-            if (typeof minutes === "number") set(minutes);
+            if (typeof minutes === "number") setRpoMinutes(minutes);
           }}
         />
       </fieldset>

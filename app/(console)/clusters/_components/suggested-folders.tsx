@@ -4,7 +4,7 @@ import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { RefObject } from "react";
 import { apiQuery } from "#app/_client/api-query.ts";
-import type { SuggestedFolders as Suggested } from "#core/inspect/changes/contract.ts";
+import type { SuggestedFolders as SuggestedFoldersResponse } from "#core/inspect/changes/contract.ts";
 import { toWatchedPrefixes } from "#core/inspect/changes/names.ts";
 import { pluralize } from "#core/kernel/words.ts";
 
@@ -19,9 +19,15 @@ type Props = {
 /** Offers to watch the folders whose loss a larger folder would hide. */
 export function SuggestedFolders({ clusterId, watched, onChange, field }: Props) {
   const { data } = useQuery(
-    apiQuery<Suggested>("clusters", "/suggested-folders", { input: { clusterId }, every: false }),
+    apiQuery<SuggestedFoldersResponse>("clusters", "/suggested-folders", {
+      input: { clusterId },
+      every: false,
+    }),
   );
-  const lines = watched.split("\n").flatMap((line) => line.trim() || []);
+  const lines = watched
+    .split("\n")
+    .map((line) => line.trim())
+    .filter((line) => line !== "");
   const prefixes = toWatchedPrefixes(lines);
   const open =
     data?.folders.filter(
@@ -44,7 +50,7 @@ export function SuggestedFolders({ clusterId, watched, onChange, field }: Props)
             leftSection={<IconPlus size={14} aria-hidden />}
             aria-label={`Watch ${folder}, ${pluralize(keys, "key")}`}
             onClick={({ currentTarget }) => {
-              // This button disappears.
+              // The clicked button disappears, so the focus has to move.
               const neighbor = currentTarget.nextElementSibling ?? currentTarget.previousElementSibling;
               (neighbor instanceof HTMLElement ? neighbor : field.current)?.focus();
               onChange([...lines, folder].join("\n"));

@@ -44,7 +44,7 @@ export function useClusterForm(opened: ClusterView | null, onSaved: (cluster: Cl
   const test = () => testing.run(input).catch(() => null);
   /** Tests the connection first. After a failed test, a second click still saves it. */
   const submit = async () => {
-    if (tested || isFine(await test())) save.mutate();
+    if (tested || canSaveWithoutReview(await test())) save.mutate();
   };
   return {
     saved,
@@ -59,12 +59,12 @@ export function useClusterForm(opened: ClusterView | null, onSaved: (cluster: Cl
     saveError: getErrorField(save.error) === null ? save.error : null,
     fieldErrors: toFieldErrors(save.error ?? testing.error),
     /** The current settings were tested and failed. */
-    failed: tested && !isFine(testing.report),
+    failed: tested && !canSaveWithoutReview(testing.report),
   };
 }
 
 /** Saving closes the form, so nobody would see a warning about an address or a datacenter without a second click. */
-const isFine = (report: ConnectionReport | null | undefined): boolean =>
+const canSaveWithoutReview = (report: ConnectionReport | null | undefined): boolean =>
   report?.ok === true &&
   report.checks.every(
     ({ name, result }) => result === "pass" || (name !== "address" && name !== "datacenters"),

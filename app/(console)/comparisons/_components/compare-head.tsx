@@ -32,7 +32,7 @@ import type { ComparisonState } from "./use-comparison.ts";
 import type { Differences } from "./use-differences.ts";
 import type { Restore } from "./use-restore.ts";
 
-const TokenDialog = lazy(() =>
+const PlanTokenDialog = lazy(() =>
   import("./token-dialog.tsx").then((module) => ({ default: module.TokenDialog })),
 );
 
@@ -145,7 +145,7 @@ function Actions({
           reason={unusable}
           variant="primary"
           leftSection={<IconArrowBackUp aria-hidden />}
-          // A plan can't be made of a preflight's comparison, which has its sides the other way round.
+          // A preflight's comparison has its sides swapped, so no plan can be created from it.
           onClick={() => (isLive ? onAgain() : onChange({ restore: true }, "push"))}
         >
           Restore differences…
@@ -158,7 +158,7 @@ function Actions({
         actions={actions.filter((action) => action !== false)}
       />
       <DialogSlot dialog={tokenDialog}>
-        {(dialog) => <TokenDialog {...dialog} onUse={(token) => restore?.setToken(token)} />}
+        {(dialog) => <PlanTokenDialog {...dialog} onUse={(token) => restore?.setToken(token)} />}
       </DialogSlot>
     </>
   );

@@ -24,15 +24,19 @@ import { type ComparisonState, useComparison } from "./use-comparison.ts";
 import { type Differences, useDifferences } from "./use-differences.ts";
 import { type Restore, useRestore } from "./use-restore.ts";
 
-const NotReady = lazy(() => import("./not-ready.tsx").then((module) => ({ default: module.NotReady })));
+const ComparisonNotReady = lazy(() =>
+  import("./not-ready.tsx").then((module) => ({ default: module.NotReady })),
+);
 const DatacenterField = lazy(() =>
   import("./datacenter-field.tsx").then((module) => ({ default: module.DatacenterField })),
 );
-const RestoreOptions = lazy(() =>
+const PlanTargetOptions = lazy(() =>
   import("./restore-options.tsx").then((module) => ({ default: module.RestoreOptions })),
 );
 const SideNotes = lazy(() => import("./side-notes.tsx").then((module) => ({ default: module.SideNotes })));
-const OtherSide = lazy(() => import("./other-side.tsx").then((module) => ({ default: module.OtherSide })));
+const OtherSideSuggestions = lazy(() =>
+  import("./other-side.tsx").then((module) => ({ default: module.OtherSide })),
+);
 const NothingDiffers = lazy(() =>
   import("./nothing-differs.tsx").then((module) => ({ default: module.NothingDiffers })),
 );
@@ -48,8 +52,8 @@ export function Compare() {
   const state = useComparison(params, setId);
   const differences = useDifferences(state.comparison, params);
   const restore = useRestore(differences);
-  const pick = (a: string | null, b: string | null) => change(createCompareParams(a, b), "push");
-  const again = () => {
+  const pickSides = (a: string | null, b: string | null) => change(createCompareParams(a, b), "push");
+  const compareAgain = () => {
     state.retry();
     // The live cluster at another time is another comparison.
     if (params.b === live) change({ id: null, key: null });
@@ -72,9 +76,9 @@ export function Compare() {
         differences={differences}
         restore={restore}
         onChange={change}
-        onAgain={again}
+        onAgain={compareAgain}
       />
-      <Sides params={params} state={state} isForRestore={restore !== null} onPick={pick}>
+      <Sides params={params} state={state} isForRestore={restore !== null} onPick={pickSides}>
         {params.b === live && state.a.side?.clusterId === null && (
           <LazyControl>
             <DatacenterField
@@ -88,23 +92,28 @@ export function Compare() {
         )}
         {restore !== null && (params.b !== live || restore.hasOwnTarget || restore.token !== "") && (
           <LazyControl>
-            <RestoreOptions restore={restore} isLive={params.b === live} />
+            <PlanTargetOptions restore={restore} isLive={params.b === live} />
           </LazyControl>
         )}
       </Sides>
       {params.a === null || params.b === null ? (
         <LazyContent>
-          <OtherSide a={params.a} b={params.b} known={state.a.side ?? state.b.side} onPick={pick} />
+          <OtherSideSuggestions
+            a={params.a}
+            b={params.b}
+            selectedSide={state.a.side ?? state.b.side}
+            onPick={pickSides}
+          />
         </LazyContent>
       ) : differences === null ? (
         <LazyContent fallback={<Waiting />}>
-          <NotReady params={params} state={state} onAgain={again}>
+          <ComparisonNotReady params={params} state={state} onAgain={compareAgain}>
             <Waiting />
-          </NotReady>
+          </ComparisonNotReady>
         </LazyContent>
       ) : (
         <>
-          {(restore?.hasOwnTarget || !areUsualSides(state)) && (
+          {(restore?.hasOwnTarget || !areGoodSidesOfOneDatacenter(state)) && (
             <LazyContent>
               <SideNotes state={state} target={restore?.hasOwnTarget ? restore.target : null} />
             </LazyContent>
@@ -118,7 +127,7 @@ export function Compare() {
 }
 
 /** Two good sides of one datacenter need no note. */
-const areUsualSides = ({ a: { side: a }, b: { side: b } }: ComparisonState): boolean =>
+const areGoodSidesOfOneDatacenter = ({ a: { side: a }, b: { side: b } }: ComparisonState): boolean =>
   a?.state === "verified" &&
   b?.state === "verified" &&
   a.clusterId === b.clusterId &&

@@ -22,23 +22,24 @@ import { otherSideSnapshotsQuery } from "../queries.ts";
 type Props = {
   a: string | null;
   b: string | null;
-  known: Side | null;
+  selectedSide: Side | null;
   onPick: (a: string | null, b: string | null) => void;
 };
 
 const shownRows = 8;
 
 /** One side is selected. Suggests the latest other snapshots of its datacenter. The earlier one becomes A. */
-export function OtherSide({ a, b, known, onPick }: Props) {
+export function OtherSide({ a, b, selectedSide, onPick }: Props) {
   const times = useTimes();
   const chosen = a ?? b;
   const list = useQuery({
-    ...otherSideSnapshotsQuery(known),
-    enabled: known !== null,
+    ...otherSideSnapshotsQuery(selectedSide),
+    enabled: selectedSide !== null,
   });
   const rows = (list.data?.rows ?? []).filter((row) => row.id !== chosen && isRestorable(row));
-  const pick = (row: SnapshotRow) => {
-    const isEarlier = known !== null && known.takenAt !== null && row.takenAt < known.takenAt;
+  const pickOtherSide = (row: SnapshotRow) => {
+    const isEarlier =
+      selectedSide !== null && selectedSide.takenAt !== null && row.takenAt < selectedSide.takenAt;
     if (isEarlier) onPick(row.id, chosen);
     else onPick(chosen, row.id);
   };
@@ -46,8 +47,8 @@ export function OtherSide({ a, b, known, onPick }: Props) {
     <Panel>
       <PanelHeader
         title="Compare with"
-        {...(known === null ? {} : { sub: `${formatSideName(known, times)} is selected` })}
-        actions={a !== null && <LiveButton known={known} onClick={() => onPick(a, live)} />}
+        {...(selectedSide === null ? {} : { sub: `${formatSideName(selectedSide, times)} is selected` })}
+        actions={a !== null && <LiveButton selectedSide={selectedSide} onClick={() => onPick(a, live)} />}
       />
       {list.data === undefined && <SkeletonList rows={6} />}
       {list.data !== undefined && rows.length === 0 && (
@@ -65,7 +66,7 @@ export function OtherSide({ a, b, known, onPick }: Props) {
           rowKey={({ id }) => id}
           narrow
           actions={(row) => (
-            <Button size="xs" variant="ghost" onClick={() => pick(row)}>
+            <Button size="xs" variant="ghost" onClick={() => pickOtherSide(row)}>
               Choose
             </Button>
           )}
@@ -75,11 +76,11 @@ export function OtherSide({ a, b, known, onPick }: Props) {
   );
 }
 
-function LiveButton({ known, onClick }: { known: Side | null; onClick: () => void }) {
+function LiveButton({ selectedSide, onClick }: { selectedSide: Side | null; onClick: () => void }) {
   return (
     <GuardedButton
       permission="snapshot.take"
-      {...(known?.clusterId == null ? {} : { scopes: [known] })}
+      {...(selectedSide?.clusterId == null ? {} : { scopes: [selectedSide] })}
       size="xs"
       leftSection={<IconBroadcast size={14} aria-hidden />}
       onClick={onClick}

@@ -7,7 +7,8 @@ import { describeSnapshot, type Side } from "../_lib/side-words.ts";
 import type { ComparisonState } from "./use-comparison.ts";
 
 /** An unlabelled upload can be from any cluster. */
-const differ = (a: string | null, b: string | null): boolean => a !== null && b !== null && a !== b;
+const areKnownAndDifferent = (a: string | null, b: string | null): boolean =>
+  a !== null && b !== null && a !== b;
 
 /**
  * Important notes about the sides, shown before the results.
@@ -17,7 +18,8 @@ export function SideNotes({ state, target }: { state: ComparisonState; target: D
   const { side: a } = state.a;
   const { side: b } = state.b;
   if (a === null || b === null) return null;
-  const areApart = differ(a.datacenter, b.datacenter) || differ(a.clusterId, b.clusterId);
+  const areApart =
+    areKnownAndDifferent(a.datacenter, b.datacenter) || areKnownAndDifferent(a.clusterId, b.clusterId);
   return (
     <>
       <Unsound side={a} />

@@ -42,10 +42,10 @@ export function useComparison(params: CompareParams, setId: (id: string) => void
   const detailB = useSnapshot(params.b);
   const datacenters = useQuery(datacentersQuery).data?.datacenters ?? [];
   const liveDc = detailA.data === undefined ? null : chooseLiveDatacenter(params, detailA.data, datacenters);
-  const input = startInput(params, detailA.data, detailB.data, liveDc);
+  const input = toStartComparisonInput(params, detailA.data, detailB.data, liveDc);
   const isLive = params.b === live;
   const linkedId = isLive ? params.id : null;
-  const started = useStart(JSON.stringify(input), linkedId === null ? input : null);
+  const started = useStartComparison(JSON.stringify(input), linkedId === null ? input : null);
   const id = linkedId ?? started.id;
   const read = useQuery({
     ...comparisonQuery(id ?? ""),
@@ -65,7 +65,7 @@ export function useComparison(params: CompareParams, setId: (id: string) => void
 
   const expired = read.error instanceof ApiError && read.error.code === "not_found" && linkedId === null;
   useEffect(() => {
-    // Comparisons are kept for an hour and not over a restart. That of two snapshots can always be repeated.
+    // Comparisons are kept for an hour and are lost in a restart. Two snapshots can always be compared again.
     if (expired) retry();
   });
 
@@ -80,7 +80,7 @@ export function useComparison(params: CompareParams, setId: (id: string) => void
   return {
     a: { side: resolveSide(detailA, comparison?.a), error: pickPanelError(detailA) },
     b: {
-      side: isLive ? (comparison?.b ?? unreadSide(namedDc)) : resolveSide(detailB, comparison?.b),
+      side: isLive ? (comparison?.b ?? createPendingLiveSide(namedDc)) : resolveSide(detailB, comparison?.b),
       error: isLive ? null : pickPanelError(detailB),
     },
     liveDc: isLive && comparison !== undefined ? getDefaultRestoreTarget(comparison) : liveDc,
@@ -94,7 +94,7 @@ function useSnapshot(id: string | null): UseQueryResult<SnapshotDetail> {
   return useQuery({ ...snapshotDetailQuery(id ?? ""), enabled: id !== null && id !== live });
 }
 
-function startInput(
+function toStartComparisonInput(
   params: CompareParams,
   a: SnapshotDetail | undefined,
   b: SnapshotDetail | undefined,
@@ -116,7 +116,9 @@ function resolveSide(detail: UseQueryResult<SnapshotDetail>, compared: Side | un
 }
 
 /** The live side before its snapshot is taken. */
-function unreadSide(dc: Pick<Side, "clusterId" | "clusterName" | "datacenter"> | undefined): Side | null {
+function createPendingLiveSide(
+  dc: Pick<Side, "clusterId" | "clusterName" | "datacenter"> | undefined,
+): Side | null {
   if (dc === undefined) return null;
   return {
     snapshotId: null,
@@ -139,7 +141,7 @@ type ComparisonRequest = { pair: string; input: StartInput };
  * Starts a comparison once per pair, as soon as there is an input. Every start is logged, and a live side needs a
  * snapshot.
  */
-function useStart(pair: string, input: StartInput | null) {
+function useStartComparison(pair: string, input: StartInput | null) {
   const { follow, followedId } = useFollowed();
   const { mutate, reset, variables, data, error } = useMutation({
     mutationFn: (startRequest: ComparisonRequest) => unwrapAsync(startComparison(startRequest.input)),

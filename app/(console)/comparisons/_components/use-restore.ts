@@ -40,7 +40,7 @@ export type Restore = {
 
 /** `source` is the snapshot and the focus, which stay the same when the user compares again. */
 type Edit = { source: string; listId: string; groups: readonly DifferenceGroup[]; choice: DifferenceChoice };
-/** It outlives the page, or going back from a plan would select a deselected hotfix again. */
+/** Stored outside the page. Otherwise, going back from a plan would select a deselected hotfix again. */
 const lastEdit = createStore<Edit | null>(null);
 
 /** The selection, and the plan that is made of it. null unless the page lists what can be restored. */

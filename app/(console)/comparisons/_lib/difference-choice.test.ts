@@ -15,7 +15,7 @@ import {
 import { describeSelection } from "./difference-words.ts";
 
 /** Each group has three differences. Its list may name fewer. */
-const idsOf = ({ id }: Pick<DifferenceGroup, "id">): number[] => [1, 2, 3].map((n) => 10 * id + n);
+const listItemIds = ({ id }: Pick<DifferenceGroup, "id">): number[] => [1, 2, 3].map((n) => 10 * id + n);
 const group = (id: number, named: number, more: Partial<DifferenceGroup> = {}): DifferenceGroup => ({
   id,
   action: "restore",
@@ -25,7 +25,7 @@ const group = (id: number, named: number, more: Partial<DifferenceGroup> = {}): 
   removed: 1,
   changed: 2,
   added: 0,
-  items: idsOf({ id })
+  items: listItemIds({ id })
     .slice(0, named)
     .map((item) => ({ id: item, label: "" })),
   ...more,
@@ -38,7 +38,7 @@ const groups = [
 ];
 
 /** A group as the page shows it, if the filter matches these of its differences. */
-const toShown = ({ id, items }: DifferenceGroup, matching = idsOf({ id })) => ({
+const toShown = ({ id, items }: DifferenceGroup, matching = listItemIds({ id })) => ({
   groupId: id,
   size: 3,
   count: matching.length,
@@ -52,17 +52,19 @@ const toggleGroups = (choice: DifferenceChoice, toggled: readonly DifferenceGrou
   );
 
 /** What the server plans for a choice. */
-function planned(choice: DifferenceChoice): number[] {
+function listPlannedIds(choice: DifferenceChoice): number[] {
   const { isSelected } = selectFrom({ groups, leftOut: [] }, toSelection(choice, groups), true);
-  return groups.flatMap((one) => idsOf(one).filter((id) => isSelected(one.id, id)));
+  return groups.flatMap((plannedGroup) =>
+    listItemIds(plannedGroup).filter((id) => isSelected(plannedGroup.id, id)),
+  );
 }
 
 it("starts with the preselected differences", () => {
-  expect(planned(createPreselectedChoice(groups))).toEqual([1, 2, 3]);
+  expect(listPlannedIds(createPreselectedChoice(groups))).toEqual([1, 2, 3]);
 });
 
 it("plans nothing for an empty choice, although the API's default is everything", () => {
-  expect(planned(createPreselectedChoice([]))).toEqual([]);
+  expect(listPlannedIds(createPreselectedChoice([]))).toEqual([]);
 });
 
 it("doesn't name a group whose items are all cleared, because its type could need an approval", () => {
@@ -82,11 +84,11 @@ it("plans and counts exactly what is ticked, after any clicks", () => {
       let ticked = [1, 2, 3];
       for (const click of clicks) {
         choice = typeof click === "number" ? toggleItem(choice, click) : toggleGroups(choice, click);
-        const ids = typeof click === "number" ? [click] : click.flatMap(idsOf);
+        const ids = typeof click === "number" ? [click] : click.flatMap(listItemIds);
         const rest = ticked.filter((id) => !ids.includes(id));
         ticked = rest.length + ids.length === ticked.length ? rest : [...rest, ...ids];
       }
-      expect(planned(choice)).toEqual(ticked.toSorted((a, b) => a - b));
+      expect(listPlannedIds(choice)).toEqual(ticked.toSorted((a, b) => a - b));
       expect(countChosen(choice, groups)).toBe(ticked.length);
     }),
   );
@@ -99,7 +101,7 @@ it.each([
 ])("the checkbox of a filtered folder %s", (_, groupId, matching, expected) => {
   const shown = groups.filter(({ id }) => id === groupId).map((filtered) => toShown(filtered, matching));
   const choice = toggleFolders(createPreselectedChoice(groups), shown, groups);
-  expect(planned(choice)).toEqual(expected);
+  expect(listPlannedIds(choice)).toEqual(expected);
   expect(countShownChosen(choice, shown)).toBe(matching.filter((id) => expected.includes(id)).length);
 });
 

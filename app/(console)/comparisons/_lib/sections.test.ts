@@ -34,7 +34,7 @@ it.each([
   expect(toGroupSections(groups, { within, changedIn: "s-2" }, "")[0]?.hint).toMatch(hint);
 });
 
-it("what was written again or added is outside the first section, whose checkbox selects all of it", () => {
+it("rewritten and added keys are outside the first section, whose checkbox selects all of its rows", () => {
   const groups: DifferenceGroup[] = [
     { ...createGroup("kv", false), id: 0 },
     { ...createGroup("kv", false), id: 1, fate: "rewritten" },

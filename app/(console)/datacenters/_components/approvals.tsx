@@ -30,7 +30,7 @@ export function Approvals() {
         </Note>
       ))}
       {changes.map((approval) => (
-        <PendingApproval key={approval.id} one={approval} />
+        <PendingApproval key={approval.id} waitingRequest={approval} />
       ))}
     </>
   );

@@ -24,7 +24,7 @@ import { StatusActions } from "./status-actions.tsx";
 import { TimelineAndPick } from "./timeline-and-pick.tsx";
 import { VerdictHead } from "./verdict-head.tsx";
 
-/** One verdict, five facts about protection, and a timeline that ends with the live state. */
+/** A datacenter's status, its five safeguards, and a timeline that ends with the live state. */
 export function DatacenterView({ dc, demo }: { dc: Datacenter; demo: string | null }) {
   const { data: page, error, dataUpdatedAt, refetch } = useQuery(datacenterPageQuery(dc));
   const [url] = useUrlState(datacenterParams);

@@ -16,10 +16,10 @@ type Props = FormRequest & {
   onDestination: (id: string) => void;
 };
 
-/** Most folders would be lost with this host, and so leave the gap open. */
+/** Most folders are on the Snapkeep host, so they wouldn't provide the missing off-host copy. */
 const offHost = { name: "Off-site", kind: "s3" } as const;
 
-/** The form behind a fact. For a gap, it is filled in with what closes it. */
+/** The form that sets up a safeguard. For a missing one, it is prefilled with values that provide it. */
 export function FactForm({ form, isGap, dc, onDestination, ...common }: Props) {
   if (form === "destination")
     return <AddDestination {...common} suggestion={offHost} onAdded={onDestination} />;

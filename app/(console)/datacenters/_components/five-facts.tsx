@@ -24,14 +24,14 @@ import type { FormRequest } from "./fact-form.tsx";
 import { withFailureToast } from "./use-actions.tsx";
 import css from "./verdict.module.css";
 
-const NotNeededDialog = lazy(() =>
+const SafeguardNotNeededDialog = lazy(() =>
   import("./not-needed-dialog.tsx").then((module) => ({ default: module.NotNeededDialog })),
 );
-const FactForm = lazy(() => import("./fact-form.tsx").then((module) => ({ default: module.FactForm })));
+const SafeguardForm = lazy(() => import("./fact-form.tsx").then((module) => ({ default: module.FactForm })));
 
 type OpenForm = (request: FormRequest) => void;
 
-/** The five facts about protection. A gap shows its action, and an administrator can mark it as not needed. */
+/** The five safeguards. A missing one shows its action, and an administrator can mark it as not needed. */
 export function FiveFacts({ row, isFolded }: { row: DatacenterRow; isFolded: boolean }) {
   const { clusterId, datacenter } = row;
   const mayMark = useCan("cluster.manage", { clusterId, datacenter: null }).allowed;
@@ -51,7 +51,7 @@ export function FiveFacts({ row, isFolded }: { row: DatacenterRow; isFolded: boo
           <div className={css.more}>
             <Detail fact={fact} />
             {fact.state === "gap" && fact.action !== null && (
-              <GapButton action={fact.action} dc={{ clusterId, datacenter }} onOpen={forms.open} />
+              <FixSafeguardButton action={fact.action} dc={{ clusterId, datacenter }} onOpen={forms.open} />
             )}
             {mayMark && fact.state !== "ok" && (
               <Button
@@ -94,17 +94,17 @@ export function FiveFacts({ row, isFolded }: { row: DatacenterRow; isFolded: boo
       )}
       <DialogSlot dialog={forms}>
         {(common, request) => (
-          <FactForm {...common} {...request} dc={row} onDestination={(id) => test.mutate({ id })} />
+          <SafeguardForm {...common} {...request} dc={row} onDestination={(id) => test.mutate({ id })} />
         )}
       </DialogSlot>
       <DialogSlot dialog={dialog}>
-        {(common, fact) => <NotNeededDialog {...common} fact={fact} row={row} />}
+        {(common, fact) => <SafeguardNotNeededDialog {...common} fact={fact} row={row} />}
       </DialogSlot>
     </Panel>
   );
 }
 
-/** Leads to where the fact is set up. */
+/** Links to the safeguard's settings. */
 function Title({ fact: { name, title }, onOpen }: { fact: Fact; onOpen: OpenForm }) {
   if (name === "copy") return <Link href="/destinations">{title}</Link>;
   if (name === "notified") return <Link href="/alerts">{title}</Link>;
@@ -115,8 +115,8 @@ function Title({ fact: { name, title }, onOpen }: { fact: Fact; onOpen: OpenForm
   );
 }
 
-/** What happened at the time of a fact. */
-const timeWords: Partial<Record<Fact["name"], string>> = {
+/** Says what the time beside a safeguard refers to. */
+const timeLabels: Partial<Record<Fact["name"], string>> = {
   schedule: "last run",
   copy: "snapshot taken",
   drill: "Last tested",
@@ -132,7 +132,7 @@ function Detail({ fact: { name, detail, at, notNeeded } }: { fact: Fact }) {
       {detail !== "" && at !== null && " · "}
       {at !== null && (
         <>
-          {timeWords[name]} <Ago at={at} suffix=" ago" />
+          {timeLabels[name]} <Ago at={at} suffix=" ago" />
         </>
       )}
     </span>
@@ -142,7 +142,7 @@ function Detail({ fact: { name, detail, at, notNeeded } }: { fact: Fact }) {
 type GapProps = { action: NonNullable<Fact["action"]>; dc: Datacenter; onOpen: OpenForm };
 
 /** A drill starts without confirmation, because it touches no cluster. The timeline shows how it ends. */
-function GapButton({ action, dc, onOpen }: GapProps) {
+function FixSafeguardButton({ action, dc, onOpen }: GapProps) {
   const start = useAction(runDrill);
   const drill = useQuery({ ...drillQuery(start.data?.id ?? ""), enabled: start.isSuccess });
   const common = { ...looks.link, permission: action.permission, scopes: [dc], children: action.label };

@@ -16,7 +16,9 @@ import { usePlan } from "../_lib/use-plan.ts";
 import css from "./picked.module.css";
 import split from "./split.module.css";
 
-const Groups = lazy(() => import("./pick-groups.tsx").then((module) => ({ default: module.Groups })));
+const MissingRecordGroups = lazy(() =>
+  import("./pick-groups.tsx").then((module) => ({ default: module.Groups })),
+);
 
 type Props = {
   picked: PickedSnapshot;
@@ -50,7 +52,7 @@ export function KnownParts({ picked: { snapshot, comesBack, note }, dc, onChoose
     <>
       {comesBack.length > 0 && (
         <LazyContent>
-          <Groups
+          <MissingRecordGroups
             title="Deleted since this snapshot"
             label="Would come back"
             groups={comesBack}

@@ -28,7 +28,7 @@ function Row({ children }: { children: ReactNode }) {
 /** `href` leads to the losses, or from them to the full timeline. */
 type NowProps = { now: LiveState; href: string; isOnlyLosses: boolean };
 
-/** The stored result of the live check with its age, and Consul's health. */
+/** The stored result of the deletion check with its age, and Consul's health. */
 export function Now({ now, href, isOnlyLosses }: NowProps) {
   const { tone, title, detail, losses, checkedAt, keys, healthText, servers } = now;
   const hasLink = isOnlyLosses || losses.recent + losses.older > 0;
@@ -94,10 +94,10 @@ function Server({ server }: { server: ServerState }) {
   );
 }
 
-type KeyProps = { found: NonNullable<Timeline["key"]>; onFind: (name: string) => void };
+type KeyProps = { searchedKey: NonNullable<Timeline["key"]>; onFind: (name: string) => void };
 
 /** Whether the searched key exists now, and similar names. */
-export function KeyNow({ found: { textParts, similar }, onFind }: KeyProps) {
+export function KeyNow({ searchedKey: { textParts, similar }, onFind }: KeyProps) {
   return (
     <Row>
       <b className={`med ${css.text}`} role="status">

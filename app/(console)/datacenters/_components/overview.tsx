@@ -11,9 +11,11 @@ import { hasCards } from "../_lib/has-cards.ts";
 import { findSoleDatacenter } from "../_lib/only-datacenter.ts";
 import { NotLoaded } from "./not-loaded.tsx";
 
-// An installation needs only one of the three.
-const Cards = lazy(() => import("./cards/cards.tsx").then((module) => ({ default: module.Cards })));
-const Fleet = lazy(() => import("./fleet/fleet.tsx").then((module) => ({ default: module.Fleet })));
+// Loaded on demand, because an installation shows only one of the three overviews.
+const DatacenterCardsOverview = lazy(() =>
+  import("./cards/cards.tsx").then((module) => ({ default: module.Cards })),
+);
+const FleetOverview = lazy(() => import("./fleet/fleet.tsx").then((module) => ({ default: module.Fleet })));
 const DatacenterView = lazy(() =>
   import("./datacenter-view.tsx").then((module) => ({ default: module.DatacenterView })),
 );
@@ -30,7 +32,7 @@ export function Overview({ demo }: { demo: string | null }) {
       </>
     );
   const only = findSoleDatacenter(list);
-  const Several = hasCards(list) ? Cards : Fleet;
+  const Several = hasCards(list) ? DatacenterCardsOverview : FleetOverview;
   const waiting = <NotLoaded title="Overview" error={null} onRetry={refetch} />;
   return (
     <WrittenAt value={dataUpdatedAt}>

@@ -13,7 +13,7 @@ import { useActions } from "./use-actions.tsx";
 
 const StatusMenu = lazy(() => import("./status-menu.tsx").then((module) => ({ default: module.StatusMenu })));
 
-/** Whether the main action is only on offer: nothing is wrong, or the steps no longer ask for it. */
+/** Whether the main action is optional: nothing is wrong, or the steps no longer ask for it. */
 const isOptional = ({ verdict: { kind, actions }, steps }: DatacenterPage): boolean =>
   kind === "protected" ||
   kind === "gap" ||

@@ -12,7 +12,7 @@ type Props = {
   close: () => void;
 };
 
-/** The status's actions after the main one, and the ways to its alerts. */
+/** The status's actions after the main one, and the items for its alerts. */
 export function StatusMenu({ page, resolveEffect, onSilence, close }: Props) {
   const decide = useDecide();
   const toItem = (label: string, { permission, run }: Effect): MenuAction => {

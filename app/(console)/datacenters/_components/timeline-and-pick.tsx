@@ -19,10 +19,12 @@ import { Picked } from "./picked.tsx";
 import css from "./split.module.css";
 import { Timeline } from "./timeline.tsx";
 
-const KeyVersions = lazy(() =>
+const KeyVersionsPanel = lazy(() =>
   import("./versions/key-versions.tsx").then((module) => ({ default: module.KeyVersions })),
 );
-const NextSteps = lazy(() => import("./next-steps.tsx").then((module) => ({ default: module.NextSteps })));
+const NoLeaderSteps = lazy(() =>
+  import("./next-steps.tsx").then((module) => ({ default: module.NextSteps })),
+);
 const BothSnapshots = lazy(() =>
   import("#app/_ui/restores/both-snapshots.tsx").then((module) => ({ default: module.BothSnapshots })),
 );
@@ -48,7 +50,7 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
     return (
       <LazyContent>
         <WrittenAt value={list.dataUpdatedAt}>
-          <KeyVersions
+          <KeyVersionsPanel
             dc={dc}
             name={url.key}
             versions={keyMatch.versions}
@@ -100,7 +102,7 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
           )}
           {pickedId === null && hasSteps && (
             <LazyContent>
-              <NextSteps steps={page.steps} dc={dc} />
+              <NoLeaderSteps steps={page.steps} dc={dc} />
             </LazyContent>
           )}
           {pickedId === null && !hasSteps && mustChoose && (

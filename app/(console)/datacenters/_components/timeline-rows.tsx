@@ -29,14 +29,14 @@ export function TimelineRows({ rows, view, after }: Props) {
       {row.cursor === null ? (
         <Row row={row} view={view} />
       ) : (
-        <Folded row={row} cursor={row.cursor} view={view} />
+        <FoldedSnapshotsRow row={row} cursor={row.cursor} view={view} />
       )}
     </Fragment>
   ));
 }
 
-/** Routine snapshots in one row. They are requested when the user opens it. */
-function Folded({ row, cursor, view }: { row: TimelineRow; cursor: string; view: TimelineView }) {
+/** Uneventful snapshots, folded into one row. They are requested when the user opens it. */
+function FoldedSnapshotsRow({ row, cursor, view }: { row: TimelineRow; cursor: string; view: TimelineView }) {
   const { timeZone } = useTimes();
   const [isOpen, setOpen] = useState(false);
   const list = useInfiniteQuery({ ...timelineQuery(view.dc, view.url, timeZone, cursor), enabled: isOpen });

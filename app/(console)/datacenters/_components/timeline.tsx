@@ -79,7 +79,7 @@ export function Timeline({ page, list, view, search, onFind, onUrl }: Props) {
           />
         )}
         <WrittenAt value={list.dataUpdatedAt}>
-          {first?.key != null && <KeyNow found={first.key} onFind={onFind} />}
+          {first?.key != null && <KeyNow searchedKey={first.key} onFind={onFind} />}
           <TimelineRows rows={pages.flatMap(({ rows }) => rows)} view={view} />
         </WrittenAt>
       </ol>

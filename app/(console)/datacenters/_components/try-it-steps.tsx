@@ -4,11 +4,11 @@ import { useRouter } from "next/navigation";
 import type { ReactNode } from "react";
 import { buildTimelineHref } from "#app/_client/datacenter-url.ts";
 import { useAction } from "#app/_client/use-action.ts";
-import type { Permission } from "#app/_client/use-viewer.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { sayFailed } from "#app/_ui/status/say-failed.ts";
+import type { Permission } from "#core/kernel/permission.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { DatacenterAction, DatacenterVerdict } from "#core/monitoring/datacenters/contract.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
@@ -35,7 +35,7 @@ export function renderDemoSteps(
   commands: Commands,
   may: (permission: Permission) => boolean,
 ): ReactNode[] {
-  const toDatacenter = <To href={buildDatacenterHref(dc)}>{dc.datacenter}</To>;
+  const toDatacenter = <StepLink href={buildDatacenterHref(dc)}>{dc.datacenter}</StepLink>;
   return [
     <>
       <p>
@@ -46,16 +46,17 @@ export function renderDemoSteps(
     </>,
     <p key="overwritten">
       A deploy overwrote a timeout in{" "}
-      <To href={buildTimelineHref(dc, { key: overwrittenKey })}>{overwrittenKey}</To>.{" "}
+      <StepLink href={buildTimelineHref(dc, { key: overwrittenKey })}>{overwrittenKey}</StepLink>.{" "}
       {may("restore.run")
         ? "Find the changed line in its history, and restore the version before."
         : "Sign in as admin to see the line and restore it."}
     </p>,
     <p key="week">
-      {aboutTheWeek} See it in the <To href="/snapshots">history</To> and the <To href="/drills">drills</To>.{" "}
+      {aboutTheWeek} See it in the <StepLink href="/snapshots">history</StepLink> and the{" "}
+      <StepLink href="/drills">drills</StepLink>.{" "}
       {may("audit.read") ? (
         <>
-          The <To href="/audit">audit log</To> shows who did what.
+          The <StepLink href="/audit">audit log</StepLink> shows who did what.
         </>
       ) : (
         "Sign in as admin to read the audit log."
@@ -88,7 +89,7 @@ export function renderDemoSteps(
   ];
 }
 
-function To({ href, children }: { href: string; children: ReactNode }) {
+function StepLink({ href, children }: { href: string; children: ReactNode }) {
   return (
     <Link className="link" href={href}>
       {children}

@@ -27,7 +27,7 @@ type Props = {
   /** The commands of `SNAPKEEP_DEMO`. */
   demo: string;
   dc: Datacenter;
-  /** The status follows a restore with a delay, in which its loss must not be offered again. */
+  /** After a restore, the status still reports the loss for a while. It must not be offered again. */
   isAfterRestore: boolean;
 };
 

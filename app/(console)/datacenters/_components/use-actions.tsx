@@ -2,21 +2,21 @@
 
 import { type Icon, IconArrowBackUp, IconCamera, IconRestore } from "@tabler/icons-react";
 import { lazy } from "react";
-import type { Permission } from "#app/_client/use-viewer.ts";
 import { withoutTokens } from "#app/_client/without-tokens.ts";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { sayFailed } from "#app/_ui/status/say-failed.ts";
 import { openTake } from "#app/(console)/snapshots/index.ts";
+import type { Permission } from "#core/kernel/permission.ts";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts";
 import { useLeftOutTokens } from "../_lib/left-out-tokens.tsx";
 import { usePlan } from "../_lib/use-plan.ts";
 
-const IntendedDialog = lazy(() =>
+const IntendedDeletionDialog = lazy(() =>
   import("./intended-dialog.tsx").then((module) => ({ default: module.IntendedDialog })),
 );
-const DismissDialog = lazy(() =>
+const DismissOfferDialog = lazy(() =>
   import("./dismiss-dialog.tsx").then((module) => ({ default: module.DismissDialog })),
 );
 
@@ -70,9 +70,9 @@ export function useActions(dc: Datacenter) {
     <DialogSlot dialog={dialog}>
       {(common, seen) =>
         seen.kind === "dismiss" ? (
-          <DismissDialog {...common} snapshotId={seen.snapshotId} isKept={seen.isKept} dc={dc} />
+          <DismissOfferDialog {...common} snapshotId={seen.snapshotId} isKept={seen.isKept} dc={dc} />
         ) : (
-          <IntendedDialog {...common} action={seen} dc={dc} />
+          <IntendedDeletionDialog {...common} action={seen} dc={dc} />
         )
       }
     </DialogSlot>

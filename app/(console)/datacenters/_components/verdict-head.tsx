@@ -19,7 +19,7 @@ export function VerdictGlyph({ tone }: { tone: Tone }) {
 
 type Props = { tone: Tone; headline: ReactNode; sentence: string | Phrase; children?: ReactNode };
 
-/** The server's verdict as the head of the page, with its buttons. Screen readers announce a new headline. */
+/** The status as the header of the page, with its buttons. Screen readers announce a new headline. */
 export function VerdictHead({ tone, headline, sentence, children }: Props) {
   return (
     <section className={css.head} aria-label="Summary">

@@ -1,6 +1,6 @@
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
 
-/** During an outage, a loss or an offer, the page puts what helps first. A loss can be second to a worse status. */
+/** During an outage, a loss or an offer, the page shows the remedies first. A worse status can hide a loss. */
 export const isIncident = ({ verdict, now, offer }: DatacenterPage): boolean =>
   ["unreachable", "no_leader", "removal", "loss"].includes(verdict.kind) ||
   offer !== null ||

@@ -2,7 +2,7 @@ import type { DatacenterUrl } from "#app/_client/datacenter-url.ts";
 import type { Timeline } from "#core/monitoring/datacenters/contract.ts";
 import type { DifferenceFocus } from "#core/restore/differences/contract.ts";
 
-/** What the user has pointed at: the picked change, the searched folder, or an offer's lost writes. A row that isn't loaded selects nothing. */
+/** What the list of differences focuses on: the picked change, the searched folder, or an offer's lost writes. A row that isn't loaded selects nothing. */
 export function chooseDifferenceFocus(
   { row, snapshot }: DatacenterUrl,
   pages: readonly Timeline[],

@@ -1,14 +1,14 @@
 import type { StateName, Tone } from "#app/_ui/status/states.ts";
-import type { Fact, Tone as VerdictTone } from "#core/monitoring/datacenters/contract.ts";
+import type { Fact, Tone as StatusTone } from "#core/monitoring/datacenters/contract.ts";
 
-export const toneOf: Record<VerdictTone, Tone> = {
+export const toneOf: Record<StatusTone, Tone> = {
   good: "good",
   neutral: "idle",
   warning: "warn",
   bad: "bad",
 };
 
-export const stateOfTone: Record<VerdictTone, StateName> = {
+export const stateOfTone: Record<StatusTone, StateName> = {
   good: "ok",
   neutral: "notice",
   warning: "warning",

@@ -18,7 +18,7 @@ export function useChecks({ clusterId, datacenter }: Datacenter, isWanted: boole
   useEffect(() => {
     if (!isWanted) return;
     const { queryKey } = datacenterPageQuery({ clusterId, datacenter });
-    const ask = async () => {
+    const requestCheck = async () => {
       const response = await fetch(`/api/v1${queryKey[1]}/check`, {
         method: "POST",
         headers: { "content-type": "application/json", [backgroundHeader]: "1" },
@@ -28,13 +28,14 @@ export function useChecks({ clusterId, datacenter }: Datacenter, isWanted: boole
       client.setQueryData(queryKey, (await response.json()) as DatacenterPage);
     };
     // After a failure, the page's own query finds the reason and shows it.
-    const check = () => document.hidden || void ask().catch(() => client.invalidateQueries({ queryKey }));
-    check();
-    const timer = setInterval(check, everyMs);
-    document.addEventListener("visibilitychange", check);
+    const checkIfVisible = () =>
+      document.hidden || void requestCheck().catch(() => client.invalidateQueries({ queryKey }));
+    checkIfVisible();
+    const timer = setInterval(checkIfVisible, everyMs);
+    document.addEventListener("visibilitychange", checkIfVisible);
     return () => {
       clearInterval(timer);
-      document.removeEventListener("visibilitychange", check);
+      document.removeEventListener("visibilitychange", checkIfVisible);
     };
   }, [client, clusterId, datacenter, isWanted]);
 }

@@ -11,7 +11,7 @@ type Props = {
   suggestion?: DestinationSuggestion;
   opened: boolean;
   onClose: () => void;
-  /** Test it then: the form's own test was without encryption, and the user may have skipped it. */
+  /** The caller should test it: the form's own test was without encryption, and the user may have skipped it. */
   onAdded: (id: string) => void;
 };
 

@@ -18,7 +18,7 @@ import { LockWords } from "./lock-words.tsx";
 type Copy = CopyPage["rows"][number];
 type Props = { page: CopyPage; cursor: string | null; onCursor: (cursor: string | null) => void };
 
-/** Every copy, also of snapshots that were deleted here. */
+/** Every copy, also of snapshots that were deleted in Snapkeep. */
 export function CopiesPanel(props: Props) {
   const router = useRouter();
   const back = useMutation({
@@ -33,7 +33,7 @@ export function CopiesPanel(props: Props) {
     cell: (copy) => (
       <>
         {copy.text} <LockWords copy={copy} />
-        {canComeBack(copy) && (
+        {canBringBack(copy) && (
           <BringBack copy={copy} busy={back.isPending && back.variables === copy.id} onBack={back.mutate} />
         )}
       </>
@@ -78,7 +78,7 @@ function Taken({ copy: { leftAt, snapshotId, takenAt } }: { copy: Copy }) {
   );
 }
 
-const canComeBack = ({ leftAt, state }: Copy): boolean => leftAt !== null && state === "good";
+const canBringBack = ({ leftAt, state }: Copy): boolean => leftAt !== null && state === "good";
 
 function BringBack({ copy, busy, onBack }: { copy: Copy; busy: boolean; onBack: (id: string) => void }) {
   return (

@@ -77,11 +77,11 @@ function describeBackupLoss(
   { id, isSealed }: Destination,
   destinations: readonly Destination[],
 ): string | null {
-  const others = destinations.flatMap(({ backup, ...one }) =>
-    one.id !== id && one.enabled && one.hold === null && one.lostWith === null && backup?.lastAt
-      ? [backup]
-      : [],
-  );
+  const others = destinations
+    .filter((other) => other.id !== id && other.enabled && other.hold === null && other.lostWith === null)
+    .map(({ backup }) => backup)
+    .filter((backup) => backup !== null)
+    .filter(({ lastAt }) => lastAt);
   if (others.length === 0) return "No other off-host destination has a backup of the database.";
   const isOnlyKey = isSealed && others.every(({ needs }) => needs === "key");
   return isOnlyKey ? "These backups may have the only off-host copy of the instance key." : null;

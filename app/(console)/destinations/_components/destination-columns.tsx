@@ -29,9 +29,9 @@ type Props = { destination: Destination };
 function createColumn(
   head: string,
   Cell: (props: Props) => ReactNode,
-  ofHost: (host: Host) => ReactNode = () => null,
+  renderHostCell: (host: Host) => ReactNode = () => null,
 ): Column<Destination | Host> {
-  return { head, cell: (row) => (isHost(row) ? ofHost(row) : <Cell destination={row} />) };
+  return { head, cell: (row) => (isHost(row) ? renderHostCell(row) : <Cell destination={row} />) };
 }
 
 export const destinationColumns: readonly Column<Destination | Host>[] = [

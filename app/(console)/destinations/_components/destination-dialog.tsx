@@ -72,11 +72,11 @@ function toLocationChanges({ placeFields }: Destination, typed: Record<string, s
 }
 
 /** False if the server couldn't read the saved location: the user has to type it again. */
-const isKnown = (saved: Destination | null): saved is Destination =>
+const isLocationReadable = (saved: Destination | null): saved is Destination =>
   saved !== null && Object.keys(saved.placeFields).length > 0;
 
 /** Fields of the location arrive as `config.caFile`. A certificate that isn't trusted needs the CA file, too. */
-function isAboutAdvanced(error: unknown): boolean {
+function isAdvancedFieldError(error: unknown): boolean {
   if (!(error instanceof ApiError)) return false;
   const field = error.field?.split(".").at(-1) ?? "";
   const names = [
@@ -143,11 +143,13 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...pro
   const onSave = () =>
     save.mutate({
       ...(saved === null ? {} : { id: saved.id }),
-      ...(isKnown(saved) ? toLocationChanges(saved, typed) : { config: { kind, ...filledFields } as Config }),
+      ...(isLocationReadable(saved)
+        ? toLocationChanges(saved, typed)
+        : { config: { kind, ...filledFields } as Config }),
       ...toSettings(draft),
       enabled: enabled && !encrypts,
     });
-  const location = { kind, typed, onChange: setTyped, isSaved: isKnown(saved) };
+  const location = { kind, typed, onChange: setTyped, isSaved: isLocationReadable(saved) };
   const isUnusual =
     adopts ||
     !enabled ||
@@ -203,7 +205,7 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...pro
         title="Advanced"
         look="section"
         sub={`${kind === "s3" ? "Object Lock, " : ""}datacenter, retention and more`}
-        mustOpen={isUnusual || isAboutAdvanced(save.error)}
+        mustOpen={isUnusual || isAdvancedFieldError(save.error)}
       >
         {kind !== "folder" && (
           <PrefixField

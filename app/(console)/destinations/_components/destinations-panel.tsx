@@ -33,7 +33,7 @@ export function DestinationsPanel({ dialog, test }: { dialog: Dialog<OpenDestina
     bytes: status?.storedBytes,
     freeBytes: status?.freeBytes ?? null,
   });
-  const ask = (destination: Destination) => (act: Act) => dialog.open({ act, destination });
+  const createDialogOpener = (destination: Destination) => (act: Act) => dialog.open({ act, destination });
   const error = test.error ?? pickPanelError(query);
   return (
     <Panel aria-busy={query.isPending}>
@@ -57,9 +57,11 @@ export function DestinationsPanel({ dialog, test }: { dialog: Dialog<OpenDestina
           columns={destinationColumns}
           rows={[toHostRow(query.data.archivesFolder), ...query.data.destinations]}
           rowKey={({ id }) => id}
-          below={(row) => (isHost(row) ? null : listProblems(row, ask(row)))}
+          below={(row) => (isHost(row) ? null : listProblems(row, createDialogOpener(row)))}
           actions={(row) =>
-            !isHost(row) && <Menu destination={row} onTest={() => test.mutate(row.id)} onAsk={ask(row)} />
+            !isHost(row) && (
+              <Menu destination={row} onTest={() => test.mutate(row.id)} onAsk={createDialogOpener(row)} />
+            )
           }
         />
       )}

@@ -35,7 +35,8 @@ export const rareFieldNames: readonly string[] = [
   "prefix",
   ...Object.values(fields)
     .flat()
-    .flatMap(({ name, rare }) => (rare ? [name] : [])),
+    .filter(({ rare }) => rare)
+    .map(({ name }) => name),
 ];
 
 type Props = {

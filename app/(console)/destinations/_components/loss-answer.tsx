@@ -42,5 +42,5 @@ function HelpButton({ help, dialog }: { help: Help; dialog: Dialog<OpenDestinati
   return <Button onClick={() => dialog.open({ act, destination })}>{label}</Button>;
 }
 
-/** Tries the copies of a destination that wait for their next time. */
+/** Retries a destination's waiting copies now, instead of at their next attempt. */
 export const useRetry = () => useAction((id: string) => retryCopies({ id }));

@@ -71,7 +71,7 @@ const buildColumns = (destinations: readonly Destination[]): Column<Datacenter>[
 const formatColumnHeading = ({ name, lostWith }: Pick<Destination, "lostWith" | "name">): string =>
   lostWith === null ? name : `${name} (not off-host)`;
 
-/** Green only where the latest copy outlives this host. */
+/** Green only if the latest copy is off-host. */
 function Copies({ datacenter, destination }: { datacenter: Datacenter; destination: Destination }) {
   const copies = datacenter.copies.find(({ destinationId }) => destinationId === destination.id);
   if (copies === undefined) return <span className="t3">{unknownText}</span>;

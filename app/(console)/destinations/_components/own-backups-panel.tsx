@@ -18,7 +18,7 @@ type Backup = NonNullable<Destination["backup"]>;
 type Needs = Backup["needs"];
 
 /** What a restore needs after this host is lost. Keep it equal to the table in docs/own-backups.md. */
-const needsWords: Readonly<Record<Needs, string>> = {
+const restoreNeedsTexts: Readonly<Record<Needs, string>> = {
   kit: "the recovery kit",
   "kit and secret": "the recovery kit and the value of SNAPKEEP_SECRET",
   secret: "the value of SNAPKEEP_SECRET",
@@ -122,7 +122,7 @@ const buildColumns = (dialog: Dialog<OpenDestinationDialog>): Column<Destination
     cell: (destination) =>
       destination.backup && (
         <span className="row" style={{ gap: "4px 12px", flexWrap: "wrap" }}>
-          {needsWords[destination.backup.needs]}
+          {restoreNeedsTexts[destination.backup.needs]}
           {destination.backup.needs === "key" && destination.fixed === null && (
             <Button size="xs" onClick={() => dialog.open({ act: "encrypt", destination })}>
               Encrypt…

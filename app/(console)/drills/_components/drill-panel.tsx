@@ -56,7 +56,7 @@ export function DrillPanel({ row, isAsked, onAnswered }: Props) {
     if (isAsked) answer();
   }, [isAsked]);
   const isTried = row.drill !== null || latest !== undefined;
-  useSnapshotAfter(running?.id);
+  useReloadSnapshotAfterDrill(running?.id);
   return (
     <Panel aria-label="Restore drill" aria-busy={query.isPending}>
       <PanelHeader
@@ -108,7 +108,7 @@ export function DrillPanel({ row, isAsked, onAnswered }: Props) {
 }
 
 /** The snapshot includes its proof, so its page is loaded again after a drill. */
-function useSnapshotAfter(runningId: string | undefined): void {
+function useReloadSnapshotAfterDrill(runningId: string | undefined): void {
   const client = useQueryClient();
   const before = useRef(runningId);
   useEffect(() => {

@@ -6,7 +6,7 @@ import type { DrillRow } from "#core/restore/drills/contract.ts";
 
 const DrillSteps = lazy(() => import("./drill-steps.tsx").then((module) => ({ default: module.DrillSteps })));
 
-/** Most pages that could show a running drill never do. */
+/** Loads the steps on demand, because a page rarely has a running drill to show. */
 export function DrillProgress({ row }: { row: DrillRow }) {
   return (
     <LazyContent>

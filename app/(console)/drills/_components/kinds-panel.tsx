@@ -51,7 +51,7 @@ const countExplainedDifferences = ({ moved, writtenSince, migrated, lost }: Coun
   moved + writtenSince + migrated + lost;
 
 function buildColumns(report: DrillReport): Column<DrillReport["kinds"][number]>[] {
-  const count = (head: string, cell: (counts: Counts) => ReactNode) => ({
+  const createCountColumn = (head: string, cell: (counts: Counts) => ReactNode) => ({
     head,
     numeric: true,
     cell,
@@ -64,13 +64,13 @@ function buildColumns(report: DrillReport): Column<DrillReport["kinds"][number]>
       className: classes.kind,
       foot: "Total",
     },
-    count("In archive", ({ wanted }) => formatNumber(wanted)),
-    { ...count("Restored", ({ found }) => formatNumber(found)), phone: "hidden" },
-    { ...count("Identical", ({ equal }) => formatNumber(equal)), phone: "hidden" },
-    count("Changed by Consul", (counts) => (
+    createCountColumn("In archive", ({ wanted }) => formatNumber(wanted)),
+    { ...createCountColumn("Restored", ({ found }) => formatNumber(found)), phone: "hidden" },
+    { ...createCountColumn("Identical", ({ equal }) => formatNumber(equal)), phone: "hidden" },
+    createCountColumn("Changed by Consul", (counts) => (
       <span className="t3">{formatNumber(countExplainedDifferences(counts))}</span>
     )),
-    count("Different", ({ unexplained }) => (
+    createCountColumn("Different", ({ unexplained }) => (
       <span className={unexplained > 0 ? "c-bad med" : undefined}>{formatNumber(unexplained)}</span>
     )),
   ];

@@ -27,7 +27,7 @@ const report: DrillReport = {
   compareMs: 1,
 };
 
-describe("a drill's verdict", () => {
+describe("a drill's result", () => {
   it('says "proven" only if the drill passed', () => {
     const proven = drillStates.filter((state) => /proven/i.test(formatDrillTitle(state)));
     expect(proven).toEqual(["passed"]);

@@ -10,7 +10,9 @@ import { canShowItemValues } from "#core/restore/partial/names.ts";
 import { actionWords, describeChangedParts, describeItemSize, resultStates } from "../_lib/item-words.ts";
 import classes from "./partial-restores.module.css";
 
-const ItemValues = lazy(() => import("./item-values.tsx").then((module) => ({ default: module.ItemValues })));
+const PlanItemValueView = lazy(() =>
+  import("./item-values.tsx").then((module) => ({ default: module.ItemValues })),
+);
 
 type Props = { plan: PartialRestoreDetail; item: PartialRestoreItem; startsOpen: boolean };
 
@@ -49,7 +51,7 @@ export function ItemRow({ plan, item, startsOpen }: Props) {
       }
       startsOpen={startsOpen}
     >
-      {opens ? <ItemValues plan={plan} item={item} /> : null}
+      {opens ? <PlanItemValueView plan={plan} item={item} /> : null}
     </ChangeRow>
   );
 }

@@ -48,7 +48,7 @@ import classes from "./partial-restores.module.css";
 const PlanApproval = lazy(() =>
   import("./plan-approval.tsx").then((module) => ({ default: module.PlanApproval })),
 );
-const PlanRequest = lazy(() =>
+const PlanRequestPanel = lazy(() =>
   import("./plan-request.tsx").then((module) => ({ default: module.PlanRequest })),
 );
 const ResultRail = lazy(() => import("./result-rail.tsx").then((module) => ({ default: module.ResultRail })));
@@ -90,7 +90,7 @@ function Detail({ row }: { row: Row }) {
   const badge = toPartialRestoreBadge(row.state, row.requestState);
   const viewerRole = useApprovalRole(row);
   const isApprover = viewerRole === "approver" && row.requestState === "waiting";
-  useItemsAfter(row.id, row.state);
+  useReloadItemsOnStateChange(row.id, row.state);
   return (
     <>
       <PageHead
@@ -110,7 +110,7 @@ function Detail({ row }: { row: Row }) {
         <div className={layout.column}>
           {(row.request !== null || row.appliedAt !== null) && (
             <LazyContent>
-              <PlanRequest row={row} />
+              <PlanRequestPanel row={row} />
             </LazyContent>
           )}
           <PartialRestoreVerdict
@@ -164,7 +164,7 @@ function PlanRail({ row, viewerRole }: { row: Row; viewerRole: ApprovalRole }) {
 }
 
 /** The results of the items are known when the state changes, so they are loaded again. */
-function useItemsAfter(id: string, state: PartialRestoreState): void {
+function useReloadItemsOnStateChange(id: string, state: PartialRestoreState): void {
   const client = useQueryClient();
   const before = useRef(state);
   useEffect(() => {

@@ -81,7 +81,7 @@ function BackToDatacenter({ row }: { row: PartialRestore }) {
   );
 }
 
-/** In these states, the verdict already contains the counts. */
+/** In these states, the title already contains the counts. */
 function hasCountsInTitle({ state }: PartialRestore): boolean {
   return state === "planned" || state === "applied" || state === "undone";
 }

@@ -8,7 +8,7 @@ import { approvePartialRestore, declinePartialRestore } from "../actions.ts";
 
 type Props = { row: PartialRestoreDetail; request: ApprovalRequest; id: string; viewerRole: ApprovalRole };
 
-/** The rail of a plan whose request nobody has decided. */
+/** The side panel of a plan whose request is still undecided. */
 export function PlanApproval({ row, request, id, viewerRole }: Props) {
   const name = formatDatacenterLabel(row);
   const isExpired = request.state === "expired";

@@ -108,7 +108,7 @@ export function describeApproval(row: Chosen): string {
   return `Approve: restore ${restored}, delete ${formatNumber(deleted)}`;
 }
 
-/** What the user did who applied a plan without an approval: `restored 2 keys`. */
+/** Describes a plan that a user applied without an approval: `restored 2 keys`. */
 export function describeApplying(row: Chosen & Pick<PartialRestore, "state">): string {
   const { applied, undone, undoConflict, delete: deleted } = row.counts;
   const restored = applied + undone + undoConflict;
@@ -130,7 +130,7 @@ export function undoSentence(row: Plan): string {
 
 type Row = Plan & Pick<PartialRestore, "state"> & Partial<Pick<PartialRestore, "missing" | "requestState">>;
 
-/** What the plan or its result lacks of the selection. null: nothing, or the state is about something else. */
+/** The part of the selection that the plan or its result lacks. null: none, or it is irrelevant in this state. */
 export function findMissingSelection({ state, missing }: Row): Missing | null {
   const isAboutIt = state === "planned" || state === "partial" || state === "failed";
   return isAboutIt && missing !== undefined && missing.count > 0 ? missing : null;
@@ -231,11 +231,11 @@ function explainState(row: Row): string {
 /** The label of a selected item. */
 export function formatSelectionLabel(
   selection: PlannedSelection,
-  keyText: (keyId: string) => string,
+  formatKeyId: (keyId: string) => string,
 ): string {
   if ("differences" in selection) return selection.differences;
   if ("prefix" in selection) return selection.prefix === "" ? "All keys" : `${selection.prefix}…`;
-  if ("keyId" in selection) return keyText(selection.keyId);
+  if ("keyId" in selection) return formatKeyId(selection.keyId);
   if ("identity" in selection) return `${kindWords[selection.kind]} ${selection.identity}`;
   const except = selection.except?.length ? `, except ${formatNumber(selection.except.length)}` : "";
   return `${kindWords[selection.kind]}: ${selection.lossId === undefined ? "all missing" : "all from this loss"}${except}`;

@@ -32,7 +32,7 @@ import { SaveToken } from "./save-token.tsx";
 import type { ReviewState } from "./use-review.ts";
 import { useTokenCluster } from "./use-token-cluster.ts";
 
-const SourceToken = lazy(() =>
+const SourceTokenField = lazy(() =>
   import("./source-token.tsx").then((module) => ({ default: module.SourceToken })),
 );
 
@@ -50,8 +50,8 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
   const { preflight } = review;
   const name = review.target === null ? "" : formatDatacenterLabel(review.target);
   const asks = preflight?.target.needsApproval ?? false;
-  const start = useStart(asks);
-  const missing = useMissing(review, draft, confirmedId, name);
+  const start = useStartRestore(asks);
+  const missing = useMissingInputText(review, draft, confirmedId, name);
   const isBlocked = hasBlocker(preflight);
   const { whyNot: whyNoToken } = useTokenCluster(review.target?.clusterId ?? null);
   const losesToken = preflight !== undefined && needsSourceToken(preflight, draft);
@@ -82,7 +82,7 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
         )}
         {losesToken && (
           <Suspense>
-            <SourceToken
+            <SourceTokenField
               preflight={preflight}
               whyNot={whyNoToken}
               isOn={draft.savesSourceToken}
@@ -154,7 +154,7 @@ function describeEstimatedTime(preflight: Preflight | undefined, withSafety: boo
   return `Estimated time: ${formatDuration(Math.max(1_000, ms))}. `;
 }
 
-function useMissing(
+function useMissingInputText(
   review: ReviewState,
   draft: ActDraft,
   confirmedId: string | null,
@@ -173,7 +173,7 @@ function useMissing(
 }
 
 /** Sends a request if the policy needs an approval. The restore starts when it is approved. */
-function useStart(asks: boolean) {
+function useStartRestore(asks: boolean) {
   const router = useRouter();
   // The address of the form now leads to the restore, so the back button would be stuck there.
   return useAction(asks ? requestRestore : startRestore, ({ id }) => router.replace(`/restores/${id}`));

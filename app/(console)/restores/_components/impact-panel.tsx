@@ -23,7 +23,7 @@ type Props = {
   name: string;
   /** The time of the snapshot. */
   takenAt: string | null;
-  /** Whether a missing preflight is on its way. */
+  /** Whether a preflight is being started. */
   isStarting: boolean;
 };
 

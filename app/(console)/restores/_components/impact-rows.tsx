@@ -28,7 +28,7 @@ const ImpactValues = lazy(() =>
   import("./impact-values.tsx").then((module) => ({ default: module.ImpactValues })),
 );
 
-/** So few that the warnings stay in view. */
+/** Few enough rows that the warnings stay in view. */
 const firstRowCount = 4;
 
 type Props = { preflight: Preflight; impact: Impact };

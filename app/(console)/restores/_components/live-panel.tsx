@@ -44,7 +44,7 @@ export function LivePanel({ row }: { row: RestoreDetail }) {
               health.state === "ok" ? (
                 <span className="mono">{describeLeader(health)}</span>
               ) : (
-                <LeaderText one={health} />
+                <LeaderText health={health} />
               ),
           },
           { label: "Servers", value: <span className="tn">{servers}</span> },

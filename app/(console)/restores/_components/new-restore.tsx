@@ -8,7 +8,7 @@ import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
 import type { Datacenter } from "#core/kernel/scope.ts";
 import { newRestoreParams } from "../_lib/url.ts";
 
-const Review = lazy(() => import("./review.tsx").then((module) => ({ default: module.Review })));
+const RestoreReview = lazy(() => import("./review.tsx").then((module) => ({ default: module.Review })));
 
 /** A restore before it starts. The URL contains snapshot and preflight, so the approver sees the same. */
 export function NewRestore() {
@@ -27,7 +27,7 @@ export function NewRestore() {
     <>
       <Crumbs items={[{ label: "Restores", href: "/restores" }, { label: "New restore" }]} />
       <LazyContent fallback={<RestoreWaiting />}>
-        <Review
+        <RestoreReview
           snapshotId={snapshot}
           preflightId={preflight}
           linkedTarget={datacenter === null ? undefined : { clusterId: cluster, datacenter }}

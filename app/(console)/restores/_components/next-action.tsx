@@ -18,7 +18,7 @@ export function NextAction({ row }: Props) {
   switch (row.state) {
     case "waiting":
     case "running":
-      return <Cancel row={row} />;
+      return <CancelRestoreButton row={row} />;
     case "interrupted":
       return null;
     case "succeeded":
@@ -55,7 +55,7 @@ function TryAgain({ row }: Props) {
 }
 
 /** Shown until the first byte is sent to Consul, because the restore can't be cancelled after that. */
-function Cancel({ row }: Props) {
+function CancelRestoreButton({ row }: Props) {
   const cancel = useAction(cancelRestore);
   return (
     <>

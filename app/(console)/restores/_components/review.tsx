@@ -30,14 +30,18 @@ import classes from "./restores.module.css";
 import { type ReviewParams, type ReviewState, useReview } from "./use-review.ts";
 import { WhichSnapshot } from "./which-snapshot.tsx";
 
-const NewServers = lazy(() => import("./new-servers.tsx").then((module) => ({ default: module.NewServers })));
-const TokenDialog = lazy(() =>
+const NewServersForm = lazy(() =>
+  import("./new-servers.tsx").then((module) => ({ default: module.NewServers })),
+);
+const TokenCheckDialog = lazy(() =>
   import("./token-dialog.tsx").then((module) => ({ default: module.TokenDialog })),
 );
 const RemoteArchiveNote = lazy(() =>
   import("#app/_ui/status/remote-archive-note.tsx").then((module) => ({ default: module.RemoteArchiveNote })),
 );
-const Unreadable = lazy(() => import("./unreadable.tsx").then((module) => ({ default: module.Unreadable })));
+const PreflightLoadError = lazy(() =>
+  import("./unreadable.tsx").then((module) => ({ default: module.Unreadable })),
+);
 
 const stageOfTarget = 0;
 const stageOfReview = 1;
@@ -45,12 +49,12 @@ const stageOfReview = 1;
 /** Shows the target and the blockers first, then the impact and the warnings, then the red button. */
 export function Review(params: ReviewParams) {
   const review = useReview(params);
-  useRestoreInstead(review.preflight?.restoreId ?? null);
+  useRedirectToRestore(review.preflight?.restoreId ?? null);
   const facts = review.preflight?.snapshot ?? review.snapshot;
   if (review.error !== null)
     return (
       <LazyContent>
-        <Unreadable error={review.error} params={params} />
+        <PreflightLoadError error={review.error} params={params} />
       </LazyContent>
     );
   if (facts === undefined || (review.target === null && review.isLoading)) return <RestoreWaiting />;
@@ -70,7 +74,7 @@ export function Review(params: ReviewParams) {
 }
 
 /** A colleague with the same link, or another tab, can use the preflight while this form is open. */
-function useRestoreInstead(restoreId: string | null): void {
+function useRedirectToRestore(restoreId: string | null): void {
   const router = useRouter();
   useEffect(() => {
     if (restoreId !== null) router.replace(`/restores/${restoreId}`);
@@ -128,7 +132,7 @@ function Body({ review, facts, name }: BodyProps) {
         )}
         {health !== undefined && review.can.allowed && (review.hasNewServers || isOutOfReach) && (
           <Suspense>
-            <NewServers
+            <NewServersForm
               key={health.clusterId}
               health={health}
               takesFocus={review.hasNewServers}
@@ -168,7 +172,7 @@ function Body({ review, facts, name }: BodyProps) {
         )}
         <DialogSlot dialog={tokenDialog}>
           {(common, preflightId) => (
-            <TokenDialog
+            <TokenCheckDialog
               preflightId={preflightId}
               onFound={(tokenAfter) => setDraft((current) => ({ ...current, tokenAfter }))}
               {...common}
@@ -181,7 +185,7 @@ function Body({ review, facts, name }: BodyProps) {
   );
 }
 
-/** The end of a preflight whose snapshot was never restored or drilled. */
+/** Offers a drill below the preflight if the snapshot was never restored or drilled. */
 function DrillOffer({ proof }: { proof: Proof }) {
   if (proof.running === null && !proof.isOffered) return null;
   return (

@@ -12,7 +12,7 @@ import { Note } from "#app/_ui/status/note.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { restoreDetailQuery } from "../queries.ts";
 
-const ReturnDialog = lazy(() =>
+const RollbackDialog = lazy(() =>
   import("./return-dialog.tsx").then((module) => ({ default: module.ReturnDialog })),
 );
 
@@ -42,7 +42,7 @@ export function Rollback({ row }: { row: RestoreDetail }) {
         </Link>
       )}
       <DialogSlot dialog={dialog}>
-        {(common) => <ReturnDialog row={row} snapshotId={safety.id} takenAt={safety.takenAt} {...common} />}
+        {(common) => <RollbackDialog row={row} snapshotId={safety.id} takenAt={safety.takenAt} {...common} />}
       </DialogSlot>
     </>
   );
@@ -69,7 +69,7 @@ export function RollbackAgain({ restoreId, reason, children }: AgainProps) {
       </GuardedButton>
       <DialogSlot dialog={dialog}>
         {(common) => (
-          <ReturnDialog
+          <RollbackDialog
             row={restore}
             snapshotId={safety.id}
             takenAt={safety.takenAt}

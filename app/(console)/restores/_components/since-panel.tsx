@@ -25,7 +25,7 @@ export function SincePanel({ row }: { row: RestoreDetail }) {
     <Panel>
       <PanelHeader
         title={`${formatDatacenterLabel(row)} ${when} the ${row.returnOf === null ? "restore" : "rollback"}`}
-        actions={row.watch !== null && <WatchBadge watch={row.watch} isLive={isWatched(row)} />}
+        actions={row.watch !== null && <MonitoringBadge watch={row.watch} isLive={isWatched(row)} />}
       />
       <Facts className={layout.facts} facts={toMonitoringFacts(row, first, last)} />
       {chart !== null && <Chart chart={chart} isLive={isWatched(row)} lastAt={last.at} />}
@@ -34,7 +34,7 @@ export function SincePanel({ row }: { row: RestoreDetail }) {
 }
 
 /** After the monitoring, this page knows nothing about the current state. */
-function WatchBadge({ watch, isLive }: { watch: "steady" | "unsettled"; isLive: boolean }) {
+function MonitoringBadge({ watch, isLive }: { watch: "steady" | "unsettled"; isLive: boolean }) {
   return watch === "steady" ? (
     <StateBadge state="ok" word={isLive ? "Stable" : "Was stable"} />
   ) : (

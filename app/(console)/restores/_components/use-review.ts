@@ -37,9 +37,9 @@ export type ReviewState = {
   /** The state of the target as Snapkeep sees it with the saved token. */
   health: DatacenterHealth | undefined;
   hasNewServers: boolean;
-  /** What the user has chosen, until the preflight knows. */
+  /** The user's choice, until the preflight has determined it. */
   isCopy: boolean;
-  /** A missing target may still be on its way. */
+  /** While this is true, a missing target may still be loading. */
   isLoading: boolean;
   /** Whether the viewer may restore this snapshot into this target. */
   can: AccessDecision;

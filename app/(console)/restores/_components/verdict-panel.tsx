@@ -19,7 +19,7 @@ import { checkAgain } from "../actions.ts";
 import { NextAction } from "./next-action.tsx";
 import { Rollback } from "./rollback.tsx";
 
-/** Says how the restore stands, what that means for the data, and what the user can do next. */
+/** Shows the state of the restore, what that means for the data, and what the user can do next. */
 export function VerdictPanel({ row }: { row: RestoreDetail }) {
   const { title, meaning, ...state } = describeRestoreResult(row, useTimes(), useOutageAlert(row));
   return (

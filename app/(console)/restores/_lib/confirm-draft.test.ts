@@ -114,7 +114,7 @@ describe("confirming a restore", () => {
   });
 });
 
-describe("the preflight in words", () => {
+describe("the text of a preflight", () => {
   it("counts passed checks, warnings and blockers", () => {
     expect(formatPreflightCounts(preflight.lines)).toBe("2 warnings, no blockers");
     expect(countChecks(preflight.lines, "pass")).toBe(1);

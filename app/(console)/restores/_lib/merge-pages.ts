@@ -6,9 +6,9 @@ type Page<Row> = { rows: readonly Row[]; nextCursor: string | null };
  */
 export function mergePages<Row extends { id: string }>(
   pages: readonly Page<Row>[],
-  timeOf: (row: Row) => string,
+  getTime: (row: Row) => string,
 ): Page<Row> {
-  const toSortKey = (row: Row) => `${timeOf(row)} ${row.id}`;
+  const toSortKey = (row: Row) => `${getTime(row)} ${row.id}`;
   const merged = pages.flatMap(({ rows }) => rows).sort((a, b) => (toSortKey(a) < toSortKey(b) ? 1 : -1));
   for (const [at, row] of merged.entries()) {
     const nextCursor = pages.find(({ rows }) => rows.at(-1) === row)?.nextCursor ?? null;

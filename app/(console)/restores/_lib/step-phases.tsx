@@ -47,15 +47,15 @@ const expected: readonly [RestoreStep, string][] = [
 
 /** The steps of a restore with their progress. */
 export function listRestorePhases(row: RestoreDetail, times: Times): Phase[] {
-  const steps = withWatch(row);
+  const steps = addMonitoringStep(row);
   const startedPhases = steps.map((step, index) => toPhase(row, step, index, times));
   return [...startedPhases, ...listUpcomingPhases(row)];
 }
 
 /** Shows monitoring as a step even if the server couldn't record it. It replaces an earlier monitoring step. */
-function withWatch(row: RestoreDetail): RestoreStepView[] {
-  const isTold = row.steps.some(({ step, state }) => step === "watch" && state === "running");
-  if (!isWatched(row) || isTold) return row.steps;
+function addMonitoringStep(row: RestoreDetail): RestoreStepView[] {
+  const isRecorded = row.steps.some(({ step, state }) => step === "watch" && state === "running");
+  if (!isWatched(row) || isRecorded) return row.steps;
   const at = row.finishedAt ?? row.startedAt;
   const title = "Monitoring leader, servers and service checks";
   return [...row.steps, { step: "watch", state: "running", title, text: "", at, tookMs: null }];
@@ -111,14 +111,14 @@ function describeRunningStep(row: RestoreDetail, step: RestoreStepView, times: T
     return `${formatBytes(row.bytesSent)} of ${formatBytes(row.bytesTotal)}`;
   }
   if (step.step === "watch" && row.watchUntil !== null) {
-    const { wholeMs, goneMs } = watchTimes(row, row.watchUntil, step, times.now);
+    const { wholeMs, goneMs } = computeMonitoringTimes(row, row.watchUntil, step, times.now);
     return `${formatDuration(goneMs)} of ${formatDuration(wholeMs)}`;
   }
   return times.exact(step.at);
 }
 
 /** Monitoring starts at the end of the restore. Elapsed time is in whole seconds, so that the text doesn't flicker. */
-function watchTimes(row: RestoreDetail, until: string, step: RestoreStepView, now: number) {
+function computeMonitoringTimes(row: RestoreDetail, until: string, step: RestoreStepView, now: number) {
   const fromMs = Date.parse(row.finishedAt ?? step.at);
   const wholeMs = Date.parse(until) - fromMs;
   const seconds = Math.floor((now - fromMs) / 1_000);
@@ -143,7 +143,7 @@ function computeStepPercent(
 ): number | null | undefined {
   if (step.step === "sent") return row.bytesTotal > 0 ? (row.bytesSent / row.bytesTotal) * 100 : null;
   if (step.step === "watch" && row.watchUntil !== null) {
-    const { wholeMs, goneMs } = watchTimes(row, row.watchUntil, step, now);
+    const { wholeMs, goneMs } = computeMonitoringTimes(row, row.watchUntil, step, now);
     return wholeMs > 0 ? (goneMs / wholeMs) * 100 : null;
   }
   return step.step === "applied" || step.step === "compared" || step.step === "safety" ? null : undefined;

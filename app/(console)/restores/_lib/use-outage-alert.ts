@@ -9,10 +9,10 @@ export function useOutageAlert(row: RestoreDetail): AlertView | null {
   const isOn = isWatched(row);
   const { data } = useQuery({ ...alertsQuery, enabled: isOn });
   if (!isOn || data === undefined) return null;
-  const isIts = ({ endedAt, clusterId, datacenter, condition }: AlertView): boolean =>
+  const isAboutTarget = ({ endedAt, clusterId, datacenter, condition }: AlertView): boolean =>
     endedAt === null &&
     clusterId === row.clusterId &&
     datacenter === row.datacenter &&
     (condition === "no-leader" || condition === "unreachable");
-  return data.alarms.find(isIts) ?? null;
+  return data.alarms.find(isAboutTarget) ?? null;
 }

@@ -201,7 +201,7 @@ const table: [Partial<VerdictFacts>, string][] = [
   ],
 ];
 
-describe("the verdict of a restore", () => {
+describe("the result text of a restore", () => {
   it.each(table)("has the expected text for %o", (change, words) => {
     expect(say(change)).toBe(words);
   });

@@ -37,7 +37,7 @@ export type VerdictFacts = Pick<
   | "canCheckAgain"
   | "mayServersDiffer"
 > & { isCopy?: boolean };
-type VerdictWords = { name: StateName; tone: Tone; title: string; meaning: string };
+type ResultText = { name: StateName; tone: Tone; title: string; meaning: string };
 
 /**
  * The first sentence on the page of a restore, and what it means for the data.
@@ -47,7 +47,7 @@ export function describeRestoreResult(
   row: VerdictFacts,
   times: Times,
   alert: AlertView | null = null,
-): VerdictWords {
+): ResultText {
   if (row.isRolledBack) return describeRolledBack(row, times);
   const { name, tone } = toRestoreBadge(row.state);
   const { title, meaning } = describeState(row, times);
@@ -56,7 +56,7 @@ export function describeRestoreResult(
   const trouble = alert !== null && (isDown || alert.since > (row.finishedAt ?? "")) ? alert : null;
   // Monitoring stopped before the datacenter was available again.
   const isLeftDown = trouble === null && row.state === "succeeded" && isDown;
-  const open = trouble === null ? openText(row) : null;
+  const open = trouble === null ? describeRemainingProblems(row) : null;
   if (open !== null) return { name: "warning", tone: "warn", title: `${title}, but ${open}`, meaning };
   if (isLeftDown) return { name: "warning", tone: "warn", title, meaning };
   if (trouble === null) return { name, tone, title, meaning };
@@ -69,7 +69,7 @@ export function describeRestoreResult(
   };
 }
 
-function describeRolledBack(row: VerdictFacts, times: Times): VerdictWords {
+function describeRolledBack(row: VerdictFacts, times: Times): ResultText {
   const { noun } = chooseTerms(row);
   return {
     name: rolledBack.name,
@@ -86,14 +86,14 @@ const describeCopySource = (row: VerdictFacts, times: Times): string =>
   `${describeForeignSource(row.origin)} as of ${formatRestorePoint(row.snapshotTakenAt, times)}`;
 
 /** What is still wrong although the data is right, or null. */
-function openText({ openRepairs: open }: VerdictFacts): string | null {
+function describeRemainingProblems({ openRepairs: open }: VerdictFacts): string | null {
   if (open?.hasOtherServers) return "other servers answer now";
   return open && (findLeadingNodeProblem(open)?.title ?? "snapshots fail");
 }
 
-const restoreWords = { noun: "restore", doing: "Restoring", done: "restored" };
-const rollbackWords = { noun: "rollback", doing: "Rolling back", done: "rolled back" };
-const chooseTerms = ({ returnOf }: VerdictFacts) => (returnOf === null ? restoreWords : rollbackWords);
+const restoreTerms = { noun: "restore", doing: "Restoring", done: "restored" };
+const rollbackTerms = { noun: "rollback", doing: "Rolling back", done: "rolled back" };
+const chooseTerms = ({ returnOf }: VerdictFacts) => (returnOf === null ? restoreTerms : rollbackTerms);
 
 type Sentences = { title: string; meaning: string };
 

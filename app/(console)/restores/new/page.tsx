@@ -15,7 +15,8 @@ export const metadata: Metadata = { title: "New restore" };
 
 export default async function NewRestorePage(props: Search) {
   const { snapshot, preflight, cluster, datacenter, servers } = await readUrl(newRestoreParams, props);
-  if (snapshot === null && preflight === null) return chooseFirst(cluster, datacenter, servers === "new");
+  if (snapshot === null && preflight === null)
+    return renderSnapshotChoice(cluster, datacenter, servers === "new");
   const restoreId = preflight && (await prefetchResult(preflightQuery(preflight)))?.restoreId;
   if (restoreId) redirect(`/restores/${restoreId}`);
   const queries = [
@@ -36,7 +37,7 @@ export default async function NewRestorePage(props: Search) {
   );
 }
 
-function chooseFirst(clusterId: string | null, datacenter: string | null, hasNewServers: boolean) {
+function renderSnapshotChoice(clusterId: string | null, datacenter: string | null, hasNewServers: boolean) {
   // A restore starts on the page of its datacenter, where the snapshot is picked.
   if (clusterId === null || datacenter === null) redirect("/");
   const dc = { clusterId, datacenter };

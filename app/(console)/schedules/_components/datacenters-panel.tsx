@@ -34,7 +34,7 @@ type RowProps = {
   dc: ScheduledDatacenter;
   schedule: Schedule | null;
   recent: RecentRuns["places"][number] | undefined;
-  /** Of all datacenters, once it is loaded. */
+  /** The stored snapshots of all datacenters. Undefined while loading. */
   stored: Outlook["places"] | undefined;
   retentions: readonly Retention[] | undefined;
 };
@@ -103,17 +103,17 @@ export function DatacentersPanel({ list: { schedules, places: datacenters } }: {
   const rows: Row[] = [
     ...datacenters.map((dc) => ({
       dc,
-      recent: recentRuns?.find((runs) => isAt(runs, dc)),
+      recent: recentRuns?.find((runs) => isSameDatacenter(runs, dc)),
       stored,
       retentions,
-      drill: drills.find((drill) => isAt(drill, dc)) ?? null,
+      drill: drills.find((drill) => isSameDatacenter(drill, dc)) ?? null,
       schedule: schedules.find(({ id }) => id === dc.scheduleId) ?? null,
     })),
     ...schedules
       .filter(({ id }) => !datacenters.some(({ scheduleId }) => scheduleId === id))
       .map((schedule) => ({ dc: null, schedule, drill: null })),
     ...drills
-      .filter((drill) => !datacenters.some((dc) => isAt(drill, dc)))
+      .filter((drill) => !datacenters.some((dc) => isSameDatacenter(drill, dc)))
       .map((drill) => ({ dc: null, schedule: null, drill })),
   ];
   return (
@@ -131,8 +131,8 @@ export function DatacentersPanel({ list: { schedules, places: datacenters } }: {
   );
 }
 
-type Somewhere = { clusterId: string; datacenter: string };
-const isAt = (scope: Somewhere, { clusterId, datacenter }: Somewhere): boolean =>
+type DatacenterRef = { clusterId: string; datacenter: string };
+const isSameDatacenter = (scope: DatacenterRef, { clusterId, datacenter }: DatacenterRef): boolean =>
   scope.clusterId === clusterId && scope.datacenter === datacenter;
 
 /** With a longer text, the time zone moves to the second line, and a custom schedule shows its cron expression. */
@@ -238,7 +238,7 @@ function Kept({ dc, stored, retentions }: RowProps) {
   if (retentions === undefined) return null;
   const rules = holdsFor(retentions, dc);
   const summary = rules?.enabled ? summarizeRetention(rules) : null;
-  const storedSummary = stored?.find((entry) => isAt(entry, dc));
+  const storedSummary = stored?.find((entry) => isSameDatacenter(entry, dc));
   return (
     <>
       <Link

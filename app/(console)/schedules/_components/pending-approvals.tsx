@@ -18,7 +18,7 @@ type Waiting = ApprovalList["waiting"][number];
 /** Changes that wait for an approval. */
 export function PendingApprovals() {
   const { data } = useQuery(approvalsQuery);
-  return data?.waiting.map((request) => <PendingApproval key={request.id} one={request} />);
+  return data?.waiting.map((request) => <PendingApproval key={request.id} waitingRequest={request} />);
 }
 
 /** The changes that this user can approve. */
@@ -33,8 +33,12 @@ export function useChangesToApprove(): Waiting[] {
 }
 
 /** A partial restore is only approved on its own page, so that users approve what they see. */
-export function PendingApproval({ one }: { one: Waiting }) {
-  return one.reason === undefined ? <PendingChange change={one} /> : <PendingPlan request={one} />;
+export function PendingApproval({ waitingRequest }: { waitingRequest: Waiting }) {
+  return waitingRequest.reason === undefined ? (
+    <PendingChange change={waitingRequest} />
+  ) : (
+    <PendingPlan request={waitingRequest} />
+  );
 }
 
 function PendingPlan({ request }: { request: Waiting }) {

@@ -6,7 +6,7 @@ import { releaseSnapshots } from "../actions.ts";
 
 type Props = { count: number; opened: boolean; onClose: () => void };
 
-/** Asks whether the rules may delete the snapshots that are kept beyond them. */
+/** Asks whether retention may delete the snapshots that are kept although no rule keeps them. */
 export function ReleaseDialog({ count, ...common }: Props) {
   const releasing = useAction(() => releaseSnapshots({}), common.onClose);
   return (

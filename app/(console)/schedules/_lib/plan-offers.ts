@@ -14,12 +14,12 @@ export type PlanFacts = {
   effect: Effect;
   /** Why drills can't be scheduled, or an empty text. */
   drillProblem: string;
-  /** null: the objective follows the schedule. */
+  /** null: the RPO follows the schedule. */
   objectiveMinutes: number | null;
 };
 export type PlanOffer = { state: "preselected" | "optional" | "unavailable"; text: string };
 
-/** The number that a user or the settings file has chosen. null: the plan lets the objective follow the schedule. */
+/** The number that a user or the settings file has chosen. null: the plan lets the RPO follow the schedule. */
 export function findChosenRpoMinutes(
   cluster: Pick<ClusterView, "objectiveMinutes" | "objectiveFollows" | "fixed">,
 ): number | null {

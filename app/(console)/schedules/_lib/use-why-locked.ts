@@ -1,4 +1,5 @@
-import { type Permission, useCan } from "#app/_client/use-viewer.ts";
+import { useCan } from "#app/_client/use-viewer.ts";
+import type { Permission } from "#core/kernel/permission.ts";
 import { findEffectiveEntry, type Target } from "./settings-draft.ts";
 
 /** Why the user can't change a part of the settings: a missing role, or the settings file. null: they can. */

@@ -42,18 +42,18 @@ export function DeleteDialog({ rows, onClose, onDeleted }: Props) {
   const unpinned = rows.filter((row) => !row.pinned);
   const staying = rows.length - unpinned.length;
   const needs = useNeeds(unpinned.map(({ id }) => id));
-  const going = unpinned.filter(
+  const rowsToDelete = unpinned.filter(
     ({ id }) => !needs.rows.some((need) => need.snapshotId === id && need.blocksDeletion),
   );
   const names = new Map(rows.map((row) => [row.id, formatExactSnapshotName(row, times)]));
-  const copies = useCopies(going.map(({ id }) => id));
+  const copies = useCopies(rowsToDelete.map(({ id }) => id));
   const isFinal = copies.isComplete && copies.rows.length === 0;
   const remove = useAction(async () => {
     // One after another, so that the first error stops the rest.
-    for (const { id } of going) await unwrapAsync(deleteSnapshot({ id }));
+    for (const { id } of rowsToDelete) await unwrapAsync(deleteSnapshot({ id }));
     return { ok: true, data: null };
   }, onDeleted);
-  const sentence = `Delete ${describeSnapshots(going, times)}`;
+  const sentence = `Delete ${describeSnapshots(rowsToDelete, times)}`;
   return (
     <ActionDialog
       opened
@@ -65,7 +65,7 @@ export function DeleteDialog({ rows, onClose, onDeleted }: Props) {
       failed="Could not delete all snapshots."
       onAct={remove.mutate}
       blocked={
-        going.length === 0
+        rowsToDelete.length === 0
           ? `${unpinned.length === 0 ? "Pinned snapshots" : "Snapshots of a critical loss"} can't be deleted`
           : copies.isLoading || needs.isLoading
             ? "Checking for copies and losses…"
@@ -73,9 +73,9 @@ export function DeleteDialog({ rows, onClose, onDeleted }: Props) {
       }
     >
       <NeededNotes needs={needs} formatSnapshotName={(id) => names.get(id) ?? id} />
-      {going.length > 0 && (
+      {rowsToDelete.length > 0 && (
         <p>
-          {describeDeletedArchives(going, isFinal)} Audit log entries are kept.
+          {describeDeletedArchives(rowsToDelete, isFinal)} Audit log entries are kept.
           {isFinal && " This can't be undone."}
         </p>
       )}
@@ -85,7 +85,7 @@ export function DeleteDialog({ rows, onClose, onDeleted }: Props) {
           <Item
             key={row.id}
             row={row}
-            stays={!going.includes(row)}
+            stays={!rowsToDelete.includes(row)}
             copyCount={copies.rows.filter(({ snapshotId }) => snapshotId === row.id).length}
           />
         ))}
@@ -145,15 +145,15 @@ function Item({ row, stays, copyCount }: { row: Row; stays: boolean; copyCount: 
 }
 
 /** `dc1 00:02:11`, or the count unless it is exactly one. */
-function describeSnapshots(going: readonly Row[], times: Times): string {
-  const [only] = going;
-  return only && going.length === 1
+function describeSnapshots(rowsToDelete: readonly Row[], times: Times): string {
+  const [only] = rowsToDelete;
+  return only && rowsToDelete.length === 1
     ? formatExactSnapshotName(only, times)
-    : pluralize(going.length, "snapshot");
+    : pluralize(rowsToDelete.length, "snapshot");
 }
 
-function describeDeletedArchives(going: readonly Row[], isFinal: boolean): string {
-  const rowsWithArchive = going.filter(isKept);
+function describeDeletedArchives(rowsToDelete: readonly Row[], isFinal: boolean): string {
+  const rowsWithArchive = rowsToDelete.filter(isKept);
   if (rowsWithArchive.length === 0) return "There is no archive. Only the record of the attempt is deleted.";
   return `${pluralize(rowsWithArchive.length, "archive")} (${formatBytes(sumSelectionBytes(rowsWithArchive))}) will be ${isFinal ? "permanently deleted" : "deleted from Snapkeep"}.`;
 }

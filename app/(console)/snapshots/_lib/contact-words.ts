@@ -8,7 +8,7 @@ export function formatStalenessBadge(
   if (row.behindIndex != null) return "Index behind";
   if (row.lastContactMs === null || row.lastContactMs === 0)
     return row.knownLeader === false ? "no known leader" : "—";
-  // From a minute on the seconds would only make the badge wide.
+  // Leaves out the seconds from one minute on, to keep the badge narrow.
   const words = row.lastContactMs < 60_000 ? formatDuration(row.lastContactMs) : formatAge(row.lastContactMs);
   return `${words} stale`;
 }

@@ -8,7 +8,7 @@ export type DayGroup = {
   taken: number;
   stale: number;
   failed: number;
-  /** Those whose archive is damaged or missing now. */
+  /** The number of snapshots whose archive is damaged or missing now. */
   lost: number;
   running: number;
   /** Another page has rows of the same day, so the counts are for this page only. */

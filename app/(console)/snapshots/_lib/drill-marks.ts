@@ -10,7 +10,7 @@ export const drillMarks = {
   failed: { state: "failed", word: "Drill failed" },
 } as const satisfies Record<SnapshotDrill["state"], { state: StateName; word: string }>;
 
-/** For the tooltip and screen readers: `Proven restore, drilled on Consul 1.21.3`. */
+/** For the tooltip and screen readers: the drill's result and its Consul version. */
 export function describeDrillMark({ state, consulVersion }: SnapshotDrill): string {
   const words = state === "passed" ? "Restore proven by a drill" : drillMarks[state].word;
   return consulVersion === null ? words : `${words} on Consul ${consulVersion}`;

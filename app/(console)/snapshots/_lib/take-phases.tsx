@@ -23,7 +23,7 @@ export function takePhases(row: SnapshotDetail): Phase[] {
   const steps = [
     buildRequestPhase(row, toPhaseState(0)),
     buildStreamPhase(row, toPhaseState(1)),
-    verifyPhase(row, toPhaseState(2)),
+    buildVerifyPhase(row, toPhaseState(2)),
     buildStorePhase(toPhaseState(3)),
   ];
   return row.mode === "file" ? steps.slice(1) : steps;
@@ -127,7 +127,7 @@ function explainSizeEstimate(bytesExpected: number | null): string {
   return "Size estimated from the previous snapshot, because Consul doesn't send it.";
 }
 
-function verifyPhase(row: SnapshotDetail, state: PhaseState): Phase {
+function buildVerifyPhase(row: SnapshotDetail, state: PhaseState): Phase {
   return {
     key: "verify",
     what: state === "done" ? "Checksums verified" : "Verify checksums",

@@ -1,8 +1,7 @@
 import { createStore } from "#app/_client/store.ts";
-
-/** Initial values of the dialog for a new snapshot. */
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 
+/** Initial values of the dialog for a new snapshot. */
 export type TakeSeed = { clusterId?: string; datacenter?: string; mode?: "consistent" | "stale" };
 
 export type TakeDialogState =

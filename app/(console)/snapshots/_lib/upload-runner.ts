@@ -20,7 +20,7 @@ export type UploadFacts = { clusterId: string | null; datacenter: string | null;
 let running = false;
 const aborts = new Map<string, AbortController>();
 
-// The sign-in page would end an upload without a word, or hide the result of one that the session didn't outlast.
+// Redirecting to the sign-in page would silently cancel an upload, or hide the result of one that outlasted the session.
 keepPageOpenWhile(() => running || (sessionEnded.get() && getCurrentUploads().length > 0));
 
 /** Removes a file from the list, or cancels its upload. Nothing of it is stored then. */
@@ -41,18 +41,18 @@ export function startUploads(facts: UploadFacts, onSettled: () => void): void {
 
 async function sendQueuedUploads(facts: UploadFacts, onSettled: () => void): Promise<void> {
   running = true;
-  window.addEventListener("beforeunload", askFirst);
+  window.addEventListener("beforeunload", confirmLeavingPage);
   for (;;) {
     const item = getCurrentUploads().find((candidate) => candidate.phase === "queued");
     if (!item) break;
-    await sendOne(item, facts);
+    await sendUpload(item, facts);
     onSettled();
   }
-  window.removeEventListener("beforeunload", askFirst);
+  window.removeEventListener("beforeunload", confirmLeavingPage);
   running = false;
 }
 
-async function sendOne(item: UploadItem, facts: UploadFacts): Promise<void> {
+async function sendUpload(item: UploadItem, facts: UploadFacts): Promise<void> {
   const { key, file } = item;
   const abort = new AbortController();
   aborts.set(key, abort);
@@ -66,13 +66,13 @@ async function sendOne(item: UploadItem, facts: UploadFacts): Promise<void> {
     case "cancelled":
       return patchUpload(key, { phase: "cancelled" });
     case "refused":
-      return sayRefused(item, result);
+      return reportRefusedUpload(item, result);
     default:
       return result satisfies never;
   }
 }
 
-async function sayRefused(
+async function reportRefusedUpload(
   { key, file }: UploadItem,
   refused: Extract<TransferResult, { kind: "refused" }>,
 ): Promise<void> {
@@ -107,6 +107,6 @@ function toRejectedResult(error: unknown): TransferResult {
   };
 }
 
-function askFirst(event: BeforeUnloadEvent): void {
+function confirmLeavingPage(event: BeforeUnloadEvent): void {
   event.preventDefault();
 }

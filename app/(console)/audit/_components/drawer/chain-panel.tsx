@@ -22,7 +22,7 @@ export function ChainPanel({ detail, onOpen }: Props) {
       <PanelHeader
         title="Hash chain"
         as="h3"
-        actions={<Verdict report={chain.data?.report ?? undefined} entry={detail.entry} />}
+        actions={<ChainCheckResult report={chain.data?.report ?? undefined} entry={detail.entry} />}
       />
       <Facts className={css.facts ?? ""} facts={toChainFacts(detail, onOpen)} />
     </Panel>
@@ -30,7 +30,7 @@ export function ChainPanel({ detail, onOpen }: Props) {
 }
 
 /** Only entries that a check has covered are called intact. */
-function Verdict({ report, entry }: { report: ChainReport | undefined; entry: number }) {
+function ChainCheckResult({ report, entry }: { report: ChainReport | undefined; entry: number }) {
   const broken = report?.broken ?? null;
   if (broken !== null && entry >= broken.entry) {
     const word = entry === broken.entry ? "broken here" : `broken at ${formatNumber(broken.entry)}`;

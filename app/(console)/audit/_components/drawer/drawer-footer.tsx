@@ -15,7 +15,11 @@ export function DrawerFooter({ detail, onFilter }: Props) {
   return (
     <footer className={css.footer}>
       <CopyAction label="Copy link" icon={IconLink} text={() => buildEntryUrl(detail.entry)} />
-      <CopyAction label="Copy JSON" icon={IconCopy} text={() => JSON.stringify(asWritten(detail), null, 2)} />
+      <CopyAction
+        label="Copy JSON"
+        icon={IconCopy}
+        text={() => JSON.stringify(omitNeighbors(detail), null, 2)}
+      />
       <span className="grow" />
       <Button
         variant="ghost"
@@ -30,7 +34,12 @@ export function DrawerFooter({ detail, onFilter }: Props) {
 const buildEntryUrl = (entry: number): string => `${window.location.origin}/audit?entry=${entry}`;
 
 /** The entry itself with its hash, without neighboring entries. */
-function asWritten({ correlated: _rows, neighbours: _beside, nextHash: _next, ...row }: AuditEntryDetail) {
+function omitNeighbors({
+  correlated: _rows,
+  neighbours: _beside,
+  nextHash: _next,
+  ...row
+}: AuditEntryDetail) {
   return row;
 }
 

@@ -20,7 +20,7 @@ import { ChainPanel } from "./chain-panel.tsx";
 import css from "./entry-drawer.module.css";
 import { RelatedPanel } from "./related-panel.tsx";
 
-const ChangesPanel = lazy(() =>
+const AuditChangesPanel = lazy(() =>
   import("./changes-panel.tsx").then((module) => ({ default: module.ChangesPanel })),
 );
 
@@ -41,7 +41,7 @@ export function EntryBody({ detail, onOpen }: Props) {
             </Panel>
           }
         >
-          <ChangesPanel changes={detail.changes} />
+          <AuditChangesPanel changes={detail.changes} />
         </Suspense>
       )}
       <RelatedPanel detail={detail} onOpen={onOpen} />

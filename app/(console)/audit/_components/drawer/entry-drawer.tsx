@@ -31,9 +31,9 @@ export function EntryDrawer({ entry, page, url, wide }: Props) {
   const query = useQuery(auditEntryQuery(entry));
   // While the next entry loads, the previous one is still shown and must not be used.
   const detail = query.isPlaceholderData ? undefined : query.data;
-  const { goNewer, goOlder } = useSteps({ page, entry, neighbours: detail?.neighbours, url });
+  const { goNewer, goOlder } = useAdjacentEntries({ page, entry, neighbours: detail?.neighbours, url });
   useStepKeys(goNewer, goOlder);
-  useEffect(() => () => giveFocusBack(entry), [entry]);
+  useEffect(() => () => returnFocusToRow(entry), [entry]);
   return (
     <Drawer.Root
       opened
@@ -100,16 +100,16 @@ function describeEntryPosition(page: AuditPage | undefined, entry: number): stri
   return `${formatNumber(page.offset + index + 1)} of ${formatNumber(page.total)}`;
 }
 
-/** `[` and `]`, wherever the focus is but in a field. */
+/** `[` and `]` open the adjacent entries, unless the focus is in a field. */
 function useStepKeys(goNewer: (() => void) | null, goOlder: (() => void) | null): void {
   useEffect(() => {
     function onKey(event: KeyboardEvent) {
       if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
       if (event.target instanceof Element && event.target.closest("input, textarea, select") !== null) return;
-      const go = event.key === "[" ? goNewer : event.key === "]" ? goOlder : null;
-      if (go === null) return;
+      const openAdjacentEntry = event.key === "[" ? goNewer : event.key === "]" ? goOlder : null;
+      if (openAdjacentEntry === null) return;
       event.preventDefault();
-      go();
+      openAdjacentEntry();
     }
     window.addEventListener("keydown", onKey);
     return () => window.removeEventListener("keydown", onKey);
@@ -117,7 +117,7 @@ function useStepKeys(goNewer: (() => void) | null, goOlder: (() => void) | null)
 }
 
 /** Returns the focus to the row of the last open entry, unless another one was opened. */
-function giveFocusBack(entry: number): void {
+function returnFocusToRow(entry: number): void {
   requestAnimationFrame(() => {
     if (document.querySelector("[role='dialog'][aria-modal='true']") !== null) return;
     const row = document.querySelector<HTMLElement>(`[data-row-id="${entry}"]`);
@@ -135,7 +135,7 @@ type Input = {
 type Go = (() => void) | null;
 
 /** The functions to open the neighboring entries, also across pages. null at the end. */
-function useSteps({ page, entry, neighbours, url }: Input): { goNewer: Go; goOlder: Go } {
+function useAdjacentEntries({ page, entry, neighbours, url }: Input): { goNewer: Go; goOlder: Go } {
   const client = useQueryClient();
 
   async function openEntryOnAdjacentPage({
@@ -148,7 +148,7 @@ function useSteps({ page, entry, neighbours, url }: Input): { goNewer: Go; goOld
     if (row !== undefined) url.open(row.entry, cursor);
   }
 
-  function go(step: EntryStep): Go {
+  function openAdjacentEntry(step: EntryStep): Go {
     if (step === null) return null;
     return () => {
       if ("entry" in step) url.open(step.entry);
@@ -158,7 +158,7 @@ function useSteps({ page, entry, neighbours, url }: Input): { goNewer: Go; goOld
   }
 
   return {
-    goNewer: go(findAdjacentEntry(page, entry, -1, neighbours)),
-    goOlder: go(findAdjacentEntry(page, entry, 1, neighbours)),
+    goNewer: openAdjacentEntry(findAdjacentEntry(page, entry, -1, neighbours)),
+    goOlder: openAdjacentEntry(findAdjacentEntry(page, entry, 1, neighbours)),
   };
 }

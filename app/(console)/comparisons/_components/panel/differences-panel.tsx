@@ -41,11 +41,11 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
   const list = useEntries(differences, isLinked);
   const { entries } = list;
   const [pickedId, setPickedId] = useState<string | null>(null);
-  const current = findCurrent(entries, pickedId, params.key === null ? null : isLinked);
+  const current = findCurrentEntryIndex(entries, pickedId, params.key === null ? null : isLinked);
   const entry = entries[current];
   const selectable = restore?.isAllowed ? restore : null;
 
-  function pick(next: Entry, opens: boolean): void {
+  function pickEntry(next: Entry, opens: boolean): void {
     setPickedId(next.id);
     // On a phone, the value replaces the list, so moving through the list must not open it.
     const row = next.type === "row" && (wide || opens) ? next.row : null;
@@ -59,7 +59,7 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
     else if (toggled.type === "row" && toggled.row.itemId !== undefined)
       setChoice(toggleItem(choice, toggled.row.itemId));
   }
-  const filter: ChangeParams = (next, how) => {
+  const applyFilter: ChangeParams = (next, how) => {
     setPickedId(null);
     onChange({ ...next, key: null, keyKind: null }, how);
   };
@@ -77,7 +77,7 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
     (entry === undefined && params.key !== null ? { kind: linkedKind, id: params.key } : null);
   return (
     <>
-      <Toolbar differences={differences} params={params} onChange={filter}>
+      <Toolbar differences={differences} params={params} onChange={applyFilter}>
         {children}
       </Toolbar>
       <div className={panes.panes} data-open={params.key !== null || undefined}>
@@ -88,7 +88,7 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
               list={list}
               current={current}
               findCheck={(listed) => selectable && findCheck(listed, selectable.choice)}
-              onPick={pick}
+              onPick={pickEntry}
               onToggle={toggle}
             />
           ) : (
@@ -98,7 +98,7 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
             differences={differences}
             restore={selectable}
             showsChurn={params.churn}
-            onChange={filter}
+            onChange={applyFilter}
           />
         </div>
         {(wide || params.key !== null) && (
@@ -126,7 +126,7 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
 }
 
 /** The entry that the user has picked, otherwise that of the link, otherwise the first row. -1 if it isn't loaded. */
-function findCurrent(
+function findCurrentEntryIndex(
   entries: readonly Entry[],
   pickedId: string | null,
   isLinked: ((row: OutlineRow) => boolean) | null,

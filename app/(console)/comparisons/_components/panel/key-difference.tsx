@@ -25,9 +25,9 @@ export function KeyDifference({ comparison: { id, a, b }, keyId, name, columns, 
       </div>
     );
   }
-  const arrange = (values: ValueDifference): ValueDifference =>
+  const orderSides = (values: ValueDifference): ValueDifference =>
     columns.isSwapped ? { ...values, before: values.after, after: values.before } : values;
-  const values = arrange(data);
+  const values = orderSides(data);
   const notes = describeLockChanges(
     values.before?.entry ?? null,
     values.after?.entry ?? null,
@@ -43,7 +43,7 @@ export function KeyDifference({ comparison: { id, a, b }, keyId, name, columns, 
         headings={columns.headings}
         absent={["Doesn't exist", "Doesn't exist"]}
         scopes={[a, b]}
-        onReveal={async (reason) => arrange(await unwrapAsync(revealDifference({ id, keyId, reason })))}
+        onReveal={async (reason) => orderSides(await unwrapAsync(revealDifference({ id, keyId, reason })))}
       />
     </>
   );

@@ -128,7 +128,7 @@ export function TreeLine({
           {entry.type === "folder" && <FolderName entry={entry} />}
           {entry.type === "row" && <RowName entry={entry} />}
           {entry.type === "more" ? (
-            <More entry={entry} list={list} />
+            <LoadMoreLine entry={entry} list={list} />
           ) : (
             <span className={css.word}>{texts?.summary}</span>
           )}
@@ -194,7 +194,13 @@ function Path({ text, whole = text, isPlain = false }: { text: string; whole?: s
 }
 
 /** Loads the next rows of a folder as soon as their place is visible. */
-function More({ entry: { folder, from }, list }: { entry: Extract<Entry, { type: "more" }>; list: Entries }) {
+function LoadMoreLine({
+  entry: { folder, from },
+  list,
+}: {
+  entry: Extract<Entry, { type: "more" }>;
+  list: Entries;
+}) {
   useEffect(() => list.loadMore(folder, from));
   if (list.error !== null) {
     return (

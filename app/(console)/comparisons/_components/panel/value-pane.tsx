@@ -49,7 +49,7 @@ export function ValuePane({
   const [view, setView] = useStored("snapkeep.compare.view", readView);
   const columns = describeColumns(comparison, isForRestore, useTimes());
   const mayRead = useCanAll("snapshot.values", [comparison.a, comparison.b]);
-  const isSettled = useSettled();
+  const isSettled = useHasSettled();
   const row = entry?.row;
   const isKey = address.kind === "kv";
   const name = row?.label ?? (isKey ? decodeKeyId(address.id) : address.id);
@@ -88,7 +88,7 @@ export function ValuePane({
             History
           </GuardedButton>
         )}
-        {restore !== null && entry !== null && <RestoreAlone restore={restore} entry={entry} />}
+        {restore !== null && entry !== null && <RestoreSingleRowButton restore={restore} entry={entry} />}
       </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard */}
       <section className={css.body} aria-label="Both sides" tabIndex={0}>
@@ -128,8 +128,8 @@ export function ValuePane({
   );
 }
 
-/** A row without a checkbox of its own gets a plan of its own. */
-function RestoreAlone({ restore, entry: { row, folder } }: { restore: Restore; entry: RowEntry }) {
+/** Creates a plan for just this row, if it has no checkbox of its own. */
+function RestoreSingleRowButton({ restore, entry: { row, folder } }: { restore: Restore; entry: RowEntry }) {
   const group = restore.groups[folder.groupId ?? -1];
   if (group?.action !== "restore" || row.itemId !== undefined) return null;
   const { kind } = group;
@@ -158,7 +158,7 @@ function decodeKeyId(keyId: string): string {
 }
 
 /** False for a moment, so that holding an arrow key doesn't read and audit every value. */
-function useSettled(): boolean {
+function useHasSettled(): boolean {
   const [isSettled, setSettled] = useState(false);
   useEffect(() => {
     const timer = setTimeout(() => setSettled(true), settleMs);

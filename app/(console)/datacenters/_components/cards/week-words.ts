@@ -10,7 +10,7 @@ const outcomes: Record<WeekTrouble, DayOutcome> = {
   stale: "stale",
 };
 
-const goodWords: Record<WeekBlock["good"], string> = {
+const goodSnapshotTexts: Record<WeekBlock["good"], string> = {
   stored: "has a good snapshot",
   deleted: "had a good snapshot, no longer kept",
   none: "no good snapshot",
@@ -24,13 +24,13 @@ export function findWorstOutcome(block: WeekBlock): DayOutcome {
 }
 
 const describeTroubles = (blocks: readonly WeekBlock[]): string[] =>
-  weekTroubles.flatMap((name) => {
-    const count = blocks.reduce((sum, block) => sum + block[name], 0);
-    return count === 0 ? [] : [`${formatCount(count)} ${name}`];
-  });
+  weekTroubles
+    .map((name) => ({ name, count: blocks.reduce((sum, block) => sum + block[name], 0) }))
+    .filter(({ count }) => count !== 0)
+    .map(({ name, count }) => `${formatCount(count)} ${name}`);
 
 export const describeWeekBlock = (block: WeekBlock): string =>
-  [goodWords[block.good], ...describeTroubles([block])].join(", ");
+  [goodSnapshotTexts[block.good], ...describeTroubles([block])].join(", ");
 
 export function describeWeek(blocks: readonly WeekBlock[]): string {
   const troubles = describeTroubles(blocks);

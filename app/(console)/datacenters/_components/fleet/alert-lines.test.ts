@@ -4,9 +4,9 @@ import type { AlertGroup, FleetRow } from "#core/monitoring/datacenters/contract
 import { groupLinesByDatacenter, isInStatus, isShared, type Line, lacksLine } from "./alert-lines.ts";
 
 const action = { kind: "link", label: "Open", href: "/" } as const;
-const alertOf = (datacenter: string | null) =>
+const createAlert = (datacenter: string | null) =>
   ({ clusterId: "c", datacenter, detail: `Down. About ${datacenter}.`, action }) as AlertView;
-const groupOf = (alerts: AlertView[], datacenters: string[], change: Partial<AlertGroup> = {}) =>
+const createGroup = (alerts: AlertView[], datacenters: string[], change: Partial<AlertGroup> = {}) =>
   ({
     detail: "Down.",
     action: null,
@@ -14,21 +14,21 @@ const groupOf = (alerts: AlertView[], datacenters: string[], change: Partial<Ale
     datacenters: datacenters.map((datacenter) => ({ clusterId: "c", datacenter })),
     ...change,
   }) as AlertGroup;
-const both = [alertOf("dc1"), alertOf("dc2")];
+const both = [createAlert("dc1"), createAlert("dc2")];
 
 it.each<[string, AlertGroup, boolean, string[]]>([
-  ["of one datacenter", groupOf([alertOf("dc1")], ["dc1"], { action }), false, ["dc1: Down. Open"]],
-  ["of a cluster with one datacenter", groupOf([alertOf(null)], ["dc1"]), true, []],
-  ["of Snapkeep", groupOf([alertOf(null)], []), true, []],
+  ["of one datacenter", createGroup([createAlert("dc1")], ["dc1"], { action }), false, ["dc1: Down. Open"]],
+  ["of a cluster with one datacenter", createGroup([createAlert(null)], ["dc1"]), true, []],
+  ["of Snapkeep", createGroup([createAlert(null)], []), true, []],
   [
     "of two datacenters",
-    groupOf(both, ["dc1", "dc2"]),
+    createGroup(both, ["dc1", "dc2"]),
     true,
     ["dc1: About dc1. Open", "dc2: About dc2. Open"],
   ],
   [
     "with one action",
-    groupOf(both, ["dc1", "dc2"], { action }),
+    createGroup(both, ["dc1", "dc2"], { action }),
     true,
     ["dc1: About dc1.", "dc2: About dc2."],
   ],

@@ -35,7 +35,7 @@ export const groupLinesByDatacenter = (groups: readonly AlertGroup[]): ReadonlyM
     toScopeKey,
   );
 
-/** For the kind of a verdict, and for the condition of an alert. */
+/** Accepts the kind of a status or the condition of an alert. */
 export const isLoss = (name: string): boolean => name === "loss" || name === "removal";
 
 /** Whether a row's problem has no line. Its alert waits for a second check, or is silenced. */

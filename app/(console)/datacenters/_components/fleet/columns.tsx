@@ -17,10 +17,10 @@ import css from "./fleet-table.module.css";
 
 type Fact = FleetRow["facts"][number];
 
-/** Gaps first. */
-const factOrder: Record<Fact["state"], number> = { gap: 0, not_needed: 1, ok: 2 };
+/** Missing safeguards come first. */
+const safeguardOrder: Record<Fact["state"], number> = { gap: 0, not_needed: 1, ok: 2 };
 
-/** @param afterHead the count of gaps in the heading of a fact */
+/** @param afterHead renders the number of datacenters that lack a safeguard, in its heading */
 export const buildFleetColumns = (
   url: Partial<DatacenterUrl>,
   afterHead: (name: FactName) => ReactNode,
@@ -55,7 +55,7 @@ export const buildFleetColumns = (
     className: "t2",
     columnClass: css.age,
     sortFirst: "descending",
-    // By age. Having none is the worst.
+    // Sorts by age. A datacenter without a good snapshot counts as the oldest.
     sortBy: ({ lastGoodAt }) => (lastGoodAt === null ? 0 : -Date.parse(lastGoodAt)),
     cell: ({ lastGoodAt }) => (lastGoodAt === null ? "None" : <Age at={lastGoodAt} />),
   },
@@ -69,11 +69,11 @@ export const buildFleetColumns = (
       sortBy: (row) => {
         const fact = findSafeguard(row, name);
         if (fact === undefined) return null;
-        return `${factOrder[fact.state]} ${fact.short === "" ? `~${fact.at}` : fact.short}`;
+        return `${safeguardOrder[fact.state]} ${fact.short === "" ? `~${fact.at}` : fact.short}`;
       },
       cell: (row) => {
         const fact = findSafeguard(row, name);
-        return fact === undefined ? null : <FactCell fact={fact} />;
+        return fact === undefined ? null : <SafeguardCell fact={fact} />;
       },
     }),
   ),
@@ -86,7 +86,7 @@ function Age({ at }: { at: string }) {
 }
 
 /** Its icon is drawn by CSS, because a fleet has thousands of these cells. */
-function FactCell({ fact: { state, title, short, at } }: { fact: Fact }) {
+function SafeguardCell({ fact: { state, title, short, at } }: { fact: Fact }) {
   return (
     <span className={css.fact} data-state={state} title={title}>
       {state === "gap" && <span className="sr-only">Needs attention: </span>}

@@ -3,7 +3,7 @@ import { createEnumParam, textParam } from "#app/_client/url-params.ts";
 import type { FleetRow, Tone } from "#core/monitoring/datacenters/contract.ts";
 import { type FactName, factNames } from "#core/monitoring/protection/names.ts";
 
-/** The tones of verdicts, worst first, with their names in the address and on the page. */
+/** The tones of statuses, worst first, with their names in the address and on the page. */
 export const standings = [
   { name: "trouble", tone: "bad", label: "In trouble" },
   { name: "warnings", tone: "warning", label: "With warnings" },

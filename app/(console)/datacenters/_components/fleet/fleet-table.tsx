@@ -23,7 +23,7 @@ const filter = {
   text: ({ clusterName, datacenter }: FleetRow) => `${clusterName}/${datacenter}`,
 };
 
-/** Every datacenter with its verdict, its five facts and its alerts. The filters and the order are in the address. */
+/** Every datacenter with its status, its safeguards and its alerts. The filters and the order are in the address. */
 export function FleetTable({
   rows: allRows,
   groups,

@@ -13,7 +13,7 @@ import { SilencedLink } from "./silenced-link.tsx";
 
 type Props = { list: VerdictList; demo: string | null };
 
-/** One verdict for several datacenters, the shared alerts, and a table with everything else. */
+/** One status for several datacenters, the shared alerts, and a table with everything else. */
 export function Fleet({ list, demo }: Props) {
   const { tone, headline, sentence } = list.summary;
   const shared = list.groups.filter(isShared);

@@ -36,7 +36,7 @@ it("each deletion leads to the last value before it", () => {
 it.each([
   [null, "Checking…"],
   [toLive("unknown"), "Snapkeep can't tell"],
-])("without an answer, a key is called neither deleted nor unchanged: %j", (live, label) => {
+])("without a response from Consul, a key is shown as neither deleted nor unchanged: %j", (live, label) => {
   const rows = toVersionRows(versions, live);
   expect(rows[0]).toMatchObject({ id: "now", label });
   expect(rows.filter(({ isLive }) => isLive)).toEqual([]);

@@ -30,7 +30,7 @@ export function ScheduleFields({ value, target, onChange }: Props) {
         <>
           <TimetableFields value={value} onChange={set} choices={["quarter", "hourly", "daily", "weekly"]} />
           <NextTimes table={value} />
-          <DraftObjective target={target} table={value} />
+          <DraftRpoNote target={target} table={value} />
           <Fold
             title="Advanced"
             look="section"
@@ -68,7 +68,7 @@ export function ScheduleFields({ value, target, onChange }: Props) {
 }
 
 /** What a schedule that isn't saved yet means for the RPO. */
-function DraftObjective({ target, table }: { target: Target; table: Timetable }) {
+function DraftRpoNote({ target, table }: { target: Target; table: Timetable }) {
   const cluster = useQuery(clustersQuery).data?.clusters.find(({ id }) => id === target.clusterId);
   const scheduleGapMinutes = useTimetable(table)?.gapMinutes;
   if (cluster === undefined || scheduleGapMinutes === undefined) return null;

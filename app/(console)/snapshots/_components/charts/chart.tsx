@@ -20,7 +20,7 @@ type Props = { lanes: readonly Lane[]; measure: Measure; untilMs: number; isExpa
 const usualWidth = 800;
 /** Fits `12:00 UTC+5:30`. */
 const tickWidth = 100;
-/** The least height of something to click, by WCAG. */
+/** WCAG's minimum height of a click target. */
 const targetHeight = 24;
 
 /** One lane for each datacenter, with its own scale, above a shared time axis. */

@@ -72,7 +72,7 @@ describe("an event in a snapshot's history", () => {
       "restore.approve",
     ]) {
       const done = words({ action, detail: null });
-      for (const outcome of auditOutcomes.filter((one) => one !== "ok")) {
+      for (const outcome of auditOutcomes.filter((candidate) => candidate !== "ok")) {
         expect(words({ action, outcome, detail: null }), `${action} ${outcome}`).not.toContain(done);
       }
     }

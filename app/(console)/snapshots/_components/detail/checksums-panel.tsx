@@ -66,11 +66,11 @@ const buildColumns = (fault: StateName | null): Column<File>[] => [
       </span>
     ),
   },
-  { head: "Match", numeric: true, cell: ({ inList }) => <Match inList={inList} fault={fault} /> },
+  { head: "Match", numeric: true, cell: ({ inList }) => <ChecksumState inList={inList} fault={fault} /> },
 ];
 
 /** SHA256SUMS lists only the two files inside, so the checksum of the archive itself can only be recorded. */
-function Match({ inList, fault }: { inList: boolean; fault: StateName | null }) {
+function ChecksumState({ inList, fault }: { inList: boolean; fault: StateName | null }) {
   if (!inList) return <span className="t3">recorded</span>;
   if (fault !== null) return <StateText state={fault} />;
   return (

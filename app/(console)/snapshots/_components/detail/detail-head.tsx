@@ -52,7 +52,7 @@ export function DetailHead({ row, onDelete }: Props) {
           )
         )}
         <span className="t3">
-          <Stays row={row} />
+          <KeptUntilText row={row} />
         </span>
       </div>
       <div className={classes.actions}>
@@ -82,7 +82,7 @@ export function DetailHead({ row, onDelete }: Props) {
 }
 
 /** How long the snapshot is kept, by its pin or by the retention rules. */
-function Stays({ row: { id, pinned, pinnedUntil } }: { row: SnapshotDetail }) {
+function KeptUntilText({ row: { id, pinned, pinnedUntil } }: { row: SnapshotDetail }) {
   const { data } = useQuery({ ...whyKeptQuery(id), enabled: !pinned });
   if (!pinned) return data?.text;
   if (pinnedUntil === null) return "Pinned snapshots can't be deleted";

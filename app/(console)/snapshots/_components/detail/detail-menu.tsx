@@ -10,9 +10,10 @@ import {
 } from "@tabler/icons-react";
 import { buildDifferencesHref } from "#app/_client/restore-url.ts";
 import { explainNoArchive, explainNotRestorable, isInProgress, isKept } from "#app/_client/snapshot-facts.ts";
-import { type Permission, useDecide } from "#app/_client/viewer.tsx";
+import { useDecide } from "#app/_client/viewer.tsx";
 import { ActionMenu, type MenuAction } from "#app/_ui/popups/action-menu.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import type { Permission } from "#core/kernel/permission.ts";
 import { newCopyHref } from "#core/restore/full/names.ts";
 import { usePin } from "../../_lib/use-snapshot-acts.tsx";
 import { useWhyNoCopy } from "../../_lib/use-why-no-copy.ts";

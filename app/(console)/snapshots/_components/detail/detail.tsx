@@ -35,7 +35,9 @@ const FailurePanel = lazy(() =>
   import("./failure-panel.tsx").then((module) => ({ default: module.FailurePanel })),
 );
 const RareNotes = lazy(() => import("./rare-notes.tsx").then((module) => ({ default: module.RareNotes })));
-const Deleted = lazy(() => import("./deleted.tsx").then((module) => ({ default: module.Deleted })));
+const DeletedSnapshotView = lazy(() =>
+  import("./deleted.tsx").then((module) => ({ default: module.Deleted })),
+);
 const DeleteDialog = lazy(() =>
   import("../delete-dialog.tsx").then((module) => ({ default: module.DeleteDialog })),
 );
@@ -137,7 +139,7 @@ function Unreadable({ id, error, onRetry }: { id: string; error: Error; onRetry:
   if (isGone(error))
     return (
       <LazyContent fallback={<DetailWaiting />}>
-        <Deleted id={id} error={error} />
+        <DeletedSnapshotView id={id} error={error} />
       </LazyContent>
     );
   return (

@@ -56,7 +56,7 @@ export function FactsStrip({ row, onDrill }: Props) {
           {isKept(row) && <OffHostCopies id={row.id} />}
         </Fact>
         {isKept(row) ? (
-          <Proof row={row} onDrill={onDrill} />
+          <RestoreProofFact row={row} onDrill={onDrill} />
         ) : (
           <Fact label={isInProgress(row) ? "Running for" : "Duration"} value={renderDuration(row)}>
             {row.firstByteMs === null ? "" : `first byte after ${formatDuration(row.firstByteMs)}`}
@@ -78,7 +78,7 @@ function Fact({ label, value, children }: { label: string; value: ReactNode; chi
 }
 
 /** Shows the latest proof: a drill or a successful restore. */
-function Proof({ row, onDrill }: Props) {
+function RestoreProofFact({ row, onDrill }: Props) {
   const { drill, restored } = row;
   const canDrill = useCan("drill.run", row).allowed && isRestorable(row);
   const label = "Restore proven";

@@ -73,7 +73,7 @@ function formatFailureTitle(row: SnapshotDetail): string {
 }
 
 function explainArchiveState(row: SnapshotDetail): string {
-  // Not Consul's words: the request had succeeded.
+  // This message is Snapkeep's own, because the request to Consul had succeeded.
   const why = formatSentence(row.failureText ?? "");
   if (isMissing(row) && !isRemoteOnly(row))
     return `${why} Put ${row.id}.snap back into the archive folder. Snapkeep then verifies it automatically.`;

@@ -21,7 +21,7 @@ export function RareNotes({ row }: { row: SnapshotDetail }) {
   return (
     <>
       {isRemoteOnly(row) && <RemoteArchiveNote snapshotId={row.id} action={<FetchButton row={row} />} />}
-      <RemovalNote row={row} />
+      <LossNote row={row} />
       <NearLimit row={row} />
     </>
   );
@@ -47,7 +47,7 @@ function FetchButton({ row }: { row: SnapshotDetail }) {
  * Says whether a snapshot has the records that are missing in its datacenter. Empty if none are missing, or if they
  * were removed much later.
  */
-function RemovalNote({ row }: { row: SnapshotDetail }) {
+function LossNote({ row }: { row: SnapshotDetail }) {
   const { data } = useQuery(datacentersQuery);
   const dc = data?.datacenters.find(
     (candidate) => candidate.clusterId === row.clusterId && candidate.datacenter === row.datacenter,

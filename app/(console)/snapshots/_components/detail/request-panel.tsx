@@ -14,7 +14,7 @@ import classes from "./detail.module.css";
 /** The origin of the snapshot: the request, the server that answered, and the IDs used in the logs. */
 export function RequestPanel({ row }: { row: SnapshotDetail }) {
   const renderMono = (text: string) => <span className="mono">{text}</span>;
-  const withCopy = (text: string, label: string) => (
+  const renderWithCopyButton = (text: string, label: string) => (
     <span className={classes.withCopy}>
       {renderMono(text)}
       <CopyButton text={text} label={label} />
@@ -45,8 +45,11 @@ export function RequestPanel({ row }: { row: SnapshotDetail }) {
       label: "Creation time in the archive",
       value: <Time at={row.meta.createdAt} />,
     },
-    row.requestId !== null && { label: "Request ID", value: withCopy(row.requestId, "Copy request ID") },
-    { label: "Correlation ID", value: withCopy(row.correlationId, "Copy correlation ID") },
+    row.requestId !== null && {
+      label: "Request ID",
+      value: renderWithCopyButton(row.requestId, "Copy request ID"),
+    },
+    { label: "Correlation ID", value: renderWithCopyButton(row.correlationId, "Copy correlation ID") },
   ].filter((fact) => fact !== false);
   return (
     <Panel>

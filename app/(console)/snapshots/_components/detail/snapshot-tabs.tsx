@@ -20,7 +20,7 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import classes from "./detail.module.css";
 import type { DrillRequest } from "./use-drill-request.ts";
 
-const ChangesPanel = lazy(() =>
+const SnapshotChangesPanel = lazy(() =>
   import("./changes-panel.tsx").then((module) => ({ default: module.ChangesPanel })),
 );
 const DetailsTab = lazy(() => import("./details-tab.tsx").then((module) => ({ default: module.DetailsTab })));
@@ -45,7 +45,7 @@ export function SnapshotTabs({ row, url, drill }: Props) {
       ) : (
         <LazyContent key={tab} fallback={<SkeletonList rows={8} />}>
           {tab === "records" && url.kind !== null && <RecordTables id={row.id} kind={url.kind} url={url} />}
-          {tab === "changes" && <ChangesPanel row={row} />}
+          {tab === "changes" && <SnapshotChangesPanel row={row} />}
           {tab === "details" && <DetailsTab row={row} url={url} drill={drill} />}
         </LazyContent>
       )}
@@ -71,7 +71,7 @@ function buildTabs(row: SnapshotDetail): Tab[] {
   const keys = records.find(({ name }) => name === "KVS")?.count ?? 0;
   const total = records.reduce((sum, { count }) => sum + count, 0);
   const isCompared = isRestorable(row) && row.clusterId !== null && row.datacenter !== null;
-  // Every archive has records, so none means that they weren't counted.
+  // Every archive has records, so a count of 0 means that they weren't counted.
   return [
     createTab("keys", "Keys", total === 0 ? null : keys),
     createTab("records", "Other records", total === 0 ? null : total - keys),

@@ -45,12 +45,12 @@ export function EmptyHistory() {
               : "No snapshots yet"
           }
           actions={<Actions />}
-          command={<Command one={first} />}
+          command={<Command health={first} />}
         >
           {explainNoSnapshots(data.datacenters)}
         </Empty>
       </Panel>
-      <Checklist one={first} />
+      <Checklist health={first} />
     </>
   );
 }
@@ -85,30 +85,30 @@ function Actions() {
   );
 }
 
-function Command({ one }: { one: DatacenterHealth }) {
+function Command({ health }: { health: DatacenterHealth }) {
   const { data } = useQuery(clustersQuery);
-  const cluster = data?.clusters.find((candidate) => candidate.id === one.clusterId);
+  const cluster = data?.clusters.find((candidate) => candidate.id === health.clusterId);
   const command = buildConsulSaveCommand({
     address: cluster?.addresses[0] ?? null,
-    datacenter: one.datacenter,
+    datacenter: health.datacenter,
     stale: false,
     ownCa: cluster !== undefined && cluster.caPem !== "",
   });
   return <CliStrip command={command} />;
 }
 
-function Checklist({ one }: { one: DatacenterHealth }) {
-  const connected = one.state === "ok";
+function Checklist({ health }: { health: DatacenterHealth }) {
+  const connected = health.state === "ok";
   const { data } = useQuery(schedulesQuery);
   const scheduled = data?.places.some(
-    (dc) => dc.datacenter === one.datacenter && dc.clusterId === one.clusterId && dc.nextAt !== null,
+    (dc) => dc.datacenter === health.datacenter && dc.clusterId === health.clusterId && dc.nextAt !== null,
   );
   const done = [connected, scheduled].filter(Boolean).length;
   return (
     <Panel aria-label="Get started">
       <PanelHeader title="Get started" actions={<span className="t3 fs12">{done} of 3 done</span>} />
       <ul>
-        <Step done={connected} title="Cluster connected" why={describeConnection(one)}>
+        <Step done={connected} title="Cluster connected" why={describeConnection(health)}>
           {!connected && (
             <Link className="link fs12" href="/clusters">
               Check
@@ -116,7 +116,7 @@ function Checklist({ one }: { one: DatacenterHealth }) {
           )}
         </Step>
         <Step done={false} title="First verified snapshot" why="proves that the ACL token can take snapshots">
-          <TakeLink one={one} />
+          <TakeLink health={health} />
         </Step>
         <Step done={scheduled ?? false} title="Schedule" why="takes snapshots automatically">
           {scheduled === false && (
@@ -130,8 +130,8 @@ function Checklist({ one }: { one: DatacenterHealth }) {
   );
 }
 
-function TakeLink({ one }: { one: DatacenterHealth }) {
-  const can = useCan("snapshot.take", one);
+function TakeLink({ health }: { health: DatacenterHealth }) {
+  const can = useCan("snapshot.take", health);
   if (!can.allowed) return <span className="t3 fs12">{can.reason}</span>;
   return (
     <button type="button" className={`link fs12 ${classes.plain}`} onClick={() => openTake()}>

@@ -93,7 +93,7 @@ function useRowKeys({ area, rows, onSelect, onOpen }: Input): void {
       if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || isTyping(event)) return;
       const current = findFocusedRow(area.current);
       if (event.key === "j" || event.key === "k") {
-        move(area.current, current, event.key === "j" ? 1 : -1);
+        moveRowFocus(area.current, current, event.key === "j" ? 1 : -1);
         event.preventDefault();
         return;
       }
@@ -114,7 +114,7 @@ function findFocusedRow(area: HTMLElement | null): HTMLElement | null {
   return row && area?.contains(row) ? row : null;
 }
 
-function move(area: HTMLElement | null, from: HTMLElement | null, step: 1 | -1): void {
+function moveRowFocus(area: HTMLElement | null, from: HTMLElement | null, step: 1 | -1): void {
   const rowElements = [...(area?.querySelectorAll<HTMLElement>("[data-row-id]") ?? [])];
   const at = from ? rowElements.indexOf(from) : -1;
   const next = rowElements[at === -1 ? (step === 1 ? 0 : rowElements.length - 1) : at + step];

@@ -67,7 +67,7 @@ export function HistoryTable({ rows, edges, sort, onSort, choices, selection, ac
         className={classes.table}
         stale={stale}
         columns={[
-          selectColumn(rows, selection, times),
+          createCheckboxColumn(rows, selection, times),
           ...shownColumns.map((column: HistoryColumn) => {
             const plain = toColumn(column, shownColumns, times, isByDay);
             return column.sorts
@@ -85,16 +85,20 @@ export function HistoryTable({ rows, edges, sort, onSort, choices, selection, ac
   );
 }
 
-function selectColumn(rows: readonly SnapshotRow[], selection: Selection, times: Times): Column<SnapshotRow> {
+function createCheckboxColumn(
+  rows: readonly SnapshotRow[],
+  selection: Selection,
+  times: Times,
+): Column<SnapshotRow> {
   const areAllSelected = rows.length > 0 && rows.every((row) => selection.has(row.id));
-  const some = rows.some((row) => selection.has(row.id));
+  const isAnySelected = rows.some((row) => selection.has(row.id));
   return {
     head: "Selected",
     heading: (
       <PlainCheckbox
         label="Select all on this page"
         checked={areAllSelected}
-        some={some && !areAllSelected}
+        some={isAnySelected && !areAllSelected}
         onToggle={() => selection.setAll(rows, !areAllSelected)}
       />
     ),

@@ -97,7 +97,7 @@ function Rows({ list, filters, wide, nowMs, onChange }: RowsProps) {
   const [doomed, setDoomed] = useState<readonly SnapshotRow[]>([]);
   const trends = useQuery(trendsQuery(toListInput(filters, nowMs), filters.chart));
   const selection = useSelection(list.data?.rows ?? noRows);
-  const acts = useRowActs(setDoomed);
+  const acts = useRowHandlers(setDoomed);
   const open = useCallback((row: SnapshotRow) => router.push(`/snapshots/${row.id}`), [router]);
   useReturnFocus(doomed.length > 0);
   return (
@@ -146,7 +146,7 @@ function Rows({ list, filters, wide, nowMs, onChange }: RowsProps) {
   );
 }
 
-function useRowActs(remove: (rows: readonly SnapshotRow[]) => void): RowActs {
+function useRowHandlers(remove: (rows: readonly SnapshotRow[]) => void): RowActs {
   const { mutate: download } = useDownload();
   const { mutate: pin } = usePin();
   return useMemo(

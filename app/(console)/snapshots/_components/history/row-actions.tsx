@@ -10,9 +10,10 @@ import {
 } from "@tabler/icons-react";
 import { buildRestoreOptionsHref } from "#app/_client/restore-url.ts";
 import { explainNoArchive, explainNotRestorable, isInProgress, isKept } from "#app/_client/snapshot-facts.ts";
-import { type Permission, useCan } from "#app/_client/use-viewer.ts";
+import { useCan } from "#app/_client/use-viewer.ts";
 import { ActionItems, type MenuAction } from "#app/_ui/popups/action-menu.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
+import type { Permission } from "#core/kernel/permission.ts";
 import type { Scope } from "#core/kernel/scope.ts";
 
 /**
@@ -28,7 +29,7 @@ type Props = { row: SnapshotRow; acts: RowActs; close: () => void };
 
 /** The actions of one row. Disabled ones stay visible with the reason. */
 export function RowActions({ row, acts, close }: Props) {
-  const why = useReasons(row);
+  const why = useDisabledReasons(row);
   const actions: MenuAction[] = [
     { label: "Open", icon: IconFolderOpen, href: `/snapshots/${row.id}` },
     {
@@ -62,15 +63,15 @@ export function RowActions({ row, acts, close }: Props) {
 }
 
 /** The reason why each action is disabled, permissions first; null if it is enabled. */
-function useReasons(row: SnapshotRow) {
+function useDisabledReasons(row: SnapshotRow) {
   const noArchive = explainNoArchive(row);
   const cannotPin = isKept(row) ? null : noArchive;
   const cannotDelete = isInProgress(row) ? "Still in progress" : null;
   return {
-    download: useReason("snapshot.download", row, noArchive),
-    pin: useReason("snapshot.pin", row, cannotPin),
-    restore: useReason("restore.run", row, explainNotRestorable(row)),
-    remove: useReason(
+    download: useDisabledReason("snapshot.download", row, noArchive),
+    pin: useDisabledReason("snapshot.pin", row, cannotPin),
+    restore: useDisabledReason("restore.run", row, explainNotRestorable(row)),
+    remove: useDisabledReason(
       "snapshot.delete",
       row,
       row.pinned ? "Pinned snapshots can't be deleted" : cannotDelete,
@@ -78,7 +79,7 @@ function useReasons(row: SnapshotRow) {
   };
 }
 
-function useReason(permission: Permission, scope: Scope, reason: string | null): string | null {
-  const verdict = useCan(permission, scope);
-  return verdict.allowed ? reason : verdict.reason;
+function useDisabledReason(permission: Permission, scope: Scope, reason: string | null): string | null {
+  const decision = useCan(permission, scope);
+  return decision.allowed ? reason : decision.reason;
 }

@@ -13,7 +13,7 @@ export type Selection = {
   clear: () => void;
 };
 
-/** Picked rows, over several pages. `current` are the rows on screen, for ranges and for fresh facts. */
+/** The selected rows across pages. `current` are the rows on screen, used for ranges and for up-to-date data. */
 export function useSelection(current: readonly SnapshotRow[]): Selection {
   const [picked, setPicked] = useState<ReadonlyMap<string, SnapshotRow>>(new Map());
   const lastId = useRef<string | null>(null);

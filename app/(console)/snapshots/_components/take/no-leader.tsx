@@ -70,7 +70,7 @@ export function NoLeader({ row }: { row: SnapshotDetail }) {
               />
             )}
           </section>
-          {server && <Worth server={server} lastGood={lastGood} />}
+          {server && <StaleSnapshotBenefit server={server} lastGood={lastGood} />}
           {servers.data && !server && <NoSource servers={servers.data.servers} />}
           {take.isError && <ErrorNote title="Could not start the snapshot." error={take.error} />}
         </div>
@@ -178,7 +178,13 @@ function chooseServer(answers: ServerAnswers | undefined, picked: string | null)
 }
 
 /** Compares the possible stale snapshot with the last good one. */
-function Worth({ server, lastGood }: { server: ServerAnswer; lastGood: SnapshotRow | null | undefined }) {
+function StaleSnapshotBenefit({
+  server,
+  lastGood,
+}: {
+  server: ServerAnswer;
+  lastGood: SnapshotRow | null | undefined;
+}) {
   const times = useTimes();
   const ahead =
     lastGood?.raftIndex == null || server.index === null ? null : server.index - lastGood.raftIndex;

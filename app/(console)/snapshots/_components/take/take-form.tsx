@@ -68,7 +68,13 @@ export function TakeForm({ seed }: { seed: TakeSeed }) {
         {take.isError && <ErrorNote title="Could not start the snapshot." error={take.error} />}
       </div>
       <ModalFooter
-        hint={can.allowed ? <LastOne target={target} /> : <span id="take-refused">{can.reason}</span>}
+        hint={
+          can.allowed ? (
+            <LatestSnapshotEstimate target={target} />
+          ) : (
+            <span id="take-refused">{can.reason}</span>
+          )
+        }
       >
         <Button onClick={closeTake}>Cancel</Button>
         <Button
@@ -193,7 +199,7 @@ function useTarget(seed: TakeSeed): [DatacenterChoice | null, (next: DatacenterC
 }
 
 /** `Latest snapshot: 212.4 MB in 7 s, 42 min ago`, as an estimate for the next. */
-function LastOne({ target }: { target: DatacenterChoice | null }) {
+function LatestSnapshotEstimate({ target }: { target: DatacenterChoice | null }) {
   const last = useLastGood(target);
   if (last === undefined || target === null) return null;
   if (last === null) return <>No good snapshot of {formatDatacenterLabel(target)} yet</>;

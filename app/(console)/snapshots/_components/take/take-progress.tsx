@@ -56,7 +56,7 @@ function Elapsed({ since }: { since: string }) {
 export function TakeProgress({ id, row, error }: { id: string; row: Row; error: Error | null }) {
   const client = useQueryClient();
   const running = row === undefined || isInProgress(row);
-  // The rows and numbers behind the dialog learn of the end at once, and not with their next question.
+  // Reloads the page behind the dialog as soon as the snapshot ends, instead of at its next poll.
   useEffect(() => {
     if (!running) void client.invalidateQueries({ queryKey: ["snapshots"] });
   }, [running, client]);

@@ -40,7 +40,10 @@ export function DropArea() {
 
 function addDropped({ files, items }: DataTransfer): void {
   const entries = [...items].map((item) => item.webkitGetAsEntry());
-  const folderNames = entries.flatMap((entry) => (entry?.isDirectory ? [entry.name] : []));
+  const folderNames = entries
+    .filter((entry) => entry != null)
+    .filter((entry) => entry.isDirectory)
+    .map((entry) => entry.name);
   addFiles([...files], folderNames);
 }
 
@@ -51,17 +54,17 @@ function useFileDrop(allowed: boolean): boolean {
     // Every element on the way sends enter and leave events; the depth shows when the pointer leaves the window.
     let depth = 0;
     const hasFiles = (event: DragEvent) => event.dataTransfer?.types.includes("Files") === true;
-    const settle = (next: number) => {
+    const setDragDepth = (next: number) => {
       depth = Math.max(0, next);
       setOver(depth > 0 && allowed);
     };
-    const onEnter = (event: DragEvent) => hasFiles(event) && settle(depth + 1);
-    const onLeave = (event: DragEvent) => hasFiles(event) && settle(depth - 1);
+    const onEnter = (event: DragEvent) => hasFiles(event) && setDragDepth(depth + 1);
+    const onLeave = (event: DragEvent) => hasFiles(event) && setDragDepth(depth - 1);
     const onOver = (event: DragEvent) => hasFiles(event) && event.preventDefault();
     const onDrop = (event: DragEvent) => {
       if (!hasFiles(event)) return;
       event.preventDefault();
-      settle(0);
+      setDragDepth(0);
       if (allowed && event.dataTransfer !== null) addDropped(event.dataTransfer);
     };
     const pairs = [

@@ -30,7 +30,7 @@ export function UploadDialog() {
   const client = useQueryClient();
   const [from, setFrom] = useState<DatacenterChoice | null>(null);
   const [note, setNote] = useState("");
-  const refusal = useRefusal(from);
+  const refusal = useUploadBlocker(from);
   const chosen = items.filter(isReady);
   const moving = items.some(isMoving);
   const finished = items.some(({ phase }) => phase !== "chosen") && chosen.length === 0 && !moving;
@@ -55,7 +55,7 @@ export function UploadDialog() {
   return (
     <Modal opened={opened} onClose={close} title="Upload archives">
       <div className="stack" style={{ gap: 16 }}>
-        {choosing && <Target hasFiles={items.length > 0} />}
+        {choosing && <DropTarget hasFiles={items.length > 0} />}
         {items.length > 0 && (
           <ul className={classes.list} aria-label="Files">
             {items.map((item) => (
@@ -82,7 +82,7 @@ export function UploadDialog() {
  * The reason why uploads aren't allowed for this datacenter. An archive of unknown origin needs the role for all
  * clusters.
  */
-function useRefusal(from: DatacenterChoice | null): string | null {
+function useUploadBlocker(from: DatacenterChoice | null): string | null {
   const can = useCan("snapshot.upload", from ?? everywhere);
   const somewhere = useCan("snapshot.upload").allowed;
   if (can.allowed) return null;
@@ -140,7 +140,7 @@ function FactFields({ from, onFrom, note, onNote }: FactsProps) {
 }
 
 /** Files can be dropped anywhere on the page, but this area shows it. */
-function Target({ hasFiles }: { hasFiles: boolean }) {
+function DropTarget({ hasFiles }: { hasFiles: boolean }) {
   return (
     <div className={classes.target} data-small={hasFiles || undefined}>
       {!hasFiles && <IconUpload size={20} aria-hidden className="t3" />}

@@ -51,7 +51,7 @@ function Right({ item }: { item: UploadItem }) {
         </>
       );
     case "stored":
-      return <Stored id={item.id} />;
+      return <StoredArchiveText id={item.id} />;
     case "refused":
       return <StateText state="failed" small />;
     case "cancelled":
@@ -87,7 +87,7 @@ function Moving({ item }: { item: UploadItem }) {
 }
 
 /** Where the archive is stored, and whether it was there before. */
-function Stored({ id }: { id: string | null }) {
+function StoredArchiveText({ id }: { id: string | null }) {
   const { data } = useQuery({ ...snapshotDetailQuery(id ?? ""), enabled: id !== null });
   const copy = data?.copies[0];
   return (

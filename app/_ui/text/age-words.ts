@@ -1,1 +1,0 @@
-export { formatElapsedTime } from "#core/kernel/time-words.ts";
